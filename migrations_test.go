@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Each migration of the database has a number of its own: with two alike no server starts.
+// Migration numbers must be consecutive and unique: a duplicate prevents the server from starting.
 func TestMigrationsAreNumbered(t *testing.T) {
 	files, err := os.ReadDir("server/internal/sqlite/migrations")
 	if err != nil {

@@ -1,7 +1,5 @@
-// Package phonghop_test holds up the walls between the packages of the
-// project: what may know what. The linter's depguard tells of a breach while
-// one writes; these tests see it on every system the programs are built for,
-// and through everything that is imported on the way.
+// Package phonghop_test enforces the import rules between the project's packages. The depguard linter reports direct
+// violations early; these tests also cover transitive imports and every target platform.
 package phonghop_test
 
 import (
@@ -25,8 +23,8 @@ import (
 
 const module = "phonghop/"
 
-// pkg is what go list tells of a package.
-type pkg struct {
+// listedPackage is a package as reported by go list.
+type listedPackage struct {
 	ImportPath   string
 	Dir          string
 	Standard     bool
@@ -38,14 +36,13 @@ type pkg struct {
 	Deps         []string
 }
 
-// systems are those that packages have files of their own for.
-var systems = []string{"linux/amd64", "windows/amd64", "darwin/arm64", "js/wasm", "android/arm64"}
+// platforms are the targets that have platform-specific files.
+var platforms = []string{"linux/amd64", "windows/amd64", "darwin/arm64", "js/wasm", "android/arm64"}
 
-// packages lists the packages of the project, once for every system, without
-// anything built and without the network.
-var packages = sync.OnceValues(func() (map[string][]pkg, error) {
-	all := map[string][]pkg{}
-	for _, system := range systems {
+// listPackages returns the project's packages for each platform, without building or using the network.
+var listPackages = sync.OnceValues(func() (map[string][]listedPackage, error) {
+	all := map[string][]listedPackage{}
+	for _, system := range platforms {
 		goos, goarch, _ := strings.Cut(system, "/")
 		cmd := exec.Command("go", "list", "-e", "-deps", "-json=ImportPath,Dir,Standard,GoFiles,CgoFiles,Imports,TestImports,XTestImports,Deps", "./...")
 		cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1", "GOPROXY=off")
@@ -56,7 +53,7 @@ var packages = sync.OnceValues(func() (map[string][]pkg, error) {
 			return nil, errors.Join(err, errors.New(system+": "+stderr.String()))
 		}
 		for d := json.NewDecoder(bytes.NewReader(out)); ; {
-			var p pkg
+			var p listedPackage
 			if err := d.Decode(&p); errors.Is(err, io.EOF) {
 				break
 			} else if err != nil {
@@ -70,19 +67,18 @@ var packages = sync.OnceValues(func() (map[string][]pkg, error) {
 	return all, nil
 })
 
-// each calls check for every package of the project below one of the folders,
-// on every system. It fails if there is none: a wall around nothing would
-// hold for ever.
-func each(t *testing.T, check func(t *testing.T, system string, p pkg), folders ...string) {
+// forEachPackage calls check for every package under the folders, on every platform. It fails if there is none,
+// because such a rule would always pass.
+func forEachPackage(t *testing.T, check func(t *testing.T, system string, p listedPackage), folders ...string) {
 	t.Helper()
-	all, err := packages()
+	all, err := listPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
 	seen := 0
-	for _, system := range systems {
+	for _, system := range platforms {
 		for _, p := range all[system] {
-			if slices.ContainsFunc(folders, func(f string) bool { return within(p.ImportPath, module+f) }) {
+			if slices.ContainsFunc(folders, func(f string) bool { return isUnder(p.ImportPath, module+f) }) {
 				seen++
 				check(t, system, p)
 			}
@@ -93,46 +89,45 @@ func each(t *testing.T, check func(t *testing.T, system string, p pkg), folders 
 	}
 }
 
-// within reports whether path is the package or one below it. "" is all.
-func within(path, folder string) bool {
+// isUnder reports whether path is folder or a package below it.
+func isUnder(path, folder string) bool {
 	folder = strings.TrimSuffix(folder, "/")
 	return path == folder || strings.HasPrefix(path, folder+"/")
 }
 
-// in reports whether the path is one of the folders, or below one.
-func in(path string, folders ...string) bool {
-	return slices.ContainsFunc(folders, func(f string) bool { return within(path, f) })
+// isUnderAny reports whether path is one of the folders or below one.
+func isUnderAny(path string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(f string) bool { return isUnder(path, f) })
 }
 
-// pure are the packages of the domain.
-var pure = []string{
+var domainPackages = []string{
 	"shared/meeting", "shared/attendance", "shared/floor", "shared/seating", "shared/desk", "shared/finding", "shared/ink", "shared/carry", "shared/notes", "shared/poll", "shared/protocol", "shared/replica", "shared/roster", "shared/task", "shared/text", "shared/workday",
 	"client/internal/reflow",
 }
 
-// thinking is all that the domain may import of the standard library: what
-// computes, and has no clock, randomness or outside.
-var thinking = []string{
+// pureStdlib lists the standard packages that the domain may import: those that only compute, without I/O or
+// randomness.
+var pureStdlib = []string{
 	"bytes", "cmp", "container", "encoding", "errors", "fmt", "hash", "iter", "maps", "math", "reflect", "regexp", "slices",
 	"sort", "strconv", "strings", "time", "unicode", "crypto/sha256", "crypto/subtle",
 }
 
 func TestDomainIsPure(t *testing.T) {
-	each(t, func(t *testing.T, system string, p pkg) {
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for _, i := range p.Imports {
 			switch {
-			case in(i, "math/rand"):
+			case isUnderAny(i, "math/rand"):
 				t.Errorf("%s, %s: the domain has no randomness, yet imports %s", p.ImportPath, system, i)
-			case in(i, thinking...), in(i, "golang.org/x/text"):
-			case in(i, prefixed(pure)...):
+			case isUnderAny(i, pureStdlib...), isUnderAny(i, "golang.org/x/text"):
+			case isUnderAny(i, withModulePrefix(domainPackages)...):
 			default:
 				t.Errorf("%s, %s: the domain imports %s", p.ImportPath, system, i)
 			}
 		}
-	}, pure...)
+	}, domainPackages...)
 }
 
-func prefixed(folders []string) []string {
+func withModulePrefix(folders []string) []string {
 	var out []string
 	for _, f := range folders {
 		out = append(out, module+f)
@@ -140,31 +135,30 @@ func prefixed(folders []string) []string {
 	return out
 }
 
-// clock is what package time has beyond values.
-var clock = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "NewTimer", "NewTicker", "Tick"}
+// clockFuncs are the functions of package time that use the clock.
+var clockFuncs = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "NewTimer", "NewTicker", "Tick"}
 
 func TestDomainHasNoClock(t *testing.T) {
-	each(t, func(t *testing.T, _ string, p pkg) {
+	forEachPackage(t, func(t *testing.T, _ string, p listedPackage) {
 		for _, name := range p.GoFiles {
 			path := filepath.Join(p.Dir, name)
 			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, use := range uses(file, "time") {
-				if slices.Contains(clock, use) {
+			for _, use := range usedSymbols(file, "time") {
+				if slices.Contains(clockFuncs, use) {
 					t.Errorf("%s uses time.%s: time comes in as data", path, use)
 				}
 			}
 		}
-	}, pure...)
+	}, domainPackages...)
 }
 
-// A server often believes to be in UTC: what it says to people is in the room's
-// zone, never in the machine's.
-func TestServersHaveNoZoneOfTheirOwn(t *testing.T) {
-	each(t, func(t *testing.T, system string, p pkg) {
-		if system != systems[0] {
+// Servers often run in UTC. Times shown to users must be in the room's time zone, never the machine's.
+func TestServerNeverUsesLocalTimeZone(t *testing.T) {
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
+		if system != platforms[0] {
 			return
 		}
 		for _, name := range p.GoFiles {
@@ -177,7 +171,7 @@ func TestServersHaveNoZoneOfTheirOwn(t *testing.T) {
 				if !ok || s.Sel.Name != "Local" {
 					return true
 				}
-				if of, ok := s.X.(*ast.SelectorExpr); !ok || of.Sel.Name != "Name" { // that of an xml.Name is none
+				if of, ok := s.X.(*ast.SelectorExpr); !ok || of.Sel.Name != "Name" { // xml.Name.Local is unrelated
 					t.Errorf("%s/%s takes the machine's zone", p.ImportPath, name)
 				}
 				return true
@@ -186,8 +180,8 @@ func TestServersHaveNoZoneOfTheirOwn(t *testing.T) {
 	}, "server", "shared")
 }
 
-// uses lists what a file names of the package with this import path.
-func uses(file *ast.File, path string) []string {
+// usedSymbols returns the symbols that a file uses from the package with the given import path.
+func usedSymbols(file *ast.File, path string) []string {
 	name := ""
 	for _, i := range file.Imports {
 		if p, err := strconv.Unquote(i.Path.Value); err == nil && p == path {
@@ -212,8 +206,8 @@ func uses(file *ast.File, path string) []string {
 	return all
 }
 
-// The search for the clock must find one, under any name.
-func TestUses(t *testing.T) {
+// Uses must be found even if the import is renamed.
+func TestUsedSymbols(t *testing.T) {
 	for src, want := range map[string][]string{
 		"package p; import \"time\"; var _ = time.Now()":             {"Now"},
 		"package p; import c \"time\"; func f() { c.Sleep(c.Hour) }": {"Sleep", "Hour"},
@@ -223,40 +217,39 @@ func TestUses(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := uses(file, "time"); !slices.Equal(got, want) {
+		if got := usedSymbols(file, "time"); !slices.Equal(got, want) {
 			t.Errorf("%s: %v, want %v", src, got, want)
 		}
 	}
 }
 
-// Each end is built without the other: all that a package reaches counts, not
-// only what it names.
-func TestEndsAreApart(t *testing.T) {
-	for _, wall := range []struct {
+// Transitive imports count too.
+func TestClientServerAndSharedAreIndependent(t *testing.T) {
+	for _, rule := range []struct {
 		folders []string
 		unknown []string
 	}{
 		{[]string{"shared"}, []string{module + "server", module + "client", "fyne.io"}},
 		{[]string{"client"}, []string{module + "server", "modernc.org", "github.com/klippa-app/go-pdfium", "github.com/tetratelabs/wazero"}},
 		{[]string{"server"}, []string{module + "client", "fyne.io"}},
-		{append(slices.Collect(maps.Keys(rooms)), "client/internal/session", "client/internal/cache"), []string{"fyne.io", module + "client/internal/ui"}},
-		// What judges the programs knows nothing of them.
+		{append(slices.Collect(maps.Keys(featureImports)), "client/internal/session", "client/internal/cache"), []string{"fyne.io", module + "client/internal/ui"}},
+		// The ledger must be independent of the code that it checks.
 		{[]string{"client/faults/ledger"}, []string{module + "server", module + "shared", module + "assets", module + "client/internal"}},
 		{[]string{"assets"}, []string{module + "server", module + "client", module + "shared", "net"}},
 	} {
-		each(t, func(t *testing.T, system string, p pkg) {
+		forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 			for _, d := range p.Deps {
-				if in(d, wall.unknown...) {
+				if isUnderAny(d, rule.unknown...) {
 					t.Errorf("%s, %s: reaches %s", p.ImportPath, system, d)
 				}
 			}
-		}, wall.folders...)
+		}, rule.folders...)
 	}
 }
 
-// rooms are what the client consists of below its screens, each with the rooms
-// that it may know. A new feature gets a room, beside the others.
-var rooms = map[string][]string{
+// featureImports maps each of the client's feature packages to the others that it may import. Add a new feature as a
+// new package here.
+var featureImports = map[string][]string{
 	"client/internal/device":     nil,
 	"client/internal/agenda":     {"client/internal/device"},
 	"client/internal/reading":    {"client/internal/device", "client/internal/agenda"},
@@ -273,27 +266,27 @@ var rooms = map[string][]string{
 	"client/internal/controller": {"client/internal"},
 }
 
-func TestRoomsKnowWhomTheyMay(t *testing.T) {
-	all := prefixed(slices.Collect(maps.Keys(rooms)))
-	each(t, func(t *testing.T, system string, p pkg) {
-		knows, listed := rooms[strings.TrimPrefix(p.ImportPath, module)]
+func TestFeatureImportsAreAllowed(t *testing.T) {
+	all := withModulePrefix(slices.Collect(maps.Keys(featureImports)))
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
+		allowed, listed := featureImports[strings.TrimPrefix(p.ImportPath, module)]
 		for _, i := range p.Imports {
-			if listed && in(i, all...) && !in(i, prefixed(knows)...) {
+			if listed && isUnderAny(i, all...) && !isUnderAny(i, withModulePrefix(allowed)...) {
 				t.Errorf("%s, %s: knows %s, which is not on its list", p.ImportPath, system, i)
 			}
 		}
-	}, slices.Collect(maps.Keys(rooms))...)
+	}, slices.Collect(maps.Keys(featureImports))...)
 }
 
-// A browser fetches the whole client at its first visit: what a page cannot use stays out.
-func TestBrowsersFetchNothingInVain(t *testing.T) {
-	vain := []string{
+// A browser downloads the whole client on its first visit, so code that cannot run there must stay out.
+func TestWebClientHasNoUnneededDependencies(t *testing.T) {
+	forbidden := []string{
 		"github.com/alecthomas/kong", "github.com/grandcat/zeroconf", "github.com/miekg/dns", "github.com/gorilla/websocket",
 		"golang.org/x/net/ipv4", "golang.org/x/net/ipv6", "github.com/prometheus", "codeberg.org/go-pdf/fpdf", "github.com/pdfcpu/pdfcpu",
 		module + "assets/paper", module + "assets/demo", "os/exec", "go/doc", "net/http/pprof", "net/http/httptest", "testing",
 	}
 	seen, natively := false, map[string]bool{}
-	each(t, func(t *testing.T, system string, p pkg) {
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		if p.ImportPath != module+"client" {
 			return
 		}
@@ -301,7 +294,7 @@ func TestBrowsersFetchNothingInVain(t *testing.T) {
 			switch {
 			case system != "js/wasm":
 				natively[d] = true
-			case in(d, vain...):
+			case isUnderAny(d, forbidden...):
 				t.Errorf("the client for browsers reaches %s", d)
 			default:
 				seen = true
@@ -313,18 +306,18 @@ func TestBrowsersFetchNothingInVain(t *testing.T) {
 	}
 }
 
-// Tests of the client may start a whole server, but not take it apart.
-func TestClientTestsUseAWholeServer(t *testing.T) {
-	each(t, func(t *testing.T, system string, p pkg) {
+// Client tests may start a whole server, but must not import its internals.
+func TestClientTestsImportOnlyServertest(t *testing.T) {
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for _, i := range slices.Concat(p.TestImports, p.XTestImports) {
-			if in(i, module+"server") && !in(i, module+"server/servertest") {
+			if isUnderAny(i, module+"server") && !isUnderAny(i, module+"server/servertest") {
 				t.Errorf("%s, %s: a test imports %s", p.ImportPath, system, i)
 			}
 		}
 	}, "client")
 }
 
-// A library that could be exchanged is known to one package.
+// Each replaceable library is imported by only one package.
 func TestLibrariesHaveOneImporter(t *testing.T) {
 	importers := map[string][]string{
 		"modernc.org":                     {"server/internal/sqlite"},
@@ -343,15 +336,15 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"fyne.io":                         {"client/internal/ui", "client/internal/pointer"},
 	}
 	found := map[string]bool{}
-	each(t, func(t *testing.T, system string, p pkg) {
+	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for library, folders := range importers {
 			for _, i := range p.Imports {
-				if !in(i, library) {
+				if !isUnderAny(i, library) {
 					continue
 				}
 				found[library] = true
-				// The client program itself puts the parts together.
-				if p.ImportPath != module+"client" && !in(p.ImportPath, prefixed(folders)...) {
+				// The client's main package wires everything together.
+				if p.ImportPath != module+"client" && !isUnderAny(p.ImportPath, withModulePrefix(folders)...) {
 					t.Errorf("%s, %s: imports %s, which is for %v", p.ImportPath, system, i, folders)
 				}
 			}

@@ -7,20 +7,20 @@ import (
 	"phonghop/assets/paper"
 )
 
-const million = 1000 // millions in a billion
+const millionsPerBillion = 1000
 
-// makeAnnex writes the tables of the budget: A4 and A3 pages, turned.
+// makeAnnex writes the budget tables on landscape A4 and A3 pages.
 func makeAnnex(w io.Writer) error {
-	date := on(time.November, 18)
-	opt := options("Phụ lục: Các biểu dự toán ngân sách năm 2027", date)
+	date := date2026(time.November, 18)
+	opt := documentOptions("Phụ lục: Các biểu dự toán ngân sách năm 2027", date)
 	opt.Landscape, opt.BodySize = true, 13
 	opt.Margins = [4]float64{20, 16, 16, 20}
 	d := paper.New(opt)
 	annexHeading(d, "01", "DỰ TOÁN THU NGÂN SÁCH NHÀ NƯỚC TRÊN ĐỊA BÀN NĂM 2027")
-	all, inner := sum(append([]line{customs}, domestic...)), sum(domestic)
-	rows := []paper.Row{budgetRow("", named("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", named("Thu nội địa", inner), "B")}
-	rows = append(rows, budgetRows(domestic)...)
-	d.DrawTable(wideBudgetTable(), append(rows, budgetRow("B", customs, "B")))
+	all, inner := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(domesticRevenue)
+	rows := []paper.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
+	rows = append(rows, budgetRows(domesticRevenue)...)
+	d.DrawTable(wideBudgetTable(), append(rows, budgetRow("B", customsRevenue, "B")))
 	annexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", balanceRows())
 	annexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", fieldRows())
 	d.NewPageOf(paper.A3, true)
@@ -56,23 +56,23 @@ func wideBudgetTable() paper.Table {
 }
 
 func balanceRows() []paper.Row {
-	rows := []paper.Row{budgetRow("A", named("TỔNG THU NGÂN SÁCH ĐỊA PHƯƠNG", sum(localRevenue)), "B")}
+	rows := []paper.Row{budgetRow("A", withName("TỔNG THU NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(localRevenue)), "B")}
 	rows = append(rows, budgetRows(localRevenue)...)
-	rows = append(rows, budgetRow("B", named("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", sum(spending)), "B"))
+	rows = append(rows, budgetRow("B", withName("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(spending)), "B"))
 	rows = append(rows, budgetRows(spending)...)
-	return append(rows, budgetRow("C", named("BỘI CHI NGÂN SÁCH ĐỊA PHƯƠNG", line{}), "B"))
+	return append(rows, budgetRow("C", withName("BỘI CHI NGÂN SÁCH ĐỊA PHƯƠNG", budgetLine{}), "B"))
 }
 
 func fieldRows() []paper.Row {
-	rows := []paper.Row{budgetRow("A", named("CHI ĐẦU TƯ PHÁT TRIỂN", sum(invest)), "B")}
-	rows = append(rows, budgetRows(invest)...)
-	rows = append(rows, budgetRow("B", named("CHI THƯỜNG XUYÊN", sum(current)), "B"))
-	return append(rows, budgetRows(current)...)
+	rows := []paper.Row{budgetRow("A", withName("CHI ĐẦU TƯ PHÁT TRIỂN", sumLines(investmentSpending)), "B")}
+	rows = append(rows, budgetRows(investmentSpending)...)
+	rows = append(rows, budgetRow("B", withName("CHI THƯỜNG XUYÊN", sumLines(recurrentSpending)), "B"))
+	return append(rows, budgetRows(recurrentSpending)...)
 }
 
-// matrix splits amounts of the columns among rows by weights; every column
-// sums up to its amount. Amounts are in millions.
-func matrix(amounts []int64, rows int, weight func(row, col int) float64) [][]int64 {
+// allocateMatrix splits each column's amount among the rows by weight, so that every column adds up exactly. amounts
+// are in billions and the result is in millions.
+func allocateMatrix(amounts []int64, rows int, weight func(row, col int) float64) [][]int64 {
 	out := make([][]int64, rows)
 	for i := range out {
 		out[i] = make([]int64, len(amounts))
@@ -87,33 +87,33 @@ func matrix(amounts []int64, rows int, weight func(row, col int) float64) [][]in
 		if all == 0 {
 			continue
 		}
-		for row, v := range apportion(amount*million/5, w) {
+		for row, v := range apportion(amount*millionsPerBillion/5, w) {
 			out[row][col] = v * 5
 		}
 	}
 	return out
 }
 
-// shortFields are the headings of the fields in wide tables.
-var shortFields = []string{
+// shortFieldTitles are the category headings for wide tables.
+var shortFieldTitles = []string{
 	"Giáo dục, đào tạo và dạy nghề", "Y tế, dân số, gia đình", "Khoa học, công nghệ, chuyển đổi số", "Văn hóa, thể thao, du lịch",
 	"Bảo đảm xã hội", "Hoạt động kinh tế", "Bảo vệ môi trường", "Quản lý nhà nước, đảng, đoàn thể", "Quốc phòng, an ninh", "Chi khác",
 }
 
 func annexAgencies(d *paper.Doc) {
 	annexHeading(d, "04", "PHÂN BỔ CHI THƯỜNG XUYÊN NGÂN SÁCH CẤP THÀNH PHỐ NĂM 2027 CHO TỪNG CƠ QUAN, ĐƠN VỊ")
-	amounts := make([]int64, len(current))
-	for i := range current {
-		amounts[i] = current[i].plan - communeCurrent[i]
+	amounts := make([]int64, len(recurrentSpending))
+	for i := range recurrentSpending {
+		amounts[i] = recurrentSpending[i].budget2027 - communeRecurrentSpending[i]
 	}
-	cells := matrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].share[col] })
+	cells := allocateMatrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].share[col] })
 	t := paper.Table{Size: 11, NumberColumns: true, Columns: []paper.Column{
 		{Width: 11, Align: "C"}, {Width: 66}, {Width: 24, Align: "R"},
 	}, Head: []paper.HeadCell{
 		{Text: "STT", RowSpan: 2}, {Text: "Cơ quan, đơn vị", Col: 1, RowSpan: 2}, {Text: "Tổng số", Col: 2, RowSpan: 2},
-		{Text: "Chia theo lĩnh vực chi", Col: 3, ColSpan: len(shortFields)}, {Text: "Thuyết minh", Col: 3 + len(shortFields), RowSpan: 2},
+		{Text: "Chia theo lĩnh vực chi", Col: 3, ColSpan: len(shortFieldTitles)}, {Text: "Thuyết minh", Col: 3 + len(shortFieldTitles), RowSpan: 2},
 	}}
-	for i, f := range shortFields {
+	for i, f := range shortFieldTitles {
 		t.Columns = append(t.Columns, paper.Column{Width: 23, Align: "R"})
 		t.Head = append(t.Head, paper.HeadCell{Text: f, Row: 1, Col: 3 + i})
 	}
@@ -156,21 +156,21 @@ func matrixRow(number, name string, values []int64, note, style string) paper.Ro
 	return row
 }
 
-// annexCommunes shows what each of the 62 units gets; the columns add up to
-// the level's totals.
+// annexCommunes writes the allocation of each of the 62 communes. The columns add up to the totals of the commune
+// level.
 func annexCommunes(d *paper.Doc) {
 	annexHeading(d, "05", "DỰ TOÁN CHI NGÂN SÁCH CẤP XÃ NĂM 2027 CHO TỪNG PHƯỜNG, XÃ, ĐẶC KHU")
 	units := communes()
 	heads := []string{"Chi đầu tư phát triển"}
-	amounts := []int64{levels[0][1]}
-	for i, v := range communeCurrent {
+	amounts := []int64{spendingByLevel[0][1]}
+	for i, v := range communeRecurrentSpending {
 		if v > 0 {
-			heads, amounts = append(heads, shortFields[i]), append(amounts, v)
+			heads, amounts = append(heads, shortFieldTitles[i]), append(amounts, v)
 		}
 	}
-	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, levels[4][1])
-	r := random(505)
-	cells := matrix(amounts, len(units), func(row, _ int) float64 {
+	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, spendingByLevel[4][1])
+	r := newRandom(505)
+	cells := allocateMatrix(amounts, len(units), func(row, _ int) float64 {
 		return float64(units[row].people) * (0.85 + 0.3*r.Float64())
 	})
 	t := paper.Table{Size: 11, NumberColumns: true, Columns: []paper.Column{
@@ -183,7 +183,7 @@ func annexCommunes(d *paper.Doc) {
 	s := d.StartTable(t)
 	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
 	for i, u := range units {
-		s.Row(matrixRow(paper.Number(int64(i+1)), u.title(), cells[i], communeNote(u), ""))
+		s.Row(matrixRow(paper.Number(int64(i+1)), u.capitalisedName(), cells[i], communeNote(u), ""))
 	}
 	s.End()
 }

@@ -7,11 +7,11 @@ import (
 	"phonghop/assets/paper"
 )
 
-// makeConclusions writes the notice of the session of October, which the
-// office issues on the Chairman's behalf.
+// makeConclusions writes the notice of conclusions of the October session, which the office issues on the Chairman's
+// behalf.
 func makeConclusions(w io.Writer) error {
-	date := on(time.October, 30)
-	d := paper.New(options("Thông báo số 402/TB-VP kết luận phiên họp tháng 10", date))
+	date := date2026(time.October, 30)
+	d := paper.New(documentOptions("Thông báo số 402/TB-VP kết luận phiên họp tháng 10", date))
 	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"VĂN PHÒNG"},
 		Number: "402/TB-VP", Place: City, Date: date,
@@ -42,8 +42,8 @@ func conclusionsOnEconomy(d *paper.Doc) {
 	d.Section("1. Về tình hình kinh tế - xã hội tháng 10 và 10 tháng năm 2026", 1)
 	d.Texts(
 		"Cơ bản thống nhất với báo cáo của Sở Tài chính và ý kiến của các thành viên. Kinh tế thành phố tiếp tục phục hồi tích cực: chỉ số sản xuất "+
-			"công nghiệp tháng 10 tăng "+paper.Decimal(monthlyIndex[9], 1)+"% so với cùng kỳ; thu ngân sách nhà nước trên địa bàn 10 tháng đạt "+
-			billions(total(ten))+"; giải ngân vốn đầu tư công đạt "+paper.Decimal(disbursed[9], 1)+"% kế hoạch. Tuy nhiên, tiền sử dụng đất thu chậm, "+
+			"công nghiệp tháng 10 tăng "+paper.Decimal(monthlyIndustrialGrowth[9], 1)+"% so với cùng kỳ; thu ngân sách nhà nước trên địa bàn 10 tháng đạt "+
+			formatBillions(total(ten))+"; giải ngân vốn đầu tư công đạt "+paper.Decimal(disbursed[9], 1)+"% kế hoạch. Tuy nhiên, tiền sử dụng đất thu chậm, "+
 			"02 khu đất đấu giá còn vướng quy hoạch phân khu; tỷ lệ hồ sơ đất đai quá hạn ở một số phường còn cao.",
 		"Các cấp, các ngành tập trung hoàn thành các chỉ tiêu năm 2026, trong đó:",
 		"a) Sở Tài chính theo dõi tiến độ giải ngân hằng tuần, trình điều chuyển vốn của các dự án chậm trước ngày 15 tháng 11 năm 2026.",
@@ -67,10 +67,10 @@ func conclusionsOnItems(d *paper.Doc) {
 		"khi thành viên có yêu cầu. Văn phòng UBND thành phố hướng dẫn sử dụng và có phương án dự phòng khi mất điện, mất mạng.")
 }
 
-// makeProgramme writes the draft programme of December as a table.
+// makeProgramme writes the draft work programme for December.
 func makeProgramme(w io.Writer) error {
-	date := on(time.November, 20)
-	opt := options("Dự thảo Chương trình công tác tháng 12 năm 2026", date)
+	date := date2026(time.November, 20)
+	opt := documentOptions("Dự thảo Chương trình công tác tháng 12 năm 2026", date)
 	opt.Landscape, opt.BodySize = true, 13
 	d := paper.New(opt)
 	d.DrawLetterhead(paper.Letterhead{Issuer: cityLines, Symbol: "/CTr-UBND", Place: City, Draft: true})
@@ -101,8 +101,8 @@ func programmeFollowUp(d *paper.Doc) {
 }
 
 func programmeTable(d *paper.Doc) {
-	const keep = 60 // the heading stays with the table's first rows
-	d.EnsureSpace(keep)
+	const minSpace = 60 // keep the heading with the table's first rows
+	d.EnsureSpace(minSpace)
 	d.Section("II. NỘI DUNG TRÌNH ỦY BAN NHÂN DÂN THÀNH PHỐ TRONG THÁNG 12 NĂM 2026", 1)
 	s := d.StartTable(paper.Table{Size: 12, NumberColumns: true, Columns: []paper.Column{
 		{Title: "STT", Width: 11, Align: "C"}, {Title: "Nội dung", Width: 104}, {Title: "Cơ quan trình", Width: 46},

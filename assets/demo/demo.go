@@ -1,10 +1,8 @@
-// Package demo holds a sample meeting: the regular session of November 2026 of
-// the People's Committee of Hải Lam, a city that does not exist, with its
-// people, agenda and documents. Everything in it was invented for the
-// project; no name, figure or place is meant to be a real one.
+// Package demodata holds a sample meeting: the regular November 2026 session of the People's Committee of the
+// fictional city of Hải Lam, with its people, agenda and documents. All names, figures and places are invented.
 //
-// The package depends on no other part of the project: whoever fills a data
-// folder with the sample reads these structs and makes the documents.
+// The package does not depend on the server. Code that fills a data directory with the sample reads these structs and
+// generates the documents.
 package demo
 
 import (
@@ -12,21 +10,21 @@ import (
 	"time"
 )
 
-// The invented city.
+// The fictional city.
 const (
-	// City is the city's name as it stands before a date.
+	// City is the city's name as written in a document's date line.
 	City = "Hải Lam"
-	// Room is the name of the room the meeting takes place in.
+	// Room is the name of the meeting room.
 	Room = "Phòng họp số 1 - UBND thành phố Hải Lam"
 )
 
 // zone is the room's time zone, UTC+7.
 var zone = time.FixedZone("+07", 7*60*60)
 
-// Day is the day of the sample meeting, for which the papers were written.
+// Day is the date of the sample meeting, which the documents refer to.
 var Day = time.Date(2026, time.November, 25, 0, 0, 0, 0, zone)
 
-// Role is a person's function in a meeting.
+// Role is a person's role in a meeting.
 type Role string
 
 // The roles of a meeting.
@@ -38,39 +36,38 @@ const (
 	RoleProjector Role = "projector"
 )
 
-// Person is somebody who can sign in, or the room's projector.
+// Person is a user who can sign in, or the room's projector.
 type Person struct {
-	// Key names the person in this package's other structs: lower case ASCII.
+	// Key identifies the person in this package's other structs. It is lower-case ASCII.
 	Key string
 	// Name, Position and Unit are written as on a name plate; the projector has
 	// neither position nor unit.
 	Name, Position, Unit string
-	// Precedence is the order in lists, from 1, without gaps or doubles.
+	// Precedence is the position in lists, from 1, without gaps or duplicates.
 	Precedence int
-	// Member tells the committee's members, who vote, from the others.
+	// Member is true for committee members, who may vote.
 	Member bool
-	// Role is the person's usual function.
+	// Role is the person's default role.
 	Role Role
-	// PIN is six digits for the demonstration. It is public: a room that is
-	// really used must never keep it.
+	// PIN has six digits. It is public and must never be used in a real room.
 	PIN string
 }
 
-// Kind is what the meeting does with an agenda item.
+// Kind is the purpose of an agenda item.
 type Kind string
 
 // The kinds of agenda items.
 const (
-	KindReport  Kind = "report"  // to hear
-	KindDiscuss Kind = "discuss" // to give opinions
+	KindReport  Kind = "report"  // for information
+	KindDiscuss Kind = "discuss" // for comments
 	KindDecide  Kind = "decide"  // the chair concludes
 	KindVote    Kind = "vote"    // the members vote
 )
 
-// Status is how far a meeting is.
+// Status is the phase of a meeting.
 type Status string
 
-// The states a sample meeting begins in.
+// The initial phases of sample meetings.
 const (
 	StatusDraft     Status = "draft"
 	StatusPublished Status = "published"
@@ -86,17 +83,17 @@ type Ballot struct {
 type Item struct {
 	// Number is the item's number as printed: "1", "2".
 	Number string
-	// Title is the full title; of a restricted item only its audience sees it.
+	// Title is the full title. For a restricted item only its audience sees it.
 	Title string
 	// NeutralTitle is what everybody else sees; empty unless Restricted.
 	NeutralTitle string
 	Kind         Kind
-	// Unit prepares the item; Reporter is the key of who presents it.
+	// Unit is the agency that prepares the item. Reporter is the key of its presenter.
 	Unit, Reporter string
-	// Minutes is the planned time.
+	// Minutes is the planned duration.
 	Minutes int
-	// Restricted items are for the members and the secretaries named to the
-	// meeting, and for the guests of the item, of which a personnel item has none.
+	// Restricted items are visible only to members, the meeting's secretaries and the item's guests. A personnel item
+	// has no guests.
 	Restricted bool
 	// Guests are the keys of the people invited for this item.
 	Guests []string
@@ -106,9 +103,9 @@ type Item struct {
 	Ballot *Ballot
 }
 
-// Participant is a person's function in one meeting.
+// Participant is a person's role in one meeting.
 type Participant struct {
-	Person string // key
+	Person string // a Person.Key
 	Role   Role
 }
 
@@ -117,26 +114,25 @@ type Meeting struct {
 	Key, Title, Place string
 	Start             time.Time
 	Status            Status
-	// Unit holds the meeting.
+	// Unit is the agency that holds the meeting.
 	Unit string
-	// Participants are in order of precedence; exactly one presides.
+	// Participants are in order of precedence. Exactly one is the chair.
 	Participants []Participant
 	Items        []Item
 }
 
-// Document is a PDF file that the package can make.
+// Document is a PDF file that the package can generate.
 type Document struct {
-	// Key names the document in Item.Documents: lower case ASCII and hyphens.
+	// Key identifies the document in Item.Documents. It has lower-case ASCII letters and hyphens.
 	Key string
-	// FileName is how an office would call the file, with accents.
+	// FileName is a realistic file name, with diacritics.
 	FileName string
-	// Title is what a list shows.
+	// Title is shown in lists.
 	Title string
-	// Kind is the kind of paper: "Tờ trình", "Báo cáo", ...
+	// Kind is the document type: "Tờ trình", "Báo cáo", ...
 	Kind string
 	// Restricted documents belong to a restricted item only.
 	Restricted bool
-	// Make writes the PDF, the same bytes each time. It may run at the same time
-	// as other documents' Make.
+	// Make writes the PDF deterministically. It may run concurrently with Make of other documents.
 	Make func(io.Writer) error
 }

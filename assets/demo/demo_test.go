@@ -44,7 +44,7 @@ func TestPeople(t *testing.T) {
 			t.Errorf("%s: key, name or PIN is used twice", p.Name)
 		}
 		keys[p.Key], names[p.Name], pins[p.PIN] = true, true, true
-		if !regexp.MustCompile(`^\d{6}$`).MatchString(p.PIN) || trivial(p.PIN) {
+		if !regexp.MustCompile(`^\d{6}$`).MatchString(p.PIN) || isTrivialPIN(p.PIN) {
 			t.Errorf("%s has the PIN %q", p.Name, p.PIN)
 		}
 		if p.Role != demo.RoleProjector && (p.Position == "" || p.Unit == "") {
@@ -60,8 +60,8 @@ func TestPeople(t *testing.T) {
 	}
 }
 
-// trivial tells PINs of few different digits or in a row.
-func trivial(pin string) bool {
+// isTrivialPIN reports whether a PIN has few distinct digits or is a sequence.
+func isTrivialPIN(pin string) bool {
 	digits := map[rune]bool{}
 	for _, r := range pin {
 		digits[r] = true
@@ -151,8 +151,8 @@ func TestRegularMeeting(t *testing.T) {
 	}
 }
 
-// made keeps the documents of the tests: they are made once.
-var made = sync.OnceValues(func() (map[string][]byte, error) {
+// generatedDocuments generates the documents once for all tests.
+var generatedDocuments = sync.OnceValues(func() (map[string][]byte, error) {
 	out := map[string][]byte{}
 	for _, d := range demo.Documents() {
 		var b bytes.Buffer
@@ -167,12 +167,12 @@ var made = sync.OnceValues(func() (map[string][]byte, error) {
 var pageObject = regexp.MustCompile(`/Type /Page\n`)
 
 func TestDocumentsBuild(t *testing.T) {
-	limits := map[string][2]int{ // pages at least and at most
+	limits := map[string][2]int{ // minimum and maximum page count
 		demo.DocReport: {60, 90}, demo.DocSlides: {10, 15}, demo.DocSubmission: {6, 9}, demo.DocResolution: {2, 5},
 		demo.DocAnnex: {8, 14}, demo.DocProjects: {300, 300}, demo.DocPlanning: {2, 4}, demo.DocMap: {1, 1}, demo.DocScan: {2, 3},
 		demo.DocPersonnel: {2, 3}, demo.DocConclusions: {2, 3}, demo.DocProgramme: {2, 4},
 	}
-	files, err := made()
+	files, err := generatedDocuments()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +193,7 @@ func TestDocumentsBuild(t *testing.T) {
 }
 
 func TestLongDocumentsHaveOutlines(t *testing.T) {
-	files, err := made()
+	files, err := generatedDocuments()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -204,8 +204,8 @@ func TestLongDocumentsHaveOutlines(t *testing.T) {
 	}
 }
 
-func TestDocumentsAreTheSameEachTime(t *testing.T) {
-	files, err := made()
+func TestDocumentsAreDeterministic(t *testing.T) {
+	files, err := generatedDocuments()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,34 +8,34 @@ import (
 )
 
 func TestBudgetBalances(t *testing.T) {
-	s, r := sum(spending), sum(localRevenue)
-	if s.plan != r.plan || s.real26 != r.real26 || s.plan26 != r.plan26 {
+	s, r := sumLines(spending), sumLines(localRevenue)
+	if s.budget2027 != r.budget2027 || s.expected2026 != r.expected2026 || s.budget2026 != r.budget2026 {
 		t.Errorf("spending %v does not equal revenue %v", s, r)
 	}
-	if got := sum(invest); got.plan != spending[0].plan || got.real26 != spending[0].real26 || got.plan26 != spending[0].plan26 {
+	if got := sumLines(investmentSpending); got.budget2027 != spending[0].budget2027 || got.expected2026 != spending[0].expected2026 || got.budget2026 != spending[0].budget2026 {
 		t.Errorf("the sources of investment make %v, want %v", got, spending[0])
 	}
-	if got := sum(current); got.plan != spending[1].plan || got.real26 != spending[1].real26 || got.plan26 != spending[1].plan26 {
+	if got := sumLines(recurrentSpending); got.budget2027 != spending[1].budget2027 || got.expected2026 != spending[1].expected2026 || got.budget2026 != spending[1].budget2026 {
 		t.Errorf("the fields of current spending make %v, want %v", got, spending[1])
 	}
-	for i, l := range levels {
-		if l[0]+l[1] != spending[i].plan {
-			t.Errorf("%s: the levels make %d, want %d", spending[i].name, l[0]+l[1], spending[i].plan)
+	for i, l := range spendingByLevel {
+		if l[0]+l[1] != spending[i].budget2027 {
+			t.Errorf("%s: the levels make %d, want %d", spending[i].name, l[0]+l[1], spending[i].budget2027)
 		}
 	}
 	var local int64
-	for _, v := range communeCurrent {
+	for _, v := range communeRecurrentSpending {
 		local += v
 	}
-	if local != levels[1][1] {
-		t.Errorf("current spending of the communes makes %d, want %d", local, levels[1][1])
+	if local != spendingByLevel[1][1] {
+		t.Errorf("current spending of the communes makes %d, want %d", local, spendingByLevel[1][1])
 	}
 }
 
 func TestProjectsUseTheWholePlan(t *testing.T) {
 	for level, groups := range [][][]project{cityList(), localList()} {
-		_, price, spent, plan := added(groups...)
-		if want := levels[0][level] * million; plan != want {
+		_, price, spent, plan := sumProjects(groups...)
+		if want := spendingByLevel[0][level] * millionsPerBillion; plan != want {
 			t.Errorf("level %d: plans make %d, want %d", level, plan, want)
 		}
 		for _, list := range groups {
@@ -58,8 +58,8 @@ func TestCommunes(t *testing.T) {
 		names[c.name] = true
 		people += c.people
 	}
-	if len(names) != 62 || people != populationAll {
-		t.Errorf("%d names, %d people; want 62 and %d", len(names), people, int64(populationAll))
+	if len(names) != 62 || people != population {
+		t.Errorf("%d names, %d people; want 62 and %d", len(names), people, int64(population))
 	}
 }
 
@@ -77,7 +77,7 @@ func TestPlanAreas(t *testing.T) {
 	}
 }
 
-func TestApportionKeepsTheWhole(t *testing.T) {
+func TestApportionSumsToTotal(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		whole := rapid.Int64Range(0, 50_000_000).Draw(t, "whole")
 		weights := rapid.SliceOfN(rapid.Float64Range(0.01, 1000), 1, 80).Draw(t, "weights")

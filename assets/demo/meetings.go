@@ -2,16 +2,15 @@ package demo
 
 import "time"
 
-// Meetings returns the sample's meetings: the regular session on the given day
-// at 08:00 (UTC+7), ready to be opened, and a small one a week later that is
-// still being prepared. Only the date of day counts, in its own zone.
+// Meetings returns the sample meetings: the regular session on day at 08:00 (UTC+7), ready to be opened, and a small
+// draft meeting a week later. Only the date of day, in its own zone, is used.
 func Meetings(day time.Time) []Meeting {
 	y, m, d := day.Date()
 	start := time.Date(y, m, d, 8, 0, 0, 0, zone)
-	return []Meeting{regular(start), lunarNewYear(start.AddDate(0, 0, 7).Add(6 * time.Hour))}
+	return []Meeting{regularMeeting(start), lunarNewYearMeeting(start.AddDate(0, 0, 7).Add(6 * time.Hour))}
 }
 
-func regular(start time.Time) Meeting {
+func regularMeeting(start time.Time) Meeting {
 	var participants []Participant
 	for _, p := range People() {
 		participants = append(participants, Participant{p.Key, p.Role})
@@ -97,9 +96,9 @@ func itemProgramme() Item {
 	}
 }
 
-// lunarNewYear is the meeting of the week after, as its secretary left it
-// yesterday: two items, nobody invited beyond the departments, no papers yet.
-func lunarNewYear(start time.Time) Meeting {
+// lunarNewYearMeeting returns next week's draft meeting: two items, only department participants, and no documents
+// yet.
+func lunarNewYearMeeting(start time.Time) Meeting {
 	roles := map[string]Role{
 		"ngan": RoleChair, "dinh": RoleDelegate, "quyen": RoleDelegate, "chan": RoleDelegate,
 		"uyen": RoleDelegate, "trach": RoleDelegate, "van": RoleSecretary, "projector": RoleProjector,

@@ -1,6 +1,6 @@
 package demo
 
-// Units as they are called in 2026, after the departments were merged.
+// Agency names as of 2026, after the departments were merged.
 const (
 	unitCommittee = "UBND thành phố Hải Lam"
 	unitOffice    = "Văn phòng UBND thành phố"
@@ -73,7 +73,7 @@ func People() []Person {
 	return all
 }
 
-// nameOf returns the name behind a key of this package.
+// nameOf returns the name of the person with a key, or "".
 func nameOf(key string) string {
 	for _, p := range People() {
 		if p.Key == key {

@@ -7,11 +7,10 @@ import (
 	"phonghop/assets/paper"
 )
 
-// makePersonnel writes the submission of the restricted item. The candidate is
-// invented, like everybody here.
+// makePersonnel writes the submission for the restricted item. The candidate is fictional.
 func makePersonnel(w io.Writer) error {
-	date := on(time.November, 19)
-	d := paper.New(options("Tờ trình số 96/TTr-SNV về nhân sự", date))
+	date := date2026(time.November, 19)
+	d := paper.New(documentOptions("Tờ trình số 96/TTr-SNV về nhân sự", date))
 	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ NỘI VỤ"},
 		Number: "96/TTr-SNV", Place: City, Date: date,

@@ -2,9 +2,8 @@ package demo
 
 import "math"
 
-// The plan's geometry, in metres: u runs along the river from west to east, v
-// away from it to the south. A block's area on the map, in the tables and in
-// the submission comes from the same polygons.
+// The geometry of the plan, in metres: u runs along the river from west to east and v runs south from it. The map, the
+// tables and the submission all take areas from the same polygons.
 
 type point struct{ x, y float64 }
 
@@ -14,8 +13,7 @@ type landUse struct {
 	r, g, b    int
 }
 
-// landUses are the rows of the table of land use; roads come last and are what
-// the blocks leave over.
+// landUses are the rows of the land use table. Roads come last and take the area that the blocks leave.
 var landUses = []landUse{
 	{'o', "OM", "Đất nhóm nhà ở mới", 255, 226, 132},
 	{'c', "OC", "Đất nhóm nhà ở hiện trạng, chỉnh trang", 250, 202, 122},
@@ -33,8 +31,7 @@ const (
 	siteDepth  = 1000.0
 )
 
-// Bands between streets, from the river to the south, and what stands in them
-// from west to east.
+// Bands between streets, from the river southwards, and their land uses from west to east.
 var (
 	bands = [][2]float64{{68, 168}, {180, 300}, {324, 454}, {466, 596}, {612, 752}, {764, 1000}}
 	uses  = []string{"thoxohhoxt", "oogoxyoogo", "oocoxoooco", "ccgoxohgok", "ccooxoyooo", "hhhtxthhhk"}
@@ -45,7 +42,7 @@ var (
 
 const parkDepth = 52.0 // of the park along the river
 
-// block is a piece of land inside streets.
+// block is a piece of land bounded by streets.
 type block struct {
 	use            int // index into landUses
 	name           string
@@ -60,13 +57,13 @@ type plan struct {
 	total  float64
 }
 
-// place puts (u, v) onto the ground: the bank's curve fades towards the south.
-func place(u, v float64) point {
+// toGround converts plan coordinates to the ground. The curve of the river bank fades towards the south.
+func toGround(u, v float64) point {
 	bank := 34*math.Sin(u/255+0.4) + 18*math.Sin(u/102+1.3)
 	return point{u + 16*math.Sin(v/310), v + bank*(1-v/siteDepth)}
 }
 
-// outline follows the edges of a rectangle of (u, v) on the ground.
+// outline returns the ground polygon of a rectangle in plan coordinates.
 func outline(u0, u1, v0, v1 float64) []point {
 	const step = 12.0
 	var ring []point
@@ -74,7 +71,7 @@ func outline(u0, u1, v0, v1 float64) []point {
 		n := int(math.Max(math.Abs(ub-ua), math.Abs(vb-va))/step) + 1
 		for i := range n {
 			t := float64(i) / float64(n)
-			ring = append(ring, place(ua+(ub-ua)*t, va+(vb-va)*t))
+			ring = append(ring, toGround(ua+(ub-ua)*t, va+(vb-va)*t))
 		}
 	}
 	edge(u0, v0, u1, v0)

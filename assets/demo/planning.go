@@ -7,11 +7,10 @@ import (
 	"phonghop/assets/paper"
 )
 
-// makePlanning writes the building department's submission of the plan; its
-// areas are those measured on the map.
+// makePlanning writes the construction department's submission of the zoning plan, with the areas measured on the map.
 func makePlanning(w io.Writer) error {
-	date := on(time.November, 19)
-	d := paper.New(options("Tờ trình số 48/TTr-SXD về đồ án quy hoạch phân khu", date))
+	date := date2026(time.November, 19)
+	d := paper.New(documentOptions("Tờ trình số 48/TTr-SXD về đồ án quy hoạch phân khu", date))
 	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ XÂY DỰNG"},
 		Number: "48/TTr-SXD", Place: City, Date: date,
@@ -41,17 +40,17 @@ func planningContent(d *paper.Doc, p plan) {
 	d.Section("1. Phạm vi, quy mô", 1)
 	d.Texts(
 		"Khu vực lập quy hoạch thuộc địa giới hành chính phường Vọng Hải và phường Bến Lam; phía Bắc giáp sông Lam Giang, phía Nam giáp đường Trần Lãm, "+
-			"phía Đông giáp kênh Sậy, phía Tây giáp đường Bến Cũ. Diện tích lập quy hoạch là "+hectares(p.total)+" ha; quy mô dân số đến năm 2035 khoảng 21.000 người.",
+			"phía Đông giáp kênh Sậy, phía Tây giáp đường Bến Cũ. Diện tích lập quy hoạch là "+formatHectares(p.total)+" ha; quy mô dân số đến năm 2035 khoảng 21.000 người.",
 		"Tính chất: khu đô thị dịch vụ, thương mại và nhà ở sinh thái ven sông, gắn với hành lang thoát lũ và không gian công cộng liên tục dọc bờ sông.",
 	)
 	d.Section("2. Cơ cấu sử dụng đất", 1)
 	var rows []paper.Row
 	for i, u := range landUses {
 		rows = append(rows, paper.Row{Cells: []string{
-			paper.Number(int64(i + 1)), u.code, u.name, hectares(p.area[i]), paper.Decimal(p.area[i]*100/p.total, 1),
+			paper.Number(int64(i + 1)), u.code, u.name, formatHectares(p.area[i]), paper.Decimal(p.area[i]*100/p.total, 1),
 		}})
 	}
-	rows = append(rows, paper.Row{Style: "B", Fill: paper.GroupFill(), Cells: []string{"", "", "Tổng cộng", hectares(p.total), "100,0"}})
+	rows = append(rows, paper.Row{Style: "B", Fill: paper.GroupFill(), Cells: []string{"", "", "Tổng cộng", formatHectares(p.total), "100,0"}})
 	d.DrawTable(paper.Table{Size: 12.5, Columns: []paper.Column{
 		{Title: "STT", Width: 12, Align: "C"}, {Title: "Ký hiệu", Width: 20, Align: "C"}, {Title: "Loại đất", Width: 80},
 		{Title: "Diện tích (ha)", Width: 28, Align: "R"}, {Title: "Tỷ lệ (%)", Width: 22, Align: "R"},
@@ -80,5 +79,5 @@ func planningOpinions(d *paper.Doc) {
 	d.Text("Kính đề nghị " + committee + " cho ý kiến về đồ án để Sở Xây dựng hoàn thiện, thẩm định và trình phê duyệt trong tháng 12 năm 2026./.")
 }
 
-// hectares writes an area of square metres.
-func hectares(squareMetres float64) string { return paper.Decimal(squareMetres/10000, 2) }
+// formatHectares formats square metres as hectares.
+func formatHectares(squareMetres float64) string { return paper.Decimal(squareMetres/10000, 2) }

@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	cityProjects    = 1210 // that the city runs
-	communeProjects = 26   // of each ward or commune, at least
+	cityProjects    = 1210 // number run by the city
+	communeProjects = 26   // minimum per ward or commune
 )
 
-// makeProjects writes the long list of projects: a cover with the sums, then
-// the city's projects by sector and the others by ward and commune.
+// makeProjects writes the long project list: a cover with totals, the city's projects by sector, and the others by
+// ward and commune.
 func makeProjects(w io.Writer) error {
-	opt := options("Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027", on(time.November, 18))
+	opt := documentOptions("Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027", date2026(time.November, 18))
 	opt.Landscape, opt.BodySize = true, 13
 	opt.Margins = [4]float64{20, 15, 15, 20}
 	d := paper.New(opt)
@@ -36,16 +36,15 @@ func makeProjects(w io.Writer) error {
 	d.Bookmark("B. Dự án do phường, xã, đặc khu quản lý", 0)
 	s.Row(groupRow("B", "DỰ ÁN DO PHƯỜNG, XÃ, ĐẶC KHU QUẢN LÝ", local...))
 	for i, list := range local {
-		number = projectRows(d, s, paper.Number(int64(i+1)), units[i].title(), list, number)
+		number = projectRows(d, s, paper.Number(int64(i+1)), units[i].capitalisedName(), list, number)
 	}
 	s.Row(groupRow("", "TỔNG CỘNG", append(append([][]project{}, city...), local...)...))
 	return d.Write(w)
 }
 
-// cityList invents the city's projects by sector; their plans of 2027 add up
-// to the city's investment exactly.
+// cityList generates the city's projects by sector. Their 2027 allocations add up exactly to the city's investment.
 func cityList() [][]project {
-	r := random(1100)
+	r := newRandom(1100)
 	units := communes()
 	var all []project
 	var weight []float64
@@ -58,17 +57,17 @@ func cityList() [][]project {
 		n := int(cityProjects * s.weight / shareAll)
 		counts = append(counts, n)
 		for range n {
-			p, w := draft(r, pick(r, s.works), pick(r, units))
+			p, w := draftProject(r, pick(r, s.works), pick(r, units))
 			p.owner = pick(r, owners[s.name])
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
-	return grouped(r, all, weight, counts, levels[0][0], "TP")
+	return priceAndGroup(r, all, weight, counts, spendingByLevel[0][0], "TP")
 }
 
-// localList invents the projects of the wards and communes.
+// localList generates the projects of the wards and communes.
 func localList() [][]project {
-	r := random(6200)
+	r := newRandom(6200)
 	var all []project
 	var weight []float64
 	var counts []int
@@ -76,19 +75,19 @@ func localList() [][]project {
 		n := communeProjects + r.IntN(3)
 		counts = append(counts, n)
 		for range n {
-			p, w := draft(r, pick(r, communeWorks), u)
-			p.owner = "UBND " + u.full()
+			p, w := draftProject(r, pick(r, communeWorks), u)
+			p.owner = "UBND " + u.fullName()
 			all, weight = append(all, p), append(weight, w)
 		}
 	}
-	return grouped(r, all, weight, counts, levels[0][1], "CX")
+	return priceAndGroup(r, all, weight, counts, spendingByLevel[0][1], "CX")
 }
 
-// grouped prices the projects and cuts them into groups; amount is in billions.
-func grouped(r *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
-	plans := apportion(amount*million/10, weight)
+// priceAndGroup prices the projects and splits them into groups. amount is in billions.
+func priceAndGroup(r *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
+	plans := apportion(amount*millionsPerBillion/10, weight)
 	for i := range all {
-		all[i] = priced(r, all[i], plans[i]*10)
+		all[i] = withAmounts(r, all[i], plans[i]*10)
 		all[i].code = fmt.Sprintf("%s27.%04d", prefix, i+1)
 	}
 	var groups [][]project
@@ -103,8 +102,8 @@ func roman(n int) string {
 	return []string{"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X"}[n]
 }
 
-// added sums the amounts of lists of projects.
-func added(lists ...[]project) (count int, price, spent, plan int64) {
+// sumProjects returns the count and the totals of lists of projects.
+func sumProjects(lists ...[]project) (count int, price, spent, plan int64) {
 	for _, list := range lists {
 		count += len(list)
 		for _, p := range list {
@@ -124,7 +123,7 @@ func projectsTable() paper.Table {
 }
 
 func groupRow(number, name string, lists ...[]project) paper.Row {
-	count, price, spent, plan := added(lists...)
+	count, price, spent, plan := sumProjects(lists...)
 	return paper.Row{Style: "B", Fill: paper.GroupFill(), Cells: []string{
 		number, "", name + " (" + paper.Number(int64(count)) + " dự án)", "", "", "", "", paper.Number(price), paper.Number(spent), paper.Number(plan),
 	}}
@@ -133,22 +132,22 @@ func groupRow(number, name string, lists ...[]project) paper.Row {
 // projectRows writes a group and returns the number of its last project.
 func projectRows(d *paper.Doc, s *paper.TableWriter, mark, name string, list []project, number int) int {
 	row := groupRow(mark, name, list)
-	const keep = 45 // a group's row stays with its first projects
-	s.EnsureSpace(keep)
+	const minSpace = 45 // keep a group's row with its first projects
+	s.EnsureSpace(minSpace)
 	d.Bookmark(mark+". "+name, 1)
 	s.Row(row)
 	for _, p := range list {
 		number++
 		s.Row(paper.Row{Cells: []string{
 			paper.Number(int64(number)), p.code, p.name, p.place, p.owner, p.size, p.years,
-			paper.Number(p.price), dash(p.spent), paper.Number(p.plan),
+			paper.Number(p.price), numberOrDash(p.spent), paper.Number(p.plan),
 		}})
 	}
 	return number
 }
 
 func projectsCover(d *paper.Doc, city, local [][]project) {
-	d.DrawLetterhead(paper.Letterhead{Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: City, Date: on(time.November, 18)})
+	d.DrawLetterhead(paper.Letterhead{Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"}, Number: "13/DM-STC", Place: City, Date: date2026(time.November, 18)})
 	d.Bookmark("Tổng hợp", 0)
 	d.Title("DANH MỤC CÔNG TRÌNH, DỰ ÁN", "Sử dụng vốn đầu tư công năm 2027 của thành phố Hải Lam")
 	unitNote(d, "triệu đồng")
@@ -158,7 +157,7 @@ func projectsCover(d *paper.Doc, city, local [][]project) {
 		{Title: "Kế hoạch năm 2027", Width: 36, Align: "R"},
 	}})
 	row := func(mark, name, style string, lists ...[]project) {
-		count, price, spent, plan := added(lists...)
+		count, price, spent, plan := sumProjects(lists...)
 		r := paper.Row{Style: style, Cells: []string{
 			mark, name, paper.Number(int64(count)), paper.Number(price), paper.Number(spent), paper.Number(plan),
 		}}
@@ -176,16 +175,16 @@ func projectsCover(d *paper.Doc, city, local [][]project) {
 	s.End()
 }
 
-// span writes years without the dots of numbers: "2026 - 2028", or "2027".
-func span(begin, end int) string {
+// formatYears formats years without thousands separators: "2026 - 2028" or "2027".
+func formatYears(begin, end int) string {
 	if begin == end {
 		return strconv.Itoa(begin)
 	}
 	return strconv.Itoa(begin) + " - " + strconv.Itoa(end)
 }
 
-// dash writes zero as a dash.
-func dash(v int64) string {
+// numberOrDash formats zero as a dash.
+func numberOrDash(v int64) string {
 	if v == 0 {
 		return "-"
 	}

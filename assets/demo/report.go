@@ -10,8 +10,8 @@ import (
 // makeReport writes the monthly report: text, charts and tables, and an annex
 // with a page or so for every ward and commune.
 func makeReport(w io.Writer) error {
-	date := on(time.November, 20)
-	d := paper.New(options("Báo cáo số 215/BC-STC về kinh tế - xã hội 11 tháng năm 2026", date))
+	date := date2026(time.November, 20)
+	d := paper.New(documentOptions("Báo cáo số 215/BC-STC về kinh tế - xã hội 11 tháng năm 2026", date))
 	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"},
 		Number: "215/BC-STC", Place: City, Date: date,
@@ -38,7 +38,7 @@ func makeReport(w io.Writer) error {
 	return d.Write(w)
 }
 
-// section is a heading with its paragraphs and what may follow them.
+// section is a heading with its paragraphs and an optional chart or table.
 type section struct {
 	title string
 	text  []string
@@ -67,21 +67,21 @@ func chartGrowth(d *paper.Doc) {
 		Series: []paper.Series{series("Tốc độ tăng GRDP", 0, growth)},
 	})
 	d.Space(4)
-	d.PieChart("Biểu đồ 2. Cơ cấu kinh tế năm 2026 (ước)", "tỷ đồng", structure(), 11)
+	d.PieChart("Biểu đồ 2. Cơ cấu kinh tế năm 2026 (ước)", "tỷ đồng", grossProductBySector(), 11)
 }
 
-// structure splits the product of 2026: shares of 5,8; 44,6; 41,9; 7,7 per cent.
-func structure() []paper.Slice {
+// grossProductBySector splits the 2026 GRDP into shares of 5.8, 44.6, 41.9 and 7.7 per cent.
+func grossProductBySector() []paper.Slice {
 	return []paper.Slice{
-		{Name: "Nông, lâm nghiệp, thủy sản", Value: outputTotal * 0.058}, {Name: "Công nghiệp, xây dựng", Value: outputTotal * 0.446},
-		{Name: "Dịch vụ", Value: outputTotal * 0.419}, {Name: "Thuế sản phẩm trừ trợ cấp", Value: outputTotal * 0.077},
+		{Name: "Nông, lâm nghiệp, thủy sản", Value: grossProduct * 0.058}, {Name: "Công nghiệp, xây dựng", Value: grossProduct * 0.446},
+		{Name: "Dịch vụ", Value: grossProduct * 0.419}, {Name: "Thuế sản phẩm trừ trợ cấp", Value: grossProduct * 0.077},
 	}
 }
 
 func chartIndex(d *paper.Doc) {
 	d.LineChart(paper.Chart{
 		Title: "Biểu đồ 3. Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", Unit: "%", Labels: months, Digits: 1, ShowValues: true, AxisMin: 6,
-		Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndex)},
+		Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndustrialGrowth)},
 	})
 }
 
@@ -102,7 +102,7 @@ func chartTrade(d *paper.Doc) {
 func chartTourism(d *paper.Doc) {
 	d.LineChart(paper.Chart{
 		Title: "Biểu đồ 6. Lượt khách du lịch theo tháng", Unit: "nghìn lượt", Labels: months, ShowValues: true,
-		Series: []paper.Series{series("Lượt khách", 5, monthlyGuests)},
+		Series: []paper.Series{series("Lượt khách", 5, monthlyTourists)},
 	})
 }
 
@@ -113,8 +113,8 @@ func chartRevenue(d *paper.Doc) {
 	})
 	d.Space(4)
 	var slices []paper.Slice
-	for _, l := range current {
-		slices = append(slices, paper.Slice{Name: l.name, Value: float64(l.real26)})
+	for _, l := range recurrentSpending {
+		slices = append(slices, paper.Slice{Name: l.name, Value: float64(l.expected2026)})
 	}
 	d.PieChart("Biểu đồ 8. Cơ cấu chi thường xuyên năm 2026 (ước, tỷ đồng)", "", slices, 9)
 }

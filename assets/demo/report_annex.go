@@ -6,7 +6,7 @@ import (
 	"phonghop/assets/paper"
 )
 
-// reportTables sets the tables of the first annex.
+// reportTables writes the tables of the first annex.
 func reportTables(d *paper.Doc) {
 	d.CenterTitle(0, "PHỤ LỤC I", "MỘT SỐ CHỈ TIÊU CHỦ YẾU")
 	unitNote(d, "như ghi trong bảng")
@@ -14,10 +14,10 @@ func reportTables(d *paper.Doc) {
 		{Title: "STT", Width: 12, Align: "C"}, {Title: "Chỉ tiêu", Width: 74}, {Title: "Đơn vị", Width: 26, Align: "C"},
 		{Title: "11 tháng năm 2026", Width: 30, Align: "R"}, {Title: "So với cùng kỳ", Width: 26, Align: "R"},
 	}}, indicatorRows())
-	all := sum(append([]line{customs}, domestic...))
+	all := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
 	d.CenterTitle(1, "Bảng 2. Thu ngân sách nhà nước trên địa bàn")
 	unitNote(d, "tỷ đồng")
-	d.DrawTable(budgetTable(12), append([]paper.Row{budgetRow("", named("TỔNG THU", all), "B")}, append(budgetRows(domestic), budgetRow("13", customs, ""))...))
+	d.DrawTable(budgetTable(12), append([]paper.Row{budgetRow("", withName("TỔNG THU", all), "B")}, append(budgetRows(domesticRevenue), budgetRow("13", customsRevenue, ""))...))
 	d.CenterTitle(1, "Bảng 3. Kết quả theo tháng")
 	s := d.StartTable(paper.Table{Size: 12, Zebra: true, Columns: []paper.Column{
 		{Title: "Tháng", Width: 16, Align: "C"}, {Title: "Thu ngân sách (tỷ đồng)", Width: 26, Align: "R"}, {Title: "Bán lẻ, dịch vụ (tỷ đồng)", Width: 26, Align: "R"},
@@ -27,12 +27,12 @@ func reportTables(d *paper.Doc) {
 	for i, m := range months {
 		s.Row(paper.Row{Cells: []string{
 			m, paper.Decimal(monthlyRevenue[i], 0), paper.Decimal(monthlyRetail[i], 0), paper.Decimal(monthlyExport[i], 0),
-			paper.Decimal(monthlyGuests[i], 0), paper.Decimal(monthlyIndex[i], 1), paper.Decimal(disbursed[i], 1),
+			paper.Decimal(monthlyTourists[i], 0), paper.Decimal(monthlyIndustrialGrowth[i], 1), paper.Decimal(disbursed[i], 1),
 		}})
 	}
 	s.Row(paper.Row{Style: "B", Fill: paper.GroupFill(), Cells: []string{
 		"Cộng", paper.Number(total(monthlyRevenue)), paper.Number(total(monthlyRetail)), paper.Number(total(monthlyExport)),
-		paper.Number(total(monthlyGuests)), paper.Decimal(indexEleven, 1), paper.Decimal(disbursed[10], 1),
+		paper.Number(total(monthlyTourists)), paper.Decimal(industrialGrowth, 1), paper.Decimal(disbursed[10], 1),
 	}})
 	s.End()
 }
@@ -41,16 +41,16 @@ func indicatorRows() []paper.Row {
 	var rows []paper.Row
 	for i, r := range [][4]string{
 		{"Tốc độ tăng GRDP (ước cả năm)", "%", paper.Decimal(growth[5], 1), "-"},
-		{"Chỉ số sản xuất công nghiệp", "%", paper.Decimal(indexEleven, 1), "tăng 1,3 điểm"},
+		{"Chỉ số sản xuất công nghiệp", "%", paper.Decimal(industrialGrowth, 1), "tăng 1,3 điểm"},
 		{"Tổng mức bán lẻ và doanh thu dịch vụ", "tỷ đồng", paper.Number(total(monthlyRetail)), "112,6%"},
 		{"Kim ngạch xuất khẩu", "triệu USD", paper.Number(total(monthlyExport)), "114,3%"},
 		{"Kim ngạch nhập khẩu", "triệu USD", paper.Number(total(monthlyImport)), "111,8%"},
-		{"Lượt khách du lịch", "nghìn lượt", paper.Number(total(monthlyGuests)), "118,2%"},
+		{"Lượt khách du lịch", "nghìn lượt", paper.Number(total(monthlyTourists)), "118,2%"},
 		{"Thu ngân sách nhà nước trên địa bàn", "tỷ đồng", paper.Number(total(monthlyRevenue)), "109,4%"},
-		{"Giải ngân vốn đầu tư công (đến ngày 20/11)", "tỷ đồng", paper.Number(invested), "tăng 6,3 điểm"},
+		{"Giải ngân vốn đầu tư công (đến ngày 20/11)", "tỷ đồng", paper.Number(investmentDisbursed), "tăng 6,3 điểm"},
 		{"Doanh nghiệp thành lập mới", "doanh nghiệp", paper.Number(newCompanies), "115,8%"},
 		{"Vốn đầu tư trực tiếp nước ngoài", "triệu USD", paper.Number(foreignCapital), "121,0%"},
-		{"Dân số trung bình", "người", paper.Number(populationAll), "101,2%"},
+		{"Dân số trung bình", "người", paper.Number(population), "101,2%"},
 		{"Tỷ lệ bao phủ bảo hiểm y tế", "%", "96,1", "tăng 0,6 điểm"},
 		{"Tỷ lệ hồ sơ trực tuyến toàn trình", "%", "81,3", "tăng 12,5 điểm"},
 	} {
@@ -59,23 +59,23 @@ func indicatorRows() []paper.Row {
 	return rows
 }
 
-// local are a ward's figures of the report.
-type local struct {
+// communeFigures holds one commune's figures for the report.
+type communeFigures struct {
 	unit                       commune
 	revenue, plan              int64 // millions
 	files, late                int64
 	households, shops, percent int64
 }
 
-// locals invents the figures of all units; revenue adds up to what they share.
-func locals() []local {
-	const sharedRevenue = 3_864_500 // millions, part of the revenue shared with the lower level
-	r := random(1126)
+// allCommuneFigures generates the figures of all communes. Their revenue adds up to the shared revenue.
+func allCommuneFigures() []communeFigures {
+	const sharedRevenue = 3_864_500 // millions: the revenue shared with the commune level
+	r := newRandom(1126)
 	units := communes()
 	revenue := apportion(sharedRevenue/10, weights(units))
-	out := make([]local, len(units))
+	out := make([]communeFigures, len(units))
 	for i, u := range units {
-		l := local{unit: u, revenue: revenue[i] * 10, files: u.people/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
+		l := communeFigures{unit: u, revenue: revenue[i] * 10, files: u.people/2 + int64(r.IntN(3000)), percent: 62 + int64(r.IntN(35))}
 		l.plan = l.revenue * 1000 / int64(880+r.IntN(190)) / 10 * 10
 		l.late = l.files * int64(8+r.IntN(50)) / 1000
 		l.households, l.shops = u.people*10/37, u.people/int64(16+r.IntN(14))
@@ -87,14 +87,14 @@ func locals() []local {
 // reportCommunes writes the second annex: a page for each unit.
 func reportCommunes(d *paper.Doc) {
 	d.CenterTitle(0, "PHỤ LỤC II", "TÌNH HÌNH TẠI CÁC PHƯỜNG, XÃ, ĐẶC KHU")
-	r := random(3031)
-	for i, l := range locals() {
+	r := newRandom(3031)
+	for i, l := range allCommuneFigures() {
 		communePage(d, r, i+1, l)
 	}
 }
 
 var (
-	themes = []string{
+	themeTexts = []string{
 		"UBND %s đã tập trung chỉ đạo chỉnh trang các tuyến đường chính, xử lý dứt điểm tình trạng lấn chiếm vỉa hè và vận động các hộ kinh doanh ký cam kết giữ gìn trật tự đô thị.",
 		"Công tác giải phóng mặt bằng tại %s có chuyển biến rõ nét; phần lớn các hộ đã nhận tiền và bàn giao đất, các trường hợp còn lại đang được vận động, giải thích chính sách.",
 		"Trong tháng, %s đã tổ chức các buổi đối thoại với Nhân dân về môi trường, thoát nước và an toàn giao thông; ý kiến được phân công giải quyết và thông báo kết quả công khai.",
@@ -102,7 +102,7 @@ var (
 		"Hoạt động thương mại, dịch vụ trên địa bàn %s phát triển ổn định; các tuyến phố chuyên doanh được sắp xếp lại, doanh thu của hộ kinh doanh tăng so với cùng kỳ.",
 		"%s chủ động phương án phòng, chống ngập, sạt lở; kiểm tra hệ thống cống, rãnh, chuẩn bị vật tư, lực lượng tại chỗ và địa điểm sơ tán khi có bão, triều cường.",
 	}
-	troubles = []string{
+	difficultyTexts = []string{
 		"Khó khăn chính là thiếu công chức chuyên môn về xây dựng, đất đai; đề nghị Sở Nội vụ tiếp tục biệt phái cán bộ trong năm 2027.",
 		"Khó khăn chính là trường học quá tải tại các khu dân cư mới; đề nghị ưu tiên vốn bổ sung phòng học.",
 		"Khó khăn chính là hệ thống thoát nước xuống cấp, thường ngập khi mưa lớn kết hợp triều cường; đề nghị sớm khởi công dự án cải tạo.",
@@ -112,13 +112,13 @@ var (
 	}
 )
 
-func communePage(d *paper.Doc, r *rand.Rand, number int, l local) {
+func communePage(d *paper.Doc, r *rand.Rand, number int, l communeFigures) {
 	if number > 1 {
 		d.NewPage()
 	}
-	name := l.unit.full()
-	d.Section(paper.Number(int64(number))+". "+l.unit.title(), 1)
-	d.Text(l.unit.title() + " có " + paper.Number(l.unit.people) + " người, " + paper.Number(l.households) + " hộ. Thu ngân sách được phân cấp 11 tháng đạt " +
+	name := l.unit.fullName()
+	d.Section(paper.Number(int64(number))+". "+l.unit.capitalisedName(), 1)
+	d.Text(l.unit.capitalisedName() + " có " + paper.Number(l.unit.people) + " người, " + paper.Number(l.households) + " hộ. Thu ngân sách được phân cấp 11 tháng đạt " +
 		paper.Number(l.revenue) + " triệu đồng, bằng " + paper.Percent(l.revenue, l.plan) + " dự toán; giải ngân vốn đầu tư do địa phương quản lý đạt " +
 		paper.Number(l.percent) + "% kế hoạch. Bộ phận phục vụ hành chính công tiếp nhận " + paper.Number(l.files) + " hồ sơ, trả đúng hạn " +
 		paper.Percent(l.files-l.late, l.files) + ".")
@@ -129,17 +129,17 @@ func communePage(d *paper.Doc, r *rand.Rand, number int, l local) {
 	}}, []paper.Row{{Cells: []string{
 		paper.Number(l.revenue), paper.Number(l.plan), paper.Number(l.files), paper.Number(l.late), paper.Number(l.shops), paper.Number(l.percent),
 	}}})
-	order := r.Perm(len(themes))
+	order := r.Perm(len(themeTexts))
 	for _, i := range order[:4] {
-		d.Text(capital(insert(themes[i], name)))
+		d.Text(capitalise(insertName(themeTexts[i], name)))
 	}
-	d.Text(pick(r, troubles))
+	d.Text(pick(r, difficultyTexts))
 	filesChart(d, r, l)
-	d.Text(insert(pick(r, plans), name))
+	d.Text(insertName(pick(r, planTexts), name))
 }
 
-// filesChart splits a unit's files among the months and draws them.
-func filesChart(d *paper.Doc, r *rand.Rand, l local) {
+// filesChart charts a commune's administrative cases by month.
+func filesChart(d *paper.Doc, r *rand.Rand, l communeFigures) {
 	weight := make([]float64, len(months))
 	for i := range weight {
 		weight[i] = 0.8 + 0.4*r.Float64()
@@ -151,13 +151,13 @@ func filesChart(d *paper.Doc, r *rand.Rand, l local) {
 	}
 	d.Space(2)
 	d.BarChart(paper.Chart{
-		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + l.unit.full(), Unit: "hồ sơ", Labels: months, ShowValues: true, Height: 66,
+		Title: "Hồ sơ thủ tục hành chính tiếp nhận theo tháng, " + l.unit.fullName(), Unit: "hồ sơ", Labels: months, ShowValues: true, Height: 66,
 		Series: []paper.Series{series("Hồ sơ tiếp nhận", 11, values)},
 	})
 	d.Space(3)
 }
 
-var plans = []string{
+var planTexts = []string{
 	"Trong tháng 12, %s tập trung hoàn thành dự toán thu, giải ngân hết số vốn được giao, rà soát hộ khó khăn để hỗ trợ dịp Tết Nguyên đán.",
 	"Trong tháng 12, %s tổ chức tổng kết năm, lấy ý kiến Nhân dân về kế hoạch đầu tư công cấp xã năm 2027 và công khai kết quả tại nhà sinh hoạt cộng đồng.",
 	"Trong tháng 12, %s hoàn thành số hóa hồ sơ lưu trữ, bố trí thêm điểm hướng dẫn nộp hồ sơ trực tuyến, giảm hồ sơ quá hạn xuống dưới 1%.",

@@ -7,9 +7,9 @@ import (
 	"phonghop/assets/paper"
 )
 
-// makeResolution writes the draft that goes to the People's Council.
+// makeResolution writes the draft resolution for the People's Council.
 func makeResolution(w io.Writer) error {
-	d := paper.New(options("Dự thảo Nghị quyết về dự toán ngân sách năm 2027", on(time.November, 18)))
+	d := paper.New(documentOptions("Dự thảo Nghị quyết về dự toán ngân sách năm 2027", date2026(time.November, 18)))
 	d.DrawLetterhead(paper.Letterhead{Issuer: councilLines, Symbol: "/NQ-HĐND", Place: City, Draft: true})
 	d.Bookmark("Dự thảo Nghị quyết", 0)
 	d.Title("NGHỊ QUYẾT", "Về dự toán ngân sách địa phương và phương án phân bổ", "ngân sách cấp thành phố năm 2027")
@@ -43,25 +43,25 @@ func resolutionBasis() []string {
 }
 
 func resolutionArticles(d *paper.Doc) {
-	inner, all, local, s := sum(domestic), sum(append([]line{customs}, domestic...)), sum(localRevenue), sum(spending)
+	inner, all, local, s := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(localRevenue), sumLines(spending)
 	article(d, "Điều 1.", "Quyết định dự toán ngân sách năm 2027")
 	d.Texts(
-		"1. Tổng thu ngân sách nhà nước trên địa bàn: "+billions(all.plan)+", trong đó:",
-		"a) Thu nội địa: "+billions(inner.plan)+";",
-		"b) Thu từ hoạt động xuất khẩu, nhập khẩu: "+billions(customs.plan)+".",
-		"2. Tổng thu ngân sách địa phương: "+billions(local.plan)+".",
-		"3. Tổng chi ngân sách địa phương: "+billions(s.plan)+", trong đó:",
+		"1. Tổng thu ngân sách nhà nước trên địa bàn: "+formatBillions(all.budget2027)+", trong đó:",
+		"a) Thu nội địa: "+formatBillions(inner.budget2027)+";",
+		"b) Thu từ hoạt động xuất khẩu, nhập khẩu: "+formatBillions(customsRevenue.budget2027)+".",
+		"2. Tổng thu ngân sách địa phương: "+formatBillions(local.budget2027)+".",
+		"3. Tổng chi ngân sách địa phương: "+formatBillions(s.budget2027)+", trong đó:",
 	)
-	clauses(d, spending, func(l line) int64 { return l.plan })
+	clauses(d, spending, func(l budgetLine) int64 { return l.budget2027 })
 	d.Text("4. Bội chi ngân sách địa phương: không có.")
 	article(d, "Điều 2.", "Quyết định phương án phân bổ ngân sách năm 2027")
 	d.Texts(
-		"1. Chi ngân sách cấp thành phố: "+billions(cityTotal())+"; chi ngân sách cấp xã: "+billions(communeTotal())+".",
-		"2. Chi đầu tư phát triển "+billions(spending[0].plan)+", bố trí theo các nguồn vốn:",
+		"1. Chi ngân sách cấp thành phố: "+formatBillions(cityTotal())+"; chi ngân sách cấp xã: "+formatBillions(communeTotal())+".",
+		"2. Chi đầu tư phát triển "+formatBillions(spending[0].budget2027)+", bố trí theo các nguồn vốn:",
 	)
-	clauses(d, invest, func(l line) int64 { return l.plan })
-	d.Text("3. Chi thường xuyên " + billions(spending[1].plan) + ", phân bổ theo các lĩnh vực:")
-	clauses(d, current, func(l line) int64 { return l.plan })
+	clauses(d, investmentSpending, func(l budgetLine) int64 { return l.budget2027 })
+	d.Text("3. Chi thường xuyên " + formatBillions(spending[1].budget2027) + ", phân bổ theo các lĩnh vực:")
+	clauses(d, recurrentSpending, func(l budgetLine) int64 { return l.budget2027 })
 	d.Text("4. Chi tiết thu, chi theo từng cơ quan, đơn vị và từng phường, xã, đặc khu tại các biểu trong Phụ lục kèm theo Nghị quyết này.")
 	article(d, "Điều 3.", "Một số giải pháp thực hiện dự toán")
 	d.Texts(
@@ -79,21 +79,21 @@ func resolutionArticles(d *paper.Doc) {
 	)
 }
 
-// clauses lists amounts under the letters of Vietnamese clauses, đ after d.
-func clauses(d *paper.Doc, lines []line, amount func(line) int64) {
+// clauses lists amounts as lettered clauses in Vietnamese order (đ follows d).
+func clauses(d *paper.Doc, lines []budgetLine, amount func(budgetLine) int64) {
 	letters := []rune("abcdđeghiklmn")
 	for i, l := range lines {
 		end := ";"
 		if i == len(lines)-1 {
 			end = "."
 		}
-		d.Text(string(letters[i]) + ") " + l.name + ": " + billions(amount(l)) + end)
+		d.Text(string(letters[i]) + ") " + l.name + ": " + formatBillions(amount(l)) + end)
 	}
 }
 
 func article(d *paper.Doc, number, title string) {
-	const keep = 24 // a title stays with the first lines below it
-	d.EnsureSpace(keep)
+	const minSpace = 24 // keep the title with the first lines below it
+	d.EnsureSpace(minSpace)
 	d.Bookmark(number+" "+title, 1)
 	d.Text("**" + number + " " + title + "**")
 }

@@ -25,25 +25,24 @@ const (
 	scanQuality = 68
 )
 
-// makeScan makes pictures of a letter's pages as a scanner sees them: a little
-// turned, on paper that is not quite white, with noise.
+// makeScan writes a letter as scanned images: slightly rotated, on off-white paper, with noise.
 func makeScan(w io.Writer) error {
-	opt := options("Công văn số 317/UBND-KTHTĐT của UBND phường Vọng Hải (bản chụp)", on(time.November, 17))
+	opt := documentOptions("Công văn số 317/UBND-KTHTĐT của UBND phường Vọng Hải (bản chụp)", date2026(time.November, 17))
 	opt.Unnumbered = true
 	d := paper.New(opt)
 	pages, err := letterPages()
 	if err != nil {
 		return fmt.Errorf("scan: %w", err)
 	}
-	r := random(200)
-	// Every page is a few pixels wider than the one before: the PDF writer
-	// orders pictures by width, and equal ones would change places.
+	r := newRandom(200)
+	// Make each page a few pixels wider than the previous one. The PDF writer sorts images by width, and equal widths
+	// would make the order unstable.
 	for i, page := range pages {
 		if i > 0 {
 			d.NewPage()
 		}
 		degrees := []float64{0.7, -0.9, 0.45}[i%3]
-		shot := photograph(page, degrees, scanW+2*i, r)
+		shot := simulateScan(page, degrees, scanW+2*i, r)
 		var jpg bytes.Buffer
 		if err := jpeg.Encode(&jpg, shot, &jpeg.Options{Quality: scanQuality}); err != nil {
 			return fmt.Errorf("scan page %d: %w", i+1, err)
@@ -56,8 +55,8 @@ func makeScan(w io.Writer) error {
 	return d.Write(w)
 }
 
-// photograph turns a clean page and adds what paper, lamp and sensor add.
-func photograph(page *image.Gray, degrees float64, width int, r *rand.Rand) *image.Gray {
+// simulateScan rotates a clean page and adds paper tone, uneven light and sensor noise.
+func simulateScan(page *image.Gray, degrees float64, width int, r *rand.Rand) *image.Gray {
 	out := image.NewGray(image.Rect(0, 0, width, scanH))
 	draw.Draw(out, out.Bounds(), image.NewUniform(color.Gray{Y: 238}), image.Point{}, draw.Src)
 	sin, cos := math.Sincos(degrees * math.Pi / 180)

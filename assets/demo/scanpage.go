@@ -15,23 +15,23 @@ import (
 	"phonghop/assets/fonts"
 )
 
-// press sets the clean pages of the scanned letter as pictures.
-type press struct {
+// pageRasterizer renders the clean pages of the scanned letter as images.
+type pageRasterizer struct {
 	faces map[string]font.Face
 	pages []*image.Gray
 	y     int // top of the next line, in pixels
 }
 
 const (
-	pressLeft, pressRight = 236, 1512 // 30 mm and 18 mm
-	pressTop, pressBottom = 158, 2180
-	pressLine             = 52
-	pressIndent           = 100
-	pressSize             = 14
+	textLeft, textRight = 236, 1512 // 30 mm and 18 mm
+	textTop, textBottom = 158, 2180
+	textLineHeight      = 52
+	textIndent          = 100
+	textSize            = 14
 )
 
 func letterPages() ([]*image.Gray, error) {
-	p := &press{faces: map[string]font.Face{}}
+	p := &pageRasterizer{faces: map[string]font.Face{}}
 	for style, data := range map[string][]byte{
 		"": fonts.TinosRegular, "B": fonts.TinosBold, "I": fonts.TinosItalic, "BI": fonts.TinosBoldItalic,
 	} {
@@ -39,14 +39,14 @@ func letterPages() ([]*image.Gray, error) {
 		if err != nil {
 			return nil, err
 		}
-		face, err := opentype.NewFace(parsed, &opentype.FaceOptions{Size: pressSize, DPI: scanDPI, Hinting: font.HintingNone})
+		face, err := opentype.NewFace(parsed, &opentype.FaceOptions{Size: textSize, DPI: scanDPI, Hinting: font.HintingNone})
 		if err != nil {
 			return nil, err
 		}
 		p.faces[style] = face
 	}
 	p.newPage()
-	p.head()
+	p.letterhead()
 	for _, text := range scanText {
 		style := ""
 		if strings.HasPrefix(text, "*") {
@@ -54,7 +54,7 @@ func letterPages() ([]*image.Gray, error) {
 		}
 		p.paragraph(text, style)
 	}
-	p.sign()
+	p.signatureBlock()
 	for _, f := range p.faces {
 		if err := f.Close(); err != nil {
 			return nil, err
@@ -63,62 +63,64 @@ func letterPages() ([]*image.Gray, error) {
 	return p.pages, nil
 }
 
-func (p *press) newPage() {
+func (p *pageRasterizer) newPage() {
 	page := image.NewGray(image.Rect(0, 0, scanW, scanH))
 	draw.Draw(page, page.Bounds(), image.White, image.Point{}, draw.Src)
 	p.pages = append(p.pages, page)
-	p.y = pressTop
+	p.y = textTop
 	if n := len(p.pages); n > 1 {
-		p.text(string(rune('0'+n)), "", scanW/2, 96)
+		p.drawCentred(string(rune('0'+n)), "", scanW/2, 96)
 	}
 }
 
-func (p *press) page() *image.Gray { return p.pages[len(p.pages)-1] }
+func (p *pageRasterizer) page() *image.Gray { return p.pages[len(p.pages)-1] }
 
-func (p *press) width(text, style string) int {
+func (p *pageRasterizer) width(text, style string) int {
 	return font.MeasureString(p.faces[style], text).Round()
 }
 
-func (p *press) put(text, style string, x, y int) {
+func (p *pageRasterizer) drawText(text, style string, x, y int) {
 	const baseline = 38
 	d := font.Drawer{Dst: p.page(), Src: image.NewUniform(color.Gray{Y: 28}), Face: p.faces[style], Dot: fixed.P(x, y+baseline)}
 	d.DrawString(text)
 }
 
-// text centres a line on x.
-func (p *press) text(text, style string, x, y int) { p.put(text, style, x-p.width(text, style)/2, y) }
+// drawCentred centres a line on x.
+func (p *pageRasterizer) drawCentred(text, style string, x, y int) {
+	p.drawText(text, style, x-p.width(text, style)/2, y)
+}
 
-func (p *press) rule(x, y, w int) {
+func (p *pageRasterizer) rule(x, y, w int) {
 	draw.Draw(p.page(), image.Rect(x-w/2, y, x+w/2, y+2), image.NewUniform(color.Gray{Y: 40}), image.Point{}, draw.Src)
 }
 
-func (p *press) head() {
+func (p *pageRasterizer) letterhead() {
 	const left, right = 470, 1096
-	p.text("ỦY BAN NHÂN DÂN", "B", left, p.y)
-	p.text("PHƯỜNG VỌNG HẢI", "B", left, p.y+48)
+	p.drawCentred("ỦY BAN NHÂN DÂN", "B", left, p.y)
+	p.drawCentred("PHƯỜNG VỌNG HẢI", "B", left, p.y+48)
 	p.rule(left, p.y+106, 150)
 	nation := "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
-	p.put(nation, "B", pressRight-p.width(nation, "B")+30, p.y)
-	p.text("Độc lập - Tự do - Hạnh phúc", "B", right, p.y+48)
+	p.drawText(nation, "B", textRight-p.width(nation, "B")+30, p.y)
+	p.drawCentred("Độc lập - Tự do - Hạnh phúc", "B", right, p.y+48)
 	p.rule(right, p.y+106, p.width("Độc lập - Tự do - Hạnh phúc", "B"))
-	p.text("Số: 317/UBND-KTHTĐT", "", left, p.y+128)
-	p.text("Vọng Hải, ngày 16 tháng 11 năm 2026", "I", right, p.y+128)
-	p.text("V/v góp ý đồ án quy hoạch", "", left, p.y+188)
-	p.text("phân khu ven sông Lam Giang", "", left, p.y+236)
-	p.received()
+	p.drawCentred("Số: 317/UBND-KTHTĐT", "", left, p.y+128)
+	p.drawCentred("Vọng Hải, ngày 16 tháng 11 năm 2026", "I", right, p.y+128)
+	p.drawCentred("V/v góp ý đồ án quy hoạch", "", left, p.y+188)
+	p.drawCentred("phân khu ven sông Lam Giang", "", left, p.y+236)
+	p.receivedStamp()
 	p.y += 360
-	p.text("Kính gửi: Sở Xây dựng.", "", scanW/2, p.y)
+	p.drawCentred("Kính gửi: Sở Xây dựng.", "", scanW/2, p.y)
 	p.y += 90
 }
 
-// received is the stamp of the office that got the letter.
-func (p *press) received() {
+// receivedStamp draws the stamp of the receiving office.
+func (p *pageRasterizer) receivedStamp() {
 	box := image.Rect(1010, p.y+196, 1420, p.y+330)
 	for i := range 4 {
 		frame(p.page(), box.Inset(i), color.Gray{Y: 96})
 	}
-	p.text("CÔNG VĂN ĐẾN", "B", 1215, p.y+204)
-	p.text("Số 4127 - 17/11/2026", "", 1215, p.y+262)
+	p.drawCentred("CÔNG VĂN ĐẾN", "B", 1215, p.y+204)
+	p.drawCentred("Số 4127 - 17/11/2026", "", 1215, p.y+262)
 }
 
 func frame(img *image.Gray, r image.Rectangle, c color.Gray) {
@@ -132,21 +134,21 @@ func frame(img *image.Gray, r image.Rectangle, c color.Gray) {
 	}
 }
 
-// paragraph sets justified text with an indent.
-func (p *press) paragraph(text, style string) {
+// paragraph draws justified text with an indent.
+func (p *pageRasterizer) paragraph(text, style string) {
 	space := p.width(" ", style)
 	var line []string
-	used, indent := 0, pressIndent
+	used, indent := 0, textIndent
 	flush := func(last bool) {
-		if p.y+pressLine > pressBottom {
+		if p.y+textLineHeight > textBottom {
 			p.newPage()
 		}
-		p.line(line, style, pressLeft+indent, pressRight-pressLeft-indent, last)
+		p.line(line, style, textLeft+indent, textRight-textLeft-indent, last)
 		line, used, indent = nil, 0, 0
 	}
 	for _, w := range strings.Fields(text) {
 		wide := p.width(w, style)
-		if len(line) > 0 && used+space+wide > pressRight-pressLeft-indent {
+		if len(line) > 0 && used+space+wide > textRight-textLeft-indent {
 			flush(false)
 		}
 		if len(line) > 0 {
@@ -158,7 +160,7 @@ func (p *press) paragraph(text, style string) {
 	p.y += 18
 }
 
-func (p *press) line(words []string, style string, x, width int, last bool) {
+func (p *pageRasterizer) line(words []string, style string, x, width int, last bool) {
 	natural := 0
 	for _, w := range words {
 		natural += p.width(w, style)
@@ -169,30 +171,30 @@ func (p *press) line(words []string, style string, x, width int, last bool) {
 	}
 	at := float64(x)
 	for _, w := range words {
-		p.put(w, style, int(math.Round(at)), p.y)
+		p.drawText(w, style, int(math.Round(at)), p.y)
 		at += float64(p.width(w, style)) + gap
 	}
-	p.y += pressLine
+	p.y += textLineHeight
 }
 
-func (p *press) sign() {
-	const left, right = pressLeft, 1190
-	if p.y+520 > pressBottom {
+func (p *pageRasterizer) signatureBlock() {
+	const left, right = textLeft, 1190
+	if p.y+520 > textBottom {
 		p.newPage()
 	}
 	p.y += 20
-	p.put("Nơi nhận:", "BI", left, p.y)
+	p.drawText("Nơi nhận:", "BI", left, p.y)
 	for i, line := range []string{"- Như trên;", "- Thường trực Đảng ủy, HĐND phường;", "- Lưu: VT, KTHTĐT."} {
-		p.put(line, "", left, p.y+(i+1)*48)
+		p.drawText(line, "", left, p.y+(i+1)*48)
 	}
-	p.text("TM. ỦY BAN NHÂN DÂN", "B", right, p.y)
-	p.text("CHỦ TỊCH", "B", right, p.y+48)
+	p.drawCentred("TM. ỦY BAN NHÂN DÂN", "B", right, p.y)
+	p.drawCentred("CHỦ TỊCH", "B", right, p.y+48)
 	p.scribble(right-150, p.y+150)
-	p.text(nameOf("thoa"), "B", right, p.y+300)
+	p.drawCentred(nameOf("thoa"), "B", right, p.y+300)
 }
 
-// scribble draws a line of ink that is nobody's signature.
-func (p *press) scribble(x, y int) {
+// scribble draws a fictional signature.
+func (p *pageRasterizer) scribble(x, y int) {
 	const steps = 160
 	ink := image.NewUniform(color.Gray{Y: 52})
 	point := func(i int) (float32, float32) {

@@ -7,7 +7,7 @@ import (
 	"phonghop/assets/paper"
 )
 
-// deck is the slide show of the report: 16:9, the report's own figures.
+// deck is the report's 16:9 slide show, with the same figures.
 type deck struct {
 	d    *paper.Doc
 	w, h float64
@@ -20,7 +20,7 @@ var (
 
 // makeSlides draws the slides.
 func makeSlides(w io.Writer) error {
-	opt := options("Trình chiếu: Tình hình kinh tế - xã hội 11 tháng năm 2026", on(time.November, 20))
+	opt := documentOptions("Trình chiếu: Tình hình kinh tế - xã hội 11 tháng năm 2026", date2026(time.November, 20))
 	opt.Page, opt.Landscape, opt.Sans, opt.Unnumbered = paper.Wide, true, true, true
 	opt.Margins = [4]float64{14, 22, 12, 22}
 	opt.BodySize = 20
@@ -31,16 +31,16 @@ func makeSlides(w io.Writer) error {
 	k.list("Nội dung trình bày", "1. Tăng trưởng và sản xuất", "2. Thương mại, xuất khẩu, du lịch", "3. Thu, chi ngân sách và đầu tư công",
 		"4. Xã hội, cải cách hành chính, quốc phòng, an ninh", "5. Hạn chế và nhiệm vụ tháng 12")
 	k.figures("Những con số chính, 11 tháng năm 2026", [][2]string{
-		{paper.Decimal(growth[5], 1) + "%", "GRDP, ước cả năm"}, {"+" + paper.Decimal(indexEleven, 1) + "%", "Sản xuất công nghiệp"},
+		{paper.Decimal(growth[5], 1) + "%", "GRDP, ước cả năm"}, {"+" + paper.Decimal(industrialGrowth, 1) + "%", "Sản xuất công nghiệp"},
 		{paper.Number(total(monthlyRevenue)), "tỷ đồng thu ngân sách"}, {paper.Decimal(disbursed[10], 1) + "%", "Giải ngân đầu tư công"},
-		{paper.Number(total(monthlyExport)), "triệu USD xuất khẩu"}, {paper.Number(total(monthlyGuests)), "nghìn lượt khách du lịch"},
+		{paper.Number(total(monthlyExport)), "triệu USD xuất khẩu"}, {paper.Number(total(monthlyTourists)), "nghìn lượt khách du lịch"},
 	})
 	k.charts()
 	k.figures("Xã hội và cải cách hành chính", [][2]string{
 		{"96,1%", "Bao phủ bảo hiểm y tế"}, {"0,86%", "Tỷ lệ hộ nghèo"}, {"41.300", "lượt người có việc làm mới"},
 		{"81,3%", "Hồ sơ trực tuyến toàn trình"}, {"96,8%", "Hồ sơ đúng hạn"}, {"58/62", "đơn vị cấp xã đã kết nối"},
 	})
-	k.list("Hạn chế, khó khăn", "• Thu tiền sử dụng đất đạt "+paper.Percent(domestic[8].real26, domestic[8].plan26)+" dự toán",
+	k.list("Hạn chế, khó khăn", "• Thu tiền sử dụng đất đạt "+paper.Percent(domesticRevenue[8].expected2026, domesticRevenue[8].budget2026)+" dự toán",
 		"• 07 chủ đầu tư giải ngân dưới 50% kế hoạch", "• Thiếu 184 phòng học, 612 giáo viên ở các phường đông dân",
 		"• Dữ liệu chuyên ngành chưa liên thông đến cấp xã", "• Lừa đảo qua mạng diễn biến phức tạp")
 	k.list("Nhiệm vụ trọng tâm tháng 12", "• Hoàn thiện dự toán năm 2027, trình Hội đồng nhân dân thành phố",
@@ -55,57 +55,57 @@ func (k *deck) fill(c paper.Color, x, y, w, h float64) {
 	k.d.Canvas().Rect(x, y, w, h, "F")
 }
 
-func (k *deck) ink(c paper.Color) { k.d.Canvas().SetTextColor(c.R, c.G, c.B) }
+func (k *deck) setTextColour(c paper.Color) { k.d.Canvas().SetTextColor(c.R, c.G, c.B) }
 
 func (k *deck) cover() {
 	white := paper.Color{R: 255, G: 255, B: 255}
 	k.fill(deckBlue, 0, 0, k.w, k.h)
 	k.fill(paper.Color{R: 224, G: 142, B: 38}, 22, 108, 60, 2)
-	k.ink(white)
+	k.setTextColour(white)
 	k.d.TextAt(22, 26, "ỦY BAN NHÂN DÂN THÀNH PHỐ HẢI LAM", "", 18)
 	k.d.TextAt(22, 36, "SỞ TÀI CHÍNH", "B", 18)
 	k.d.TextAt(22, 68, "Tình hình kinh tế - xã hội", "B", 44)
 	k.d.TextAt(22, 88, "11 tháng năm 2026", "B", 36)
 	k.d.TextAt(22, 116, "Phiên họp thường kỳ tháng 11 năm 2026", "", 20)
 	k.d.TextAt(22, 160, "Người trình bày: "+nameOf("trach")+", Giám đốc Sở Tài chính", "", 18)
-	k.ink(paper.Color{})
+	k.setTextColour(paper.Color{})
 }
 
-// open begins a slide with its title and foot.
-func (k *deck) open(title string) {
+// newSlide starts a slide with its title and footer.
+func (k *deck) newSlide(title string) {
 	k.d.NewPage()
 	k.d.Bookmark(title, 0)
 	k.fill(deckPaper, 0, 0, k.w, k.h)
 	k.fill(deckBlue, 0, 0, 7, k.h)
-	k.ink(deckBlue)
+	k.setTextColour(deckBlue)
 	k.d.TextAt(22, 12, title, "B", 30)
-	k.ink(paper.Color{R: 90, G: 96, B: 104})
+	k.setTextColour(paper.Color{R: 90, G: 96, B: 104})
 	k.d.TextAt(22, k.h-13, "Sở Tài chính thành phố Hải Lam", "", 12)
 	k.d.TextIn(0, k.h-13, k.w-22, paper.Number(int64(k.d.Pages())), "", 12, "R")
-	k.ink(paper.Color{R: 30, G: 35, B: 40})
+	k.setTextColour(paper.Color{R: 30, G: 35, B: 40})
 	k.d.SetY(36)
 }
 
 func (k *deck) list(title string, lines ...string) {
-	k.open(title)
+	k.newSlide(title)
 	k.d.SetY(46)
 	for _, line := range lines {
 		k.d.Paragraph(line, paper.ParagraphStyle{Size: 26, Align: "L", After: 9})
 	}
 }
 
-// figures sets six large numbers in two rows.
+// figures draws six large numbers in two rows.
 func (k *deck) figures(title string, cells [][2]string) {
-	k.open(title)
+	k.newSlide(title)
 	const gap, top, high = 8.0, 42.0, 58.0
 	wide := (k.w - 44 - 2*gap) / 3
 	for i, c := range cells {
 		x, y := 22+float64(i%3)*(wide+gap), top+float64(i/3)*(high+gap)
 		k.fill(paper.Color{R: 255, G: 255, B: 255}, x, y, wide, high)
 		k.fill(deckBlue, x, y, wide, 1.2)
-		k.ink(deckBlue)
+		k.setTextColour(deckBlue)
 		k.d.TextIn(x, y+9, wide, c[0], "B", 44, "C")
-		k.ink(paper.Color{R: 30, G: 35, B: 40})
+		k.setTextColour(paper.Color{R: 30, G: 35, B: 40})
 		k.d.TextIn(x, y+38, wide, c[1], "", 19, "C")
 	}
 }
@@ -116,29 +116,29 @@ const (
 )
 
 func (k *deck) charts() {
-	k.open("Tăng trưởng kinh tế")
+	k.newSlide("Tăng trưởng kinh tế")
 	k.d.BarChart(paper.Chart{
 		Title: "Tốc độ tăng GRDP", Unit: "%", Labels: growthYears, Digits: 1, ShowValues: true, Height: slideChart, FontSize: slideType,
 		Series: []paper.Series{series("Tốc độ tăng", 0, growth)},
 	})
-	k.open("Cơ cấu kinh tế năm 2026")
-	k.d.PieChart("Cơ cấu GRDP (ước)", "tỷ đồng", structure(), 18)
-	k.open("Sản xuất công nghiệp")
+	k.newSlide("Cơ cấu kinh tế năm 2026")
+	k.d.PieChart("Cơ cấu GRDP (ước)", "tỷ đồng", grossProductBySector(), 18)
+	k.newSlide("Sản xuất công nghiệp")
 	k.d.LineChart(paper.Chart{
 		Title: "Chỉ số sản xuất công nghiệp so với cùng kỳ", Unit: "%", Labels: months, Digits: 1, ShowValues: true, AxisMin: 6,
-		Height: slideChart, FontSize: slideType, Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndex)},
+		Height: slideChart, FontSize: slideType, Series: []paper.Series{series("Mức tăng từng tháng", 4, monthlyIndustrialGrowth)},
 	})
-	k.open("Xuất khẩu, nhập khẩu")
+	k.newSlide("Xuất khẩu, nhập khẩu")
 	k.d.BarChart(paper.Chart{
 		Title: "Kim ngạch theo tháng", Unit: "triệu USD", Labels: months, Height: slideChart, FontSize: slideType,
 		Series: []paper.Series{series("Xuất khẩu", 0, monthlyExport), series("Nhập khẩu", 1, monthlyImport)},
 	})
-	k.open("Thu ngân sách nhà nước trên địa bàn")
+	k.newSlide("Thu ngân sách nhà nước trên địa bàn")
 	k.d.BarChart(paper.Chart{
 		Title: "Thu theo tháng", Unit: "tỷ đồng", Labels: months, ShowValues: true, Height: slideChart, FontSize: slideType,
 		Series: []paper.Series{series("Số thu", 2, monthlyRevenue)},
 	})
-	k.open("Giải ngân vốn đầu tư công")
+	k.newSlide("Giải ngân vốn đầu tư công")
 	k.d.LineChart(paper.Chart{
 		Title: "Lũy kế giải ngân năm 2026 (tháng 11: đến ngày 20)", Unit: "% kế hoạch", Labels: months, Digits: 1, ShowValues: true,
 		Height: slideChart, FontSize: slideType, Series: []paper.Series{series("Lũy kế", 3, disbursed)},
@@ -148,8 +148,8 @@ func (k *deck) charts() {
 func (k *deck) closing() {
 	k.d.NewPage()
 	k.fill(deckBlue, 0, 0, k.w, k.h)
-	k.ink(paper.Color{R: 255, G: 255, B: 255})
+	k.setTextColour(paper.Color{R: 255, G: 255, B: 255})
 	k.d.TextIn(0, 76, k.w, "Trân trọng cảm ơn!", "B", 46, "C")
 	k.d.TextIn(0, 106, k.w, "Kính đề nghị Ủy ban nhân dân thành phố cho ý kiến", "", 22, "C")
-	k.ink(paper.Color{})
+	k.setTextColour(paper.Color{})
 }

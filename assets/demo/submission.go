@@ -7,10 +7,10 @@ import (
 	"phonghop/assets/paper"
 )
 
-// makeSubmission writes the finance department's submission about the budget.
+// makeSubmission writes the finance department's budget submission.
 func makeSubmission(w io.Writer) error {
-	date := on(time.November, 18)
-	d := paper.New(options("Tờ trình số 12/TTr-STC về dự toán ngân sách năm 2027", date))
+	date := date2026(time.November, 18)
+	d := paper.New(documentOptions("Tờ trình số 12/TTr-STC về dự toán ngân sách năm 2027", date))
 	d.DrawLetterhead(paper.Letterhead{
 		Superior: cityLines, Issuer: []string{"SỞ TÀI CHÍNH"},
 		Number: "12/TTr-STC", Place: City, Date: date,
@@ -58,30 +58,30 @@ func submissionBasis(d *paper.Doc) {
 }
 
 func submissionReview(d *paper.Doc) {
-	inner, all := sum(domestic), sum(append([]line{customs}, domestic...))
+	inner, all := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
 	eleven := total(monthlyRevenue)
 	d.Section("II. ĐÁNH GIÁ THỰC HIỆN DỰ TOÁN NGÂN SÁCH NĂM 2026", 1)
 	d.Section("1. Thu ngân sách nhà nước trên địa bàn", 2)
 	d.Texts(
-		"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt "+billions(eleven)+", bằng "+paper.Percent(eleven, all.plan26)+
-			" dự toán. Ước thực hiện cả năm là "+billions(all.real26)+", bằng "+paper.Percent(all.real26, all.plan26)+" dự toán "+
-			council+" giao ("+billions(all.plan26)+"), trong đó:",
-		"a) Thu nội địa ước đạt "+billions(inner.real26)+", bằng "+paper.Percent(inner.real26, inner.plan26)+
-			" dự toán. Có "+reached(domestic)+" khoản thu đạt và vượt dự toán; các khoản có quy mô lớn như thu từ khu vực ngoài quốc doanh, "+
+		"Thu ngân sách nhà nước trên địa bàn 11 tháng đạt "+formatBillions(eleven)+", bằng "+paper.Percent(eleven, all.budget2026)+
+			" dự toán. Ước thực hiện cả năm là "+formatBillions(all.expected2026)+", bằng "+paper.Percent(all.expected2026, all.budget2026)+" dự toán "+
+			council+" giao ("+formatBillions(all.budget2026)+"), trong đó:",
+		"a) Thu nội địa ước đạt "+formatBillions(inner.expected2026)+", bằng "+paper.Percent(inner.expected2026, inner.budget2026)+
+			" dự toán. Có "+formatTargetsMet(domesticRevenue)+" khoản thu đạt và vượt dự toán; các khoản có quy mô lớn như thu từ khu vực ngoài quốc doanh, "+
 			"khu vực có vốn đầu tư nước ngoài và thuế thu nhập cá nhân đều tăng nhờ sản xuất công nghiệp, thương mại và dịch vụ phục hồi tốt.",
-		"b) Thu tiền sử dụng đất ước đạt "+billions(domestic[8].real26)+", bằng "+paper.Percent(domestic[8].real26, domestic[8].plan26)+
+		"b) Thu tiền sử dụng đất ước đạt "+formatBillions(domesticRevenue[8].expected2026)+", bằng "+paper.Percent(domesticRevenue[8].expected2026, domesticRevenue[8].budget2026)+
 			" dự toán do hai khu đất tại phường Vọng Hải và phường Bến Lam phải điều chỉnh quy hoạch phân khu trước khi đấu giá.",
-		"c) Thu từ hoạt động xuất khẩu, nhập khẩu ước đạt "+billions(customs.real26)+", bằng "+
-			paper.Percent(customs.real26, customs.plan26)+" dự toán.",
+		"c) Thu từ hoạt động xuất khẩu, nhập khẩu ước đạt "+formatBillions(customsRevenue.expected2026)+", bằng "+
+			paper.Percent(customsRevenue.expected2026, customsRevenue.budget2026)+" dự toán.",
 	)
 	d.Section("2. Chi ngân sách địa phương", 2)
-	s := sum(spending)
+	s := sumLines(spending)
 	d.Texts(
-		"Tổng chi ngân sách địa phương ước thực hiện " + billions(s.real26) + ", bằng " + paper.Percent(s.real26, s.plan26) +
-			" dự toán. Chi đầu tư phát triển ước " + billions(spending[0].real26) + ", bằng " +
-			paper.Percent(spending[0].real26, spending[0].plan26) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
-			billions(invested) + ", đạt " + paper.Percent(invested, spending[0].plan26) + " kế hoạch. Chi thường xuyên ước " +
-			billions(spending[1].real26) + ", bằng " + paper.Percent(spending[1].real26, spending[1].plan26) +
+		"Tổng chi ngân sách địa phương ước thực hiện " + formatBillions(s.expected2026) + ", bằng " + paper.Percent(s.expected2026, s.budget2026) +
+			" dự toán. Chi đầu tư phát triển ước " + formatBillions(spending[0].expected2026) + ", bằng " +
+			paper.Percent(spending[0].expected2026, spending[0].budget2026) + " dự toán; đến ngày 20 tháng 11 năm 2026 đã giải ngân " +
+			formatBillions(investmentDisbursed) + ", đạt " + paper.Percent(investmentDisbursed, spending[0].budget2026) + " kế hoạch. Chi thường xuyên ước " +
+			formatBillions(spending[1].expected2026) + ", bằng " + paper.Percent(spending[1].expected2026, spending[1].budget2026) +
 			" dự toán, bảo đảm đầy đủ các chế độ, chính sách đã ban hành, nhất là chính sách cho cán bộ, công chức sau sắp xếp bộ máy và an sinh xã hội.",
 	)
 	d.Section("3. Hạn chế và nguyên nhân", 2)
@@ -94,47 +94,47 @@ func submissionReview(d *paper.Doc) {
 }
 
 func submissionRevenue(d *paper.Doc) {
-	inner, all := sum(domestic), sum(append([]line{customs}, domestic...))
+	inner, all := sumLines(domesticRevenue), sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...))
 	d.Section("III. DỰ TOÁN NGÂN SÁCH NHÀ NƯỚC NĂM 2027", 1)
 	d.Section("1. Dự toán thu ngân sách nhà nước trên địa bàn", 2)
 	d.Texts(
-		"Tổng thu ngân sách nhà nước trên địa bàn năm 2027 là **" + billions(all.plan) + "**, " + rate(all.plan, all.real26) +
-			" so với ước thực hiện năm 2026; trong đó thu nội địa " + billions(inner.plan) + " (" + rate(inner.plan, inner.real26) + "), " +
-			"thu từ hoạt động xuất khẩu, nhập khẩu " + billions(customs.plan) + " (" + rate(customs.plan, customs.real26) + "). " +
+		"Tổng thu ngân sách nhà nước trên địa bàn năm 2027 là **" + formatBillions(all.budget2027) + "**, " + formatChange(all.budget2027, all.expected2026) +
+			" so với ước thực hiện năm 2026; trong đó thu nội địa " + formatBillions(inner.budget2027) + " (" + formatChange(inner.budget2027, inner.expected2026) + "), " +
+			"thu từ hoạt động xuất khẩu, nhập khẩu " + formatBillions(customsRevenue.budget2027) + " (" + formatChange(customsRevenue.budget2027, customsRevenue.expected2026) + "). " +
 			"Không kể tiền sử dụng đất và xổ số kiến thiết, thu nội địa " +
-			rate(inner.plan-domestic[8].plan-domestic[10].plan, inner.real26-domestic[8].real26-domestic[10].real26) +
+			formatChange(inner.budget2027-domesticRevenue[8].budget2027-domesticRevenue[10].budget2027, inner.expected2026-domesticRevenue[8].expected2026-domesticRevenue[10].expected2026) +
 			", phù hợp với mức tăng trưởng kinh tế dự kiến 10,5% và yêu cầu chống thất thu.",
 	)
 	unitNote(d, "tỷ đồng")
-	rows := []paper.Row{budgetRow("", named("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", named("Thu nội địa", inner), "B")}
-	rows = append(rows, budgetRows(domestic)...)
-	rows = append(rows, budgetRow("B", customs, "B"))
+	rows := []paper.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
+	rows = append(rows, budgetRows(domesticRevenue)...)
+	rows = append(rows, budgetRow("B", customsRevenue, "B"))
 	d.DrawTable(budgetTable(12), rows)
 	d.Section("2. Thu ngân sách địa phương", 2)
-	local := sum(localRevenue)
-	d.Text("Thu cân đối ngân sách địa phương năm 2027 là **" + billions(local.plan) + "**, gồm: thu được hưởng theo phân cấp " +
-		billions(localRevenue[0].plan) + ", thu bổ sung có mục tiêu từ ngân sách trung ương " + billions(localRevenue[1].plan) +
-		", thu chuyển nguồn cải cách tiền lương " + billions(localRevenue[2].plan) + ".")
+	local := sumLines(localRevenue)
+	d.Text("Thu cân đối ngân sách địa phương năm 2027 là **" + formatBillions(local.budget2027) + "**, gồm: thu được hưởng theo phân cấp " +
+		formatBillions(localRevenue[0].budget2027) + ", thu bổ sung có mục tiêu từ ngân sách trung ương " + formatBillions(localRevenue[1].budget2027) +
+		", thu chuyển nguồn cải cách tiền lương " + formatBillions(localRevenue[2].budget2027) + ".")
 }
 
 func submissionSpending(d *paper.Doc) {
-	s := sum(spending)
+	s := sumLines(spending)
 	d.Section("3. Dự toán chi ngân sách địa phương", 2)
-	d.Text("Tổng chi ngân sách địa phương năm 2027 là **" + billions(s.plan) + "**, bằng tổng thu ngân sách địa phương; không có bội chi. " +
-		"Dự toán ưu tiên chi đầu tư phát triển (" + paper.Percent(spending[0].plan, s.plan) + " tổng chi), giáo dục và đào tạo (" +
-		paper.Percent(current[0].plan, spending[1].plan) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
-		paper.Percent(current[2].plan, spending[1].plan) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
+	d.Text("Tổng chi ngân sách địa phương năm 2027 là **" + formatBillions(s.budget2027) + "**, bằng tổng thu ngân sách địa phương; không có bội chi. " +
+		"Dự toán ưu tiên chi đầu tư phát triển (" + paper.Percent(spending[0].budget2027, s.budget2027) + " tổng chi), giáo dục và đào tạo (" +
+		paper.Percent(recurrentSpending[0].budget2027, spending[1].budget2027) + " chi thường xuyên), khoa học, công nghệ, đổi mới sáng tạo và chuyển đổi số (" +
+		paper.Percent(recurrentSpending[2].budget2027, spending[1].budget2027) + " chi thường xuyên); tiết kiệm thêm 10% chi thường xuyên ngoài lương để tạo nguồn cải cách tiền lương.")
 	unitNote(d, "tỷ đồng")
-	rows := []paper.Row{budgetRow("", named("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", s), "B")}
+	rows := []paper.Row{budgetRow("", withName("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", s), "B")}
 	d.DrawTable(budgetTable(12), append(rows, budgetRows(spending)...))
 	d.Section("4. Chi đầu tư phát triển theo nguồn vốn", 2)
-	d.Text("Chi đầu tư phát triển " + billions(spending[0].plan) + " được bố trí từ bốn nguồn: vốn xây dựng cơ bản tập trung " +
-		billions(invest[0].plan) + "; vốn từ thu tiền sử dụng đất " + billions(invest[1].plan) + "; vốn xổ số kiến thiết " +
-		billions(invest[2].plan) + "; vốn ngân sách trung ương bổ sung có mục tiêu " + billions(invest[3].plan) +
+	d.Text("Chi đầu tư phát triển " + formatBillions(spending[0].budget2027) + " được bố trí từ bốn nguồn: vốn xây dựng cơ bản tập trung " +
+		formatBillions(investmentSpending[0].budget2027) + "; vốn từ thu tiền sử dụng đất " + formatBillions(investmentSpending[1].budget2027) + "; vốn xổ số kiến thiết " +
+		formatBillions(investmentSpending[2].budget2027) + "; vốn ngân sách trung ương bổ sung có mục tiêu " + formatBillions(investmentSpending[3].budget2027) +
 		". Danh mục công trình, dự án kèm theo từng nguồn vốn được trình riêng tại nội dung 3 của phiên họp.")
 	d.Section("5. Phân bổ giữa ngân sách cấp thành phố và ngân sách cấp xã", 2)
-	d.Text("Ngân sách cấp thành phố được bố trí " + billions(cityTotal()) + " (" + paper.Percent(cityTotal(), s.plan) +
-		"); ngân sách 62 phường, xã, đặc khu " + billions(communeTotal()) + " (" + paper.Percent(communeTotal(), s.plan) + "), cụ thể:")
+	d.Text("Ngân sách cấp thành phố được bố trí " + formatBillions(cityTotal()) + " (" + paper.Percent(cityTotal(), s.budget2027) +
+		"); ngân sách 62 phường, xã, đặc khu " + formatBillions(communeTotal()) + " (" + paper.Percent(communeTotal(), s.budget2027) + "), cụ thể:")
 	unitNote(d, "tỷ đồng")
 	d.DrawTable(levelTable(), levelRows())
 }
@@ -148,11 +148,11 @@ func levelTable() paper.Table {
 
 func levelRows() []paper.Row {
 	rows := []paper.Row{{Style: "B", Fill: paper.GroupFill(), Cells: []string{
-		"", "TỔNG CHI", paper.Number(sum(spending).plan), paper.Number(cityTotal()), paper.Number(communeTotal()),
+		"", "TỔNG CHI", paper.Number(sumLines(spending).budget2027), paper.Number(cityTotal()), paper.Number(communeTotal()),
 	}}}
 	for i, l := range spending {
 		rows = append(rows, paper.Row{Cells: []string{
-			paper.Number(int64(i + 1)), l.name, paper.Number(l.plan), paper.Number(levels[i][0]), paper.Number(levels[i][1]),
+			paper.Number(int64(i + 1)), l.name, paper.Number(l.budget2027), paper.Number(spendingByLevel[i][0]), paper.Number(spendingByLevel[i][1]),
 		}})
 	}
 	return rows
@@ -164,7 +164,7 @@ func submissionMeasures(d *paper.Doc) {
 		"1. Thuế thành phố chủ trì rà soát nguồn thu theo từng ngành, từng địa bàn; mở rộng hóa đơn điện tử khởi tạo từ máy tính tiền, "+
 			"phấn đấu 100% hộ kinh doanh nộp thuế theo phương pháp kê khai trong quý I năm 2027; giảm nợ thuế có khả năng thu xuống dưới 3,5% tổng thu nội địa.",
 		"2. Sở Nông nghiệp và Môi trường, Sở Xây dựng phối hợp Ủy ban nhân dân các phường, xã hoàn thành thủ tục đấu giá quyền sử dụng đất "+
-			"đối với 14 khu đất trong kế hoạch, bảo đảm nguồn thu "+billions(domestic[8].plan)+"; tiến độ thu tiền sử dụng đất đến đâu, bố trí vốn cho dự án đến đó.",
+			"đối với 14 khu đất trong kế hoạch, bảo đảm nguồn thu "+formatBillions(domesticRevenue[8].budget2027)+"; tiến độ thu tiền sử dụng đất đến đâu, bố trí vốn cho dự án đến đó.",
 		"3. Các chủ đầu tư hoàn thành thủ tục để khởi công dự án mới chậm nhất trong tháng 6 năm 2027; dự án giải ngân dưới 50% kế hoạch "+
 			"đến ngày 30 tháng 8 năm 2027 sẽ được xem xét điều chuyển vốn.",
 		"4. Sở Tài chính hướng dẫn, tập huấn nghiệp vụ ngân sách, kế toán cho công chức 62 phường, xã, đặc khu; công khai ngân sách đúng thời hạn, "+
@@ -186,11 +186,11 @@ func submissionRequest(d *paper.Doc) {
 	)
 }
 
-// reached says how many lines reach their estimate of 2026: "10/12".
-func reached(lines []line) string {
+// formatTargetsMet returns how many lines meet their 2026 budget, such as "10/12".
+func formatTargetsMet(lines []budgetLine) string {
 	n := 0
 	for _, l := range lines {
-		if l.real26 >= l.plan26 {
+		if l.expected2026 >= l.budget2026 {
 			n++
 		}
 	}

@@ -10,14 +10,13 @@ import (
 	"phonghop/assets/demo"
 )
 
-// TestTextCanBeRead has another program read the papers: their letters must
-// come out as they went in.
-func TestTextCanBeRead(t *testing.T) {
+// TestTextIsExtractable checks with pdftotext that the documents' text comes out unchanged.
+func TestTextIsExtractable(t *testing.T) {
 	tool, err := exec.LookPath("pdftotext")
 	if err != nil {
 		t.Skip("pdftotext is not installed; it only confirms what the writer wrote")
 	}
-	files, err := made()
+	files, err := generatedDocuments()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,13 +7,12 @@ import (
 	"phonghop/assets/paper"
 )
 
-// The list of projects is written by a seeded generator: kinds of works with
-// the words, sizes and prices that belong to them.
+// The project list is generated from a seed and these templates of construction works.
 
-// work is a kind of construction. In name and size {x} is a place, {d} a road,
-// {k} a canal, {t} a school's name, {n} a small number, {h} a number of tens, {m} a length in
-// metres, {o} a hamlet or residential group.
-type work struct {
+// workTemplate is a kind of construction work. In name and size, {x} is a place, {d} a road, {k} a canal, {t} a
+// school's name, {n} a small number, {h} a multiple of ten, {m} a length in metres, and {o} a hamlet or residential
+// group.
+type workTemplate struct {
 	name, size string
 	low, high  float64 // price in millions of đồng
 }
@@ -22,52 +21,52 @@ type work struct {
 type sector struct {
 	name   string
 	weight float64
-	works  []work
+	works  []workTemplate
 }
 
 var sectors = []sector{
-	{"Giao thông", 40, []work{
+	{"Giao thông", 40, []workTemplate{
 		{"Nâng cấp, mở rộng đường {d} đoạn qua {x}", "Dài {m} m, mặt đường rộng 14 m, vỉa hè hai bên, thoát nước dọc và chiếu sáng", 18000, 240000},
 		{"Xây dựng đường nối từ đường {d} đến khu tái định cư {x}", "Dài {m} m, nền rộng 20,5 m, mặt đường bê tông nhựa", 25000, 180000},
 		{"Xây dựng cầu qua {k} tại {x}", "Cầu bê tông cốt thép dự ứng lực, {n} nhịp, rộng 12 m, tải trọng HL-93", 30000, 260000},
 		{"Cải tạo nút giao đường {d} tại {x}", "Mở rộng nút, bổ sung đèn tín hiệu, tổ chức lại giao thông", 8000, 60000},
 		{"Hệ thống chiếu sáng công cộng tiết kiệm năng lượng đường {d}, {x}", "Thay {m} bóng đèn LED, tủ điều khiển từ xa", 4000, 22000},
 	}},
-	{"Thoát nước, chống ngập", 16, []work{
+	{"Thoát nước, chống ngập", 16, []workTemplate{
 		{"Cải tạo {k} đoạn qua {x}", "Nạo vét, kè hai bờ dài {m} m, đường quản lý rộng 4 m", 20000, 150000},
 		{"Xây dựng tuyến cống thoát nước đường {d}, {x}", "Cống hộp 1,6 m x 1,6 m dài {m} m, {n} cửa xả có van ngăn triều", 9000, 70000},
 		{"Trạm bơm tiêu úng tại {x}", "{n} tổ máy, công suất mỗi tổ máy 1,2 m³/giây", 15000, 90000},
 	}},
-	{"Giáo dục và đào tạo", 14, []work{
+	{"Giáo dục và đào tạo", 14, []workTemplate{
 		{"Xây dựng Trường Trung học phổ thông {t}, {x}", "{n} khối nhà 4 tầng, nhà đa năng, sân thể thao; 36 phòng học", 45000, 140000},
 		{"Cải tạo, bổ sung phòng học Trường Trung học phổ thông {t}, {x}", "Bổ sung {n} phòng học, 02 phòng bộ môn, nhà vệ sinh", 7000, 38000},
 		{"Trang thiết bị dạy học, phòng thí nghiệm Trường Trung học phổ thông {t}, {x}", "Thiết bị cho {n} phòng bộ môn, phòng máy tính", 2500, 12000},
 	}},
-	{"Y tế", 8, []work{
+	{"Y tế", 8, []workTemplate{
 		{"Nâng cấp khối điều trị Bệnh viện khu vực {x}", "Bổ sung {n} khoa, 60 giường bệnh, hệ thống khí y tế", 30000, 130000},
 		{"Mua sắm thiết bị chẩn đoán hình ảnh cho cơ sở y tế tại {x}", "{n} máy siêu âm, 01 máy X-quang kỹ thuật số", 6000, 30000},
 	}},
-	{"Nông nghiệp, thủy lợi và phòng, chống thiên tai", 9, []work{
+	{"Nông nghiệp, thủy lợi và phòng, chống thiên tai", 9, []workTemplate{
 		{"Kè chống sạt lở bờ {k}, {x}", "Kè mái bê tông lục giác dài {m} m, cao trình đỉnh +3,20 m", 18000, 120000},
 		{"Sửa chữa, nâng cấp hồ chứa nước {x}", "Gia cố mái đập, thay {n} cửa van, lắp thiết bị quan trắc tự động", 9000, 55000},
 		{"Khu neo đậu tránh trú bão cho tàu cá tại {x}", "Bến cập tàu dài {m} m, luồng sâu -3,5 m", 25000, 110000},
 	}},
-	{"Văn hóa, thể thao và du lịch", 5, []work{
+	{"Văn hóa, thể thao và du lịch", 5, []workTemplate{
 		{"Tu bổ, tôn tạo di tích đình làng {x}", "Tu bổ {n} hạng mục gỗ, mái ngói, sân vườn, tường rào", 4000, 26000},
 		{"Xây dựng thiết chế văn hóa, thể thao liên phường tại {x}", "Nhà đa năng, {n} sân bóng, bể bơi 25 m", 15000, 70000},
 		{"Bến thuyền, bãi đỗ xe phục vụ du lịch tại {x}", "Bến dài {m} m, nhà chờ, bãi đỗ {h} xe", 6000, 32000},
 	}},
-	{"Chuyển đổi số", 4, []work{
+	{"Chuyển đổi số", 4, []workTemplate{
 		{"Hạ tầng số và camera quản lý đô thị tại {x}", "{m} camera, {n} điểm tập trung dữ liệu", 3500, 24000},
 		{"Số hóa hồ sơ, dữ liệu đất đai của {x}", "Số hóa {m} nghìn trang hồ sơ, chuẩn hóa dữ liệu", 2000, 11000},
 	}},
-	{"Quốc phòng, an ninh", 4, []work{
+	{"Quốc phòng, an ninh", 4, []workTemplate{
 		{"Trụ sở làm việc công an, quân sự tại {x}", "Nhà làm việc {n} tầng, nhà để xe, tường rào", 9000, 34000},
 	}},
 }
 
 // communeWorks are the works that wards and communes do themselves.
-var communeWorks = []work{
+var communeWorks = []workTemplate{
 	{"Bê tông hóa ngõ, đường nội bộ {o}", "Dài {m} m, rộng 3,5 m, dày 18 cm", 600, 3200},
 	{"Cải tạo rãnh thoát nước {o}", "Rãnh bê tông có nắp đậy dài {m} m", 500, 2600},
 	{"Sửa chữa nhà sinh hoạt cộng đồng {o}", "Sơn, chống thấm, thay mái, bổ sung {n} bộ bàn ghế", 350, 1500},
@@ -108,8 +107,8 @@ type project struct {
 	price, spent, plan                    int64
 }
 
-// fill puts words into the places of a pattern.
-func fill(r *rand.Rand, pattern, place string, few, metres int, unit commune) string {
+// expandPattern replaces the placeholders in a pattern.
+func expandPattern(r *rand.Rand, pattern, place string, few, metres int, unit commune) string {
 	part := "tổ dân phố số "
 	if unit.kind != "phường" {
 		part = "thôn "
@@ -120,21 +119,20 @@ func fill(r *rand.Rand, pattern, place string, few, metres int, unit commune) st
 	).Replace(pattern)
 }
 
-// draft invents a project; its amounts come later, by weight.
-func draft(r *rand.Rand, w work, unit commune) (project, float64) {
+// draftProject generates a project and its weight, from which the amounts are derived later.
+func draftProject(r *rand.Rand, w workTemplate, unit commune) (project, float64) {
 	few, metres := 2+r.IntN(10), 180+20*r.IntN(90)
 	p := project{
-		name:  fill(r, w.name, unit.full(), few, metres, unit),
-		size:  fill(r, w.size, unit.full(), few, metres, unit),
-		place: unit.title(),
+		name:  expandPattern(r, w.name, unit.fullName(), few, metres, unit),
+		size:  expandPattern(r, w.size, unit.fullName(), few, metres, unit),
+		place: unit.capitalisedName(),
 	}
 	share := r.Float64()
 	return p, w.low + (w.high-w.low)*share*share
 }
 
-// priced gives a project the plan of 2027 and, to fit, its price, the capital
-// spent before and the years: a project that began earlier has spent some.
-func priced(r *rand.Rand, p project, plan int64) project {
+// withAmounts sets a project's 2027 allocation and derives a matching total cost, earlier spending and years.
+func withAmounts(r *rand.Rand, p project, plan int64) project {
 	p.plan = plan
 	rest := int64(float64(plan)*(0.02+1.2*r.Float64())) / 10 * 10
 	begin := 2025 + r.IntN(3)
@@ -148,6 +146,6 @@ func priced(r *rand.Rand, p project, plan int64) project {
 		rest = rest / 4 / 10 * 10
 	}
 	p.price = p.spent + p.plan + rest
-	p.years = span(begin, end)
+	p.years = formatYears(begin, end)
 	return p
 }

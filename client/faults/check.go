@@ -15,32 +15,31 @@ import (
 	"phonghop/client/faults/ledger"
 )
 
-// streams are all that the meeting has.
-func streams() []string {
-	out := []string{"meeting/" + theMeeting, "absence/" + theMeeting, "person/" + theMeeting}
-	for _, item := range []string{running, closedOff, ahead, sealed} {
-		out = append(out, "item/"+theMeeting+"/"+item)
+// allStreams returns the names of all streams of the test meeting.
+func allStreams() []string {
+	out := []string{"meeting/" + meetingID, "absence/" + meetingID, "person/" + meetingID}
+	for _, item := range []string{runningItem, restrictedItem, advanceVoteItem, secretVoteItem} {
+		out = append(out, "item/"+meetingID+"/"+item)
 	}
-	for _, d := range []string{shared, cleared} {
-		out = append(out, fmt.Sprintf("ink/%s/%s/%s", theMeeting, running, d))
+	for _, d := range []string{sharedDocument, clearedDocument} {
+		out = append(out, fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItem, d))
 	}
 	return out
 }
 
-// look asks the server for the snapshots that a person may have, as the
-// messages came. The connection is a new client's.
-func (h *house) look(p person) (map[string][]byte, error) {
-	ws, err := h.dial(p, "looking-"+p.id, "https://"+h.place.at(), streams()...)
+// fetchSnapshots connects as a new client and returns, by stream, the raw snapshot messages that p may read.
+func (h *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
+	ws, err := h.dial(p, "looking-"+p.id, "https://"+h.backend.nextAddress(), allStreams()...)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = ws.Close() }()
 	out := map[string][]byte{}
 	_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
-	for answered := 0; answered < len(streams()); {
+	for answered := 0; answered < len(allStreams()); {
 		_, data, err := ws.ReadMessage()
 		if err != nil {
-			return nil, fmt.Errorf("%s looks: %w", p.id, err)
+			return nil, fmt.Errorf("read snapshots as %s: %w", p.id, err)
 		}
 		var m struct {
 			Type, Stream string
@@ -59,11 +58,11 @@ func (h *house) look(p person) (map[string][]byte, error) {
 	return out, nil
 }
 
-// state is what everybody together may see.
-func (h *house) state() (*ledger.State, error) {
+// fetchState merges the snapshots that all people may read.
+func (h *testRoom) fetchState() (*ledger.State, error) {
 	s := ledger.NewState()
 	for _, p := range h.people {
-		all, err := h.look(p)
+		all, err := h.fetchSnapshots(p)
 		if err != nil {
 			return nil, err
 		}
@@ -76,16 +75,16 @@ func (h *house) state() (*ledger.State, error) {
 	return s, nil
 }
 
-// differs compares what a device shows with what the server has for its
-// person, and gives the streams that are not the same.
-func (d *device) differs() ([]string, error) {
+// diffWithServer compares the device's replica with the server's snapshots for the same person, and describes each
+// stream that still differs after 20 s.
+func (d *device) diffWithServer() ([]string, error) {
 	var out []string
-	for until := time.Now().Add(20 * time.Second); ; { // the last words may be under way
-		all, err := d.house.look(d.me)
+	for until := time.Now().Add(20 * time.Second); ; { // the last events may still be in flight
+		all, err := d.room.fetchSnapshots(d.me)
 		if err != nil {
 			return nil, err
 		}
-		held, err := d.holds()
+		held, err := d.snapshots()
 		if err != nil {
 			return nil, err
 		}
@@ -112,14 +111,14 @@ func (d *device) differs() ([]string, error) {
 	}
 }
 
-// repeat gives a client's commands again that were answered for good. The
-// ledger hears whether they are answered as they were.
-func (h *house) repeat(p person, client string, backup time.Time) (int, error) {
-	all := h.book.Settled(client, backup)
+// resendSettled resends the client's commands that have a final answer, and returns their number. The ledger checks
+// that the answers do not change.
+func (h *testRoom) resendSettled(p person, client string, backup time.Time) (int, error) {
+	all := h.ledger.Settled(client, backup)
 	if len(all) == 0 {
 		return 0, nil
 	}
-	ws, err := h.dial(p, client, "https://"+h.place.at())
+	ws, err := h.dial(p, client, "https://"+h.backend.nextAddress())
 	if err != nil {
 		return 0, err
 	}
@@ -127,7 +126,7 @@ func (h *house) repeat(p person, client string, backup time.Time) (int, error) {
 	written := make(chan error, 1)
 	go func() {
 		for _, id := range all {
-			if err := ws.WriteMessage(websocket.TextMessage, h.book.Message(id)); err != nil {
+			if err := ws.WriteMessage(websocket.TextMessage, h.ledger.Message(id)); err != nil {
 				written <- err
 				return
 			}
@@ -138,9 +137,9 @@ func (h *house) repeat(p person, client string, backup time.Time) (int, error) {
 		_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
 		_, data, err := ws.ReadMessage()
 		if err != nil {
-			return 0, fmt.Errorf("%s repeats: %w", client, errors.Join(err, <-written))
+			return 0, fmt.Errorf("resend commands of %s: %w", client, errors.Join(err, <-written))
 		}
-		h.book.Got(p.id, data)
+		h.ledger.RecordReceived(p.id, data)
 		if s := string(data[:min(len(data), 30)]); strings.Contains(s, `"done"`) || strings.Contains(s, `"refused"`) {
 			answered++
 		}

@@ -14,15 +14,15 @@ import (
 	"time"
 )
 
-// clock is the server's, which is set forward and back. The machine's own stays
-// as it is: the server is built with another one, and otherwise as it stands.
-type clock struct{ file string }
+// skewedClock shifts the server's clock without touching the system clock. The server is built with a replacement for
+// time.Now and is otherwise unchanged.
+type skewedClock struct{ file string }
 
-// clockFile names the file that says by how many seconds the clock is wrong.
-const clockFile = "PHONGHOP_FAULTS_CLOCK"
+// clockFileEnv is the environment variable that names the file with the clock offset in seconds.
+const clockFileEnv = "PHONGHOP_FAULTS_CLOCK"
 
-// wrongClock replaces the clock that the server's parts are given.
-const wrongClock = `package serve
+// skewedClockSource is the source code of the replacement clock.
+const skewedClockSource = `package serve
 
 import (
 	"os"
@@ -32,53 +32,53 @@ import (
 
 func wrong(now func() time.Time) func() time.Time {
 	return func() time.Time {
-		text, _ := os.ReadFile(os.Getenv("` + clockFile + `"))
+		text, _ := os.ReadFile(os.Getenv("` + clockFileEnv + `"))
 		seconds, _ := strconv.Atoi(string(text))
 		return now().Round(0).Add(time.Duration(seconds) * time.Second)
 	}
 }
 `
 
-// given is where the server's parts get their clock.
-var given = regexp.MustCompile(`(Now: |, )time\.Now(,)`)
+// clockUsePattern matches the places where the server passes time.Now to its components.
+var clockUsePattern = regexp.MustCompile(`(Now: |, )time\.Now(,)`)
 
-// buildServer builds the server of the sources around, with such a clock.
-func buildServer(ctx context.Context, dir string) (program string, c *clock, err error) {
+// buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
+func buildServer(ctx context.Context, dir string) (program string, c *skewedClock, err error) {
 	const from = "server/internal/serve"
 	replace := map[string]string{}
 	put := func(name string, data []byte) {
 		at, failed := filepath.Abs(filepath.Join(from, name))
 		replace[at] = filepath.Join(dir, name)
-		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // into a folder of its own
+		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // writes to its own temporary directory
 	}
 	for _, name := range []string{"serve.go", "folder.go"} {
 		data, err := os.ReadFile(filepath.Join(from, name))
 		if err != nil {
-			return "", nil, fmt.Errorf("the server's sources (start this in the project's folder, or name a -server): %w", err)
+			return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
 		}
-		wrong := given.ReplaceAll(data, []byte("${1}wrong(time.Now)$2"))
+		wrong := clockUsePattern.ReplaceAll(data, []byte("${1}wrong(time.Now)$2"))
 		if bytes.Equal(wrong, data) {
 			return "", nil, fmt.Errorf("%s gives nobody a clock any more: see where the server has it now", name)
 		}
 		put(name, wrong)
 	}
-	put("wrongclock.go", []byte(wrongClock))
+	put("wrongclock.go", []byte(skewedClockSource))
 	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
 	list := filepath.Join(dir, "overlay.json")
 	if err = errors.Join(err, failed, os.WriteFile(list, overlay, 0o600)); err != nil {
 		return "", nil, err
 	}
 	program = filepath.Join(dir, "phonghop-server")
-	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", program, "./server") //nolint:gosec // a folder of its own
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", program, "./server") //nolint:gosec // paths in its own temporary directory
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", nil, fmt.Errorf("build the server: %w\n%s", err, out)
 	}
-	return program, &clock{filepath.Join(dir, "clock")}, nil
+	return program, &skewedClock{filepath.Join(dir, "clock")}, nil
 }
 
-// set makes the clock wrong from now on.
-func (c *clock) set(by time.Duration) error {
+// setOffset sets the offset from the system clock.
+func (c *skewedClock) setOffset(by time.Duration) error {
 	if err := os.WriteFile(c.file+".new", []byte(strconv.Itoa(int(by.Seconds()))), 0o600); err != nil {
 		return err
 	}

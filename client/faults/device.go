@@ -14,24 +14,23 @@ import (
 	"phonghop/shared/roster"
 )
 
-// device is the product's own client without its screens. What it keeps
-// outlives its program, which is ended and started again now and then.
+// device is the real client without its UI. It is restarted at random and keeps its cache across restarts.
 type device struct {
-	player
+	simUser
 	client  string
 	store   *cache.Store
 	session *session.Session
 	steady  bool // never restarts, so that it also receives a very late answer
 }
 
-func newDevice(p player) *device {
-	d := &device{player: p, client: "device-" + p.me.id, store: cache.NewMemory(8 << 20)}
+func newDevice(p simUser) *device {
+	d := &device{simUser: p, client: "device-" + p.me.id, store: cache.NewMemory(8 << 20)}
 	d.start()
 	return d
 }
 
 func (d *device) start() {
-	server := session.NewServer(d.house.network.url(), d.house.pin)
+	server := session.NewServer(d.room.proxy.url(), d.room.pin)
 	server.SetToken(d.me.token)
 	d.session = session.Start(session.Options{
 		Server: server, Me: roster.Person{ID: roster.PersonID(d.me.id)}, Area: d.store.Area(d.me.id), Client: d.client, Program: "faults",
@@ -40,57 +39,57 @@ func (d *device) start() {
 			if err != nil {
 				return nil, err
 			}
-			d.house.ears.Add(1)
-			return &tapped{Socket: s, of: d}, nil
+			d.room.openSockets.Add(1)
+			return &recordingSocket{Socket: s, device: d}, nil
 		},
 	})
-	d.session.SubscribeMeetings(theMeeting)
-	d.session.SubscribeLayer(theMeeting, d.sheet())
+	d.session.SubscribeMeetings(meetingID)
+	d.session.SubscribeLayer(meetingID, d.viewedLayer())
 }
 
-// sheet is the layer that the person looks at.
-func (d *device) sheet() meeting.LayerID {
-	if d.me == d.house.chair() {
-		return meeting.LayerID{Item: running, Document: cleared}
+// viewedLayer returns the annotation layer that the person has open.
+func (d *device) viewedLayer() meeting.LayerID {
+	if d.me == d.room.chair() {
+		return meeting.LayerID{Item: runningItem, Document: clearedDocument}
 	}
-	return meeting.LayerID{Item: running, Document: shared}
+	return meeting.LayerID{Item: runningItem, Document: sharedDocument}
 }
 
 func (d *device) close() { d.session.Close() }
 
-// tapped lets the ledger hear what passes.
-type tapped struct {
+// recordingSocket reports every message that passes through it to the ledger.
+type recordingSocket struct {
 	session.Socket
-	of   *device
-	once sync.Once
+	device *device
+	once   sync.Once
 }
 
 // Read implements session.Socket.
-func (t *tapped) Read() ([]byte, error) {
+func (t *recordingSocket) Read() ([]byte, error) {
 	data, err := t.Socket.Read()
 	if err == nil {
-		t.of.house.book.Got(t.of.me.id, data)
+		t.device.room.ledger.RecordReceived(t.device.me.id, data)
 	} else {
-		t.deaf()
+		t.markClosed()
 	}
 	return data, err
 }
 
 // Close implements session.Socket.
-func (t *tapped) Close() {
-	t.deaf()
+func (t *recordingSocket) Close() {
+	t.markClosed()
 	t.Socket.Close()
 }
 
-func (t *tapped) deaf() { t.once.Do(func() { t.of.house.ears.Add(-1) }) }
+func (t *recordingSocket) markClosed() { t.once.Do(func() { t.device.room.openSockets.Add(-1) }) }
 
 // Write implements session.Socket.
-func (t *tapped) Write(data []byte) error {
-	t.of.house.book.Sent(t.of.client, t.of.me.id, data)
+func (t *recordingSocket) Write(data []byte) error {
+	t.device.room.ledger.RecordSent(t.device.client, t.device.me.id, data)
 	return t.Socket.Write(data)
 }
 
-func (d *device) play(ctx context.Context, pace func() time.Duration) {
+func (d *device) generateLoad(ctx context.Context, pace func() time.Duration) {
 	for {
 		select {
 		case <-ctx.Done():
@@ -101,24 +100,24 @@ func (d *device) play(ctx context.Context, pace func() time.Duration) {
 			d.close()
 			d.start()
 		}
-		a := d.next()
+		a := d.nextAction()
 		c, err := meeting.DecodeCommand(a.body)
 		if err != nil {
-			panic(fmt.Sprintf("%s: %v", a.body, err)) // of acts
+			panic(fmt.Sprintf("%s: %v", a.body, err)) // a bug in actions.go
 		}
-		// What makes no sense as things look there is not sent: that is its right.
+		// The client may reject a command that is invalid in its local state, so errors are ignored.
 		switch {
-		case a.sheet != "":
-			_ = d.session.SubmitInk(theMeeting, meeting.LayerID{Item: running, Document: meeting.DocumentID(a.sheet)}, a.mine, c)
+		case a.document != "":
+			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItem, Document: meeting.DocumentID(a.document)}, a.private, c)
 		case strings.HasPrefix(a.stream, "item/"):
-			_ = d.session.Submit(theMeeting, meeting.ItemID(a.stream[strings.LastIndexByte(a.stream, '/')+1:]), c)
+			_ = d.session.Submit(meetingID, meeting.ItemID(a.stream[strings.LastIndexByte(a.stream, '/')+1:]), c)
 		default:
-			_ = d.session.Submit(theMeeting, "", c)
+			_ = d.session.Submit(meetingID, "", c)
 		}
 	}
 }
 
-func (d *device) settle(until time.Time) string {
+func (d *device) drain(until time.Time) string {
 	d.session.Wake()
 	for {
 		v := d.session.View()
@@ -135,10 +134,10 @@ func (d *device) settle(until time.Time) string {
 	}
 }
 
-// holds gives what the device shows of each stream that it has, as JSON.
-func (d *device) holds() (map[string]json.RawMessage, error) {
+// snapshots returns the device's replica of each stream as JSON.
+func (d *device) snapshots() (map[string]json.RawMessage, error) {
 	v := d.session.View()
-	m := v.Meetings[theMeeting]
+	m := v.Meetings[meetingID]
 	out := map[string]json.RawMessage{}
 	var failed error
 	put := func(stream string, data []byte, err error) {
@@ -148,16 +147,16 @@ func (d *device) holds() (map[string]json.RawMessage, error) {
 		}
 	}
 	data, err := m.Snapshot()
-	put("meeting/"+theMeeting, data, err)
+	put("meeting/"+meetingID, data, err)
 	for id := range m.Contents {
 		data, err := m.ItemSnapshot(id)
-		put("item/"+theMeeting+"/"+string(id), data, err)
+		put("item/"+meetingID+"/"+string(id), data, err)
 	}
 	for sheet := range m.Layers {
 		data, err := m.LayerSnapshot(sheet)
-		put(fmt.Sprintf("ink/%s/%s/%s", theMeeting, sheet.Item, sheet.Document), data, err)
+		put(fmt.Sprintf("ink/%s/%s/%s", meetingID, sheet.Item, sheet.Document), data, err)
 	}
-	data, err = v.Notes[theMeeting].Snapshot()
-	put("person/"+theMeeting, data, err)
+	data, err = v.Notes[meetingID].Snapshot()
+	put("person/"+meetingID, data, err)
 	return out, failed
 }

@@ -9,27 +9,27 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// newDisk mounts a small file system at a folder, or where that is not allowed
-// limits what the server may write, which it takes for the same.
+// newDisk mounts a small tmpfs at dir. Without permission to mount, it limits the server's file size instead, which
+// the server also treats as a full disk.
 func newDisk(dir string, s *server) disk {
 	const size = "mode=700,size=96m"
-	if os.Geteuid() == 0 && exec.Command("mount", "-t", "tmpfs", "-o", size, "phonghop-faults", dir).Run() == nil { //nolint:noctx,gosec // ends at once
-		return &smallDisk{dir, filepath.Join(dir, "filler")}
+	if os.Geteuid() == 0 && exec.Command("mount", "-t", "tmpfs", "-o", size, "phonghop-faults", dir).Run() == nil { //nolint:noctx,gosec // returns immediately
+		return &tmpfsDisk{dir, filepath.Join(dir, "filler")}
 	}
-	return &limit{server: s}
+	return &fileSizeLimit{server: s}
 }
 
-// smallDisk is a file system in memory.
-type smallDisk struct{ dir, filler string }
+// tmpfsDisk is a small in-memory file system.
+type tmpfsDisk struct{ dir, filler string }
 
-// fill takes all room there is.
-func (d *smallDisk) fill() error {
+// fill uses up all free space.
+func (d *tmpfsDisk) fill() error {
 	f, err := os.Create(d.filler)
 	if err != nil {
 		return err
 	}
 	block := make([]byte, 1<<20)
-	for size := len(block); size >= 1<<12; { // down to a page: a half is always too much in the end
+	for size := len(block); size >= 1<<12; { // halve the block on each failure, down to one page
 		if _, err := f.Write(block[:size]); err != nil {
 			size /= 2
 		}
@@ -37,37 +37,39 @@ func (d *smallDisk) fill() error {
 	return f.Close()
 }
 
-func (d *smallDisk) free() error {
+func (d *tmpfsDisk) free() error {
 	if err := os.Remove(d.filler); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	return nil
 }
 
-func (d *smallDisk) close() error {
-	// Lazily: what draws pages for a server that was killed ends a moment later.
-	return exec.Command("umount", "-l", d.dir).Run() //nolint:noctx,gosec // ends at once
+func (d *tmpfsDisk) close() error {
+	// Unmount lazily: the page renderers of a killed server exit a moment later.
+	return exec.Command("umount", "-l", d.dir).Run() //nolint:noctx,gosec // returns immediately
 }
 
-func (d *smallDisk) String() string { return "a small file system that gets full" }
+func (d *tmpfsDisk) String() string { return "a small file system that gets full" }
 
-// limit is the greatest size that a file of the server may have.
-type limit struct {
-	server *server
-	usual  unix.Rlimit
+// fileSizeLimit simulates a full disk with RLIMIT_FSIZE.
+type fileSizeLimit struct {
+	server   *server
+	original unix.Rlimit
 }
 
-func (l *limit) fill() error {
-	if err := unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, nil, &l.usual); err != nil {
+func (l *fileSizeLimit) fill() error {
+	if err := unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, nil, &l.original); err != nil {
 		return err
 	}
-	none := unix.Rlimit{Cur: 0, Max: l.usual.Max}
+	none := unix.Rlimit{Cur: 0, Max: l.original.Max}
 	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &none, nil)
 }
 
-func (l *limit) free() error {
-	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &l.usual, nil)
+func (l *fileSizeLimit) free() error {
+	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &l.original, nil)
 }
 
-func (l *limit) close() error   { return nil }
-func (l *limit) String() string { return "a limit of what may be written (to mount a disk needs root)" }
+func (l *fileSizeLimit) close() error { return nil }
+func (l *fileSizeLimit) String() string {
+	return "a limit of what may be written (to mount a disk needs root)"
+}

@@ -69,7 +69,7 @@ func (t *trial) losePrimary(ctx context.Context) error {
 // a client or by a host's database ("": any).
 func (t *trial) forbidAcks(since time.Time, client, host, why string) {
 	now := time.Now()
-	for _, a := range append(between(t.room.book.Acks(), since, now, client), between(t.probe.acks(), since, now, host)...) {
+	for _, a := range append(between(t.room.ledger.Acks(), since, now, client), between(t.probe.acks(), since, now, host)...) {
 		t.fail(splitBrain, "%s of %s was acknowledged although %s", a.Command, a.Client, why)
 	}
 }
@@ -86,7 +86,7 @@ func (t *trial) partition(ctx context.Context) error {
 	// The device on that side may have stopped sending, so try a new connection as well.
 	isolated := t.via(t.primary.server, nil)
 	isolated.http = oneShotClient(t.room.pin, 3*time.Second)
-	if isolated.order(isolated.secretary(), "item.add", object{"id": "i-" + rand.Text(), "type": "vote", "brief": object{"title": "Thử"}}) == nil {
+	if isolated.command(isolated.secretary(), "item.add", object{"id": "i-" + rand.Text(), "type": "vote", "brief": object{"title": "Thử"}}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
 	t.forbidAcks(since, t.pinned[t.primary].client, t.primary.name, "its host was cut off")
@@ -96,7 +96,7 @@ func (t *trial) partition(ctx context.Context) error {
 // blockReplication leaves everything else reachable. Patroni then knows of no synchronous
 // standby and promotes none, so the case ends with the documented manual step.
 func (t *trial) blockReplication(ctx context.Context) error {
-	ports, err := t.primary.database.ask(ctx, "postgres", "SELECT string_agg(DISTINCT client_port::text, ',') FROM pg_stat_replication")
+	ports, err := t.primary.database.query(ctx, "postgres", "SELECT string_agg(DISTINCT client_port::text, ',') FROM pg_stat_replication")
 	standbys := t.others(t.primary)
 	for _, h := range standbys {
 		err = errors.Join(err, h.filter(ctx, "", "oif eth0 meta skuid postgres tcp dport 5432 tcp flags syn drop"))
@@ -149,7 +149,7 @@ func (t *trial) staleStandby(ctx context.Context) error {
 	if err := t.awaitFailover(ctx); err != nil {
 		return err
 	}
-	if stale.is(ctx, "SELECT NOT pg_is_in_recovery()") {
+	if stale.queryBool(ctx, "SELECT NOT pg_is_in_recovery()") {
 		t.fail(ledger.Lost, "the stale standby %s was promoted", stale.name)
 	}
 	return nil
@@ -186,11 +186,11 @@ func (t *trial) uploadThenKill(ctx context.Context) error {
 	if err := uploader.call(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
-	if err := t.room.order(secretary, "document.attach", object{"item": running, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
+	if err := t.room.command(secretary, "document.attach", object{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
 		return err
 	}
 	t.after = func(ctx context.Context) error {
-		got, err := t.download(ctx, "/v1/meetings/"+theMeeting+"/items/"+running+"/documents/"+file.Hash)
+		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItem+"/documents/"+file.Hash)
 		if !bytes.Equal(got, content.Bytes()) {
 			t.fail(ledger.Lost, "the document of %d bytes came back as %d bytes: %.200q", content.Len(), len(got), got)
 		}
@@ -203,7 +203,7 @@ func (t *trial) uploadThenKill(ctx context.Context) error {
 }
 
 func (t *trial) download(ctx context.Context, path string) ([]byte, error) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+t.at()+path, nil)
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+t.nextAddress()+path, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -218,11 +218,11 @@ func (t *trial) download(ctx context.Context, path string) ([]byte, error) {
 
 // secretVote needs the vote's key on the new owner while the old one is still off.
 func (t *trial) secretVote(ctx context.Context) error {
-	key, err := t.room.key()
+	key, err := t.room.secretVoteKey()
 	if err != nil {
 		return err
 	}
-	vote := &secretVote{house: t.room, answered: make([]int, 2)}
+	vote := &secretVote{room: t.room, accepted: make([]int, 2)}
 	voters := t.room.people[1:] // the secretary is not a member
 	cast := func(voter int) error {
 		seed := make([]byte, ballot.SeedSize)
@@ -230,7 +230,7 @@ func (t *trial) secretVote(ctx context.Context) error {
 		if err := vote.cast(ctx, voters[voter], key, seed, voter%2); err != nil {
 			return fmt.Errorf("the secret ballot of %s: %w", voters[voter].id, err)
 		}
-		vote.answered[voter%2]++
+		vote.accepted[voter%2]++
 		return nil
 	}
 	if err := errors.Join(cast(0), cast(1)); err != nil {
@@ -246,7 +246,7 @@ func (t *trial) secretVote(ctx context.Context) error {
 			return err
 		}
 	}
-	t.after = vote.count
+	t.after = vote.closeAndVerify
 	return nil
 }
 

@@ -76,7 +76,7 @@ func (d *deployment) install(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if _, err := primary.database.ask(ctx, "postgres", probeSchema); err != nil {
+	if _, err := primary.database.query(ctx, "postgres", probeSchema); err != nil {
 		return fmt.Errorf("create the probe's table: %w", err)
 	}
 	if err := first.server.run("add-room", "xa_1", "--port", roomPort, "--name", first.address); err != nil {
@@ -180,28 +180,28 @@ func (d *deployment) anyHost() (h *testHost) {
 	return h
 }
 
-// at implements place.
-func (d *deployment) at() string { return d.anyHost().server.address }
+// nextAddress implements backend.
+func (d *deployment) nextAddress() string { return d.anyHost().server.address }
 
-// alone implements place.
-func (d *deployment) alone() (err error) {
+// checkExited implements backend.
+func (d *deployment) checkExited() (err error) {
 	for _, h := range d.hosts {
-		err = errors.Join(err, h.server.alone())
+		err = errors.Join(err, h.server.checkExited())
 	}
 	return err
 }
 
-// tail implements place.
-func (d *deployment) tail() (out string) {
+// logTail implements backend.
+func (d *deployment) logTail() (out string) {
 	for _, h := range d.hosts {
-		out += h.server.tail() + "\n"
+		out += h.server.logTail() + "\n"
 	}
 	return out
 }
 
-// is reports whether a query on the host's database returns true.
-func (h *testHost) is(ctx context.Context, query string) bool {
-	answer, err := h.database.ask(ctx, "postgres", query)
+// queryBool reports whether a query on the host's database returns true.
+func (h *testHost) queryBool(ctx context.Context, query string) bool {
+	answer, err := h.database.query(ctx, "postgres", query)
 	return err == nil && answer == "t"
 }
 
@@ -209,7 +209,7 @@ func (h *testHost) is(ctx context.Context, query string) bool {
 func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err error) {
 	err = waitFor(ctx, "a primary", func() bool {
 		primary = d.anyHost()
-		return primary.is(ctx, "SELECT NOT pg_is_in_recovery()")
+		return primary.queryBool(ctx, "SELECT NOT pg_is_in_recovery()")
 	})
 	return primary, err
 }
@@ -218,7 +218,7 @@ func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err er
 func (d *deployment) awaitReplication(ctx context.Context) error {
 	query := fmt.Sprintf("SELECT count(*) = %d AND bool_or(sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'", len(d.hosts)-1)
 	return waitFor(ctx, "all standbys to stream", func() bool {
-		return d.anyHost().is(ctx, query) && (d.patroni == nil || len(d.roles(ctx)) == 3)
+		return d.anyHost().queryBool(ctx, query) && (d.patroni == nil || len(d.roles(ctx)) == 3)
 	})
 }
 
@@ -227,9 +227,9 @@ func (d *deployment) awaitServers(ctx context.Context) error {
 	client := oneShotClient(pin.New(pin.Fingerprint{}), 10*time.Second)
 	for _, h := range d.hosts {
 		err := waitFor(ctx, "the room at "+h.name, func() bool {
-			return d.alone() != nil || getJSON(ctx, client, "https://"+h.server.address+"/healthz", new(any)) == nil
+			return d.checkExited() != nil || getJSON(ctx, client, "https://"+h.server.address+"/healthz", new(any)) == nil
 		})
-		if err = errors.Join(err, d.alone()); err != nil {
+		if err = errors.Join(err, d.checkExited()); err != nil {
 			return err
 		}
 	}
@@ -269,7 +269,7 @@ func (d *deployment) heal(ctx context.Context) error {
 // servers that must not have it.
 func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary bool) error {
 	placed := func() bool {
-		owner, err := primary.database.ask(ctx, "phonghop", "SELECT owner FROM phonghop.room")
+		owner, err := primary.database.query(ctx, "phonghop", "SELECT owner FROM phonghop.room")
 		address, _, _ := strings.Cut(owner, ":")
 		return err == nil && d.hostAt(address) != nil && (address == primary.address) == onPrimary
 	}

@@ -76,7 +76,7 @@ func newTestHost(ctx context.Context, name, address, logs string) (*testHost, er
 		return nil, err
 	}
 	h := &testHost{name: name, address: address, root: filepath.Join(hostsFolder, name), logs: logs}
-	h.database = &postgres{programs: programs, folder: filepath.Join(h.root, "run")}
+	h.database = &postgres{programs: programs, dir: filepath.Join(h.root, "run")}
 	h.server = &server{
 		program: filepath.Join(h.root, "phonghop-server"), dir: logs, name: name + "-server",
 		data: filepath.Join(h.root, "phonghop"), address: net.JoinHostPort(address, roomPort),
@@ -96,7 +96,7 @@ func newTestHost(ctx context.Context, name, address, logs string) (*testHost, er
 	if err != nil {
 		return nil, err
 	}
-	return h, h.database.borrow("postgres")
+	return h, h.database.runAs("postgres")
 }
 
 // boot starts the host without any service.

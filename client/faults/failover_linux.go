@@ -24,7 +24,7 @@ import (
 const sandboxLogs = "PHONGHOP_FAILOVER_LOGS"
 
 // failover runs the failover test and returns the exit code.
-func (p plan) failover() int {
+func (p config) failover() int {
 	var err error
 	if logs := os.Getenv(sandboxLogs); logs != "" && os.Getpid() == 1 {
 		err = p.runFailoverCases(context.Background(), logs)
@@ -40,7 +40,7 @@ func (p plan) failover() int {
 
 // runInSandbox runs this program again as the first process of new PID, network and mount
 // namespaces. However it ends, the kernel removes every process, link and mount of the test.
-func (p plan) runInSandbox() error {
+func (p config) runInSandbox() error {
 	if _, err := selectCases(p.cases); err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (p plan) runInSandbox() error {
 		Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWNET, Unshareflags: syscall.CLONE_NEWNS, Pdeathsig: syscall.SIGKILL, Setsid: true,
 	}
 	err = cmd.Run()
-	if p.keep || err != nil && ctx.Err() == nil {
+	if p.keepFiles || err != nil && ctx.Err() == nil {
 		fmt.Println("the logs are in", logs)
 		return err
 	}
@@ -87,7 +87,7 @@ func selectCases(list string) ([]failoverCase, error) {
 	return selected, nil
 }
 
-func (p plan) runFailoverCases(ctx context.Context, logs string) error {
+func (p config) runFailoverCases(ctx context.Context, logs string) error {
 	cases, err := selectCases(p.cases)
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (p plan) runFailoverCases(ctx context.Context, logs string) error {
 }
 
 // runRecipe installs the recipe for a number of hosts, and runs cases on it one after the other.
-func (p plan) runRecipe(ctx context.Context, logs string, size int, cases []failoverCase) (results []caseResult, err error) {
+func (p config) runRecipe(ctx context.Context, logs string, size int, cases []failoverCase) (results []caseResult, err error) {
 	progress("installing the recipe for %d hosts", size)
 	d, err := newDeployment(ctx, p.program, logs, size)
 	if err != nil {
@@ -123,8 +123,8 @@ func (p plan) runRecipe(ctx context.Context, logs string, size int, cases []fail
 	if err := d.install(ctx); err != nil {
 		return nil, err
 	}
-	room := newHouse(d, nil)
-	if err := room.open(ctx, failoverPeople); err != nil {
+	room := newTestRoom(d, nil)
+	if err := room.setUp(ctx, failoverPeople); err != nil {
 		return nil, err
 	}
 	for _, c := range cases {
@@ -134,7 +134,7 @@ func (p plan) runRecipe(ctx context.Context, logs string, size int, cases []fail
 		if err != nil {
 			return results, fmt.Errorf("case %s: %w", c.name, err)
 		}
-		for _, s := range result.stories[:min(len(result.stories), maxStories)] {
+		for _, s := range result.reports[:min(len(result.reports), maxReports)] {
 			fmt.Println(s)
 		}
 		progress("%s", result)
@@ -154,7 +154,7 @@ const failoverPeople = 6
 // trial is one case while it runs.
 type trial struct {
 	*deployment
-	room    *house
+	room    *testRoom
 	probe   *probe
 	primary *testHost // when the case began
 	pinned  map[*testHost]*device
@@ -163,7 +163,7 @@ type trial struct {
 }
 
 // run injects a case's fault while devices write, heals it, waits, and then audits.
-func (t *trial) run(ctx context.Context, p plan, base *house, c failoverCase) (caseResult, error) {
+func (t *trial) run(ctx context.Context, p config, base *testRoom, c failoverCase) (caseResult, error) {
 	var err error
 	if t.primary, err = t.findPrimary(ctx); err != nil {
 		return caseResult{}, err
@@ -178,7 +178,7 @@ func (t *trial) run(ctx context.Context, p plan, base *house, c failoverCase) (c
 	}
 	t.verdict.counts, t.probe = map[ledger.Kind]int{}, &probe{}
 	var began, ended time.Time
-	err = r.work(ctx, func(ctx context.Context) error {
+	err = r.runClients(ctx, func(ctx context.Context) error {
 		defer t.observe(ctx, p)()
 		if err := t.awaitWrites(ctx, t.primary); err != nil {
 			return err
@@ -198,9 +198,9 @@ func (t *trial) run(ctx context.Context, p plan, base *house, c failoverCase) (c
 		err = t.audit(ctx, r)
 	}
 	if err != nil {
-		return caseResult{}, errors.Join(err, errors.New(strings.Join(t.verdict.stories[:min(len(t.verdict.stories), maxStories)], "\n")))
+		return caseResult{}, errors.Join(err, errors.New(strings.Join(t.verdict.reports[:min(len(t.verdict.reports), maxReports)], "\n")))
 	}
-	acks := t.room.book.Acks()
+	acks := t.room.ledger.Acks()
 	result := caseResult{name: c.name, verdict: t.verdict, acknowledged: len(acks), database: longestPause(t.probe.acks(), began, ended)}
 	// Only the product's own client counts, so that its delay in reconnecting is included.
 	acks = slices.DeleteFunc(acks, func(a ledger.Ack) bool { return !strings.HasPrefix(a.Client, "device-") })
@@ -209,8 +209,8 @@ func (t *trial) run(ctx context.Context, p plan, base *house, c failoverCase) (c
 }
 
 // connectDevices starts the devices of one case, with a new ledger.
-func (t *trial) connectDevices(p plan, base *house) (r *run, closeNetworks func(), err error) {
-	var networks []*network
+func (t *trial) connectDevices(p config, base *testRoom) (r *testRun, closeNetworks func(), err error) {
+	var networks []*proxy
 	closeNetworks = func() {
 		for _, n := range networks {
 			n.close()
@@ -221,24 +221,24 @@ func (t *trial) connectDevices(p plan, base *house) (r *run, closeNetworks func(
 		all = append(all, h.server.address)
 	}
 	for _, to := range append(slices.Collect(slices.Chunk(all, 1)), all) {
-		n, err := newNetwork(to...)
+		n, err := newProxy(to...)
 		if err != nil {
 			return nil, closeNetworks, err
 		}
 		networks = append(networks, n)
 	}
-	t.room = &house{place: t.deployment, network: networks[len(all)], book: ledger.New(), pin: base.pin, people: base.people, http: oneShotClient(base.pin, 30*time.Second)}
-	t.room.book.ExpectRestarts()
-	r = &run{plan: p, house: t.room, maxPause: time.Second}
+	t.room = &testRoom{backend: t.deployment, proxy: networks[len(all)], ledger: ledger.New(), pin: base.pin, people: base.people, http: oneShotClient(base.pin, 30*time.Second)}
+	t.room.ledger.ExpectRestarts()
+	r = &testRun{config: p, room: t.room, maxPause: time.Second}
 	t.pinned = map[*testHost]*device{}
 	for i, who := range base.people {
-		player := player{house: t.room, me: who, random: p.random(i + 1)}
+		player := simUser{room: t.room, me: who, random: p.newRandom(i + 1)}
 		if i < len(t.hosts) {
-			player.house = t.via(t.deployment, networks[i])
+			player.room = t.via(t.deployment, networks[i])
 		}
 		if i == len(base.people)-1 {
-			s := newStranger(player)
-			r.strange, r.clients = append(r.strange, s), append(r.clients, s)
+			s := newRawClient(player)
+			r.rawClients, r.clients = append(r.rawClients, s), append(r.clients, s)
 			continue
 		}
 		d := newDevice(player)
@@ -252,8 +252,8 @@ func (t *trial) connectDevices(p plan, base *house) (r *run, closeNetworks func(
 }
 
 // via returns the same room and ledger, reached another way.
-func (t *trial) via(at place, n *network) *house {
-	return &house{place: at, network: n, book: t.room.book, pin: t.room.pin, people: t.room.people, http: t.room.http}
+func (t *trial) via(at backend, n *proxy) *testRoom {
+	return &testRoom{backend: at, proxy: n, ledger: t.room.ledger, pin: t.room.pin, people: t.room.people, http: t.room.http}
 }
 
 // oneShotClient keeps no connections, which a lost host would leave hanging.
@@ -262,24 +262,24 @@ func oneShotClient(key *pin.Pin, timeout time.Duration) *http.Client {
 }
 
 // observe runs the database probe and a check for stale reads on every host, until stop is called.
-func (t *trial) observe(ctx context.Context, p plan) (stop func()) {
+func (t *trial) observe(ctx context.Context, p config) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var all sync.WaitGroup
 	for i, h := range t.hosts {
 		all.Go(func() { t.probe.run(ctx, h) })
-		all.Go(func() { t.room.reread(ctx, p.random(100+i), h.server.address) })
+		all.Go(func() { t.room.checkStaleReads(ctx, p.newRandom(100+i), h.server.address) })
 	}
 	return func() { cancel(); all.Wait() }
 }
 
 func (t *trial) note(format string, a ...any) {
 	progress("  "+format, a...)
-	t.room.book.Mark(format, a...)
+	t.room.ledger.Note(format, a...)
 }
 
 func (t *trial) fail(kind ledger.Kind, format string, a ...any) {
 	t.verdict.counts[kind]++
-	t.verdict.stories = append(t.verdict.stories, string(kind)+": "+fmt.Sprintf(format, a...))
+	t.verdict.reports = append(t.verdict.reports, string(kind)+": "+fmt.Sprintf(format, a...))
 }
 
 // awaitWrites waits until a host's database commits, and then until devices get new commands acknowledged.
@@ -292,7 +292,7 @@ func (t *trial) awaitWrites(ctx context.Context, primary *testHost) error {
 	}
 	since = time.Now()
 	return waitFor(ctx, "acknowledged commands with the primary "+primary.name, func() bool {
-		return len(between(t.room.book.Acks(), since, time.Now(), "")) >= enough
+		return len(between(t.room.ledger.Acks(), since, time.Now(), "")) >= enough
 	})
 }
 
@@ -312,8 +312,8 @@ func (t *trial) healAndWait(ctx context.Context) error {
 }
 
 // audit compares devices, ledger and probe with what the servers and the database hold now.
-func (t *trial) audit(ctx context.Context, r *run) error {
-	for _, s := range append(ledger.SplitBrain(t.room.book.Acks()), ledger.SplitBrain(t.probe.acks())...) {
+func (t *trial) audit(ctx context.Context, r *testRun) error {
+	for _, s := range append(ledger.SplitBrain(t.room.ledger.Acks()), ledger.SplitBrain(t.probe.acks())...) {
 		t.fail(splitBrain, "%s", s)
 	}
 	primary, err := t.findPrimary(ctx)
@@ -327,19 +327,19 @@ func (t *trial) audit(ctx context.Context, r *run) error {
 	for _, a := range missing {
 		t.fail(ledger.Lost, "the database lost the probe's commit %s, which %s had confirmed", a.Command, a.Client)
 	}
-	if err := r.agree(&t.verdict); err != nil {
+	if err := r.compareReplicas(&t.verdict); err != nil {
 		return err
 	}
 	// The state is read first: repeating a lost command would execute it again and hide the loss.
 	if err := r.audit(&t.verdict); err != nil {
 		return err
 	}
-	if _, err := r.repeat(time.Time{}); err != nil {
+	if _, err := r.resendSettled(time.Time{}); err != nil {
 		return err
 	}
-	for _, f := range t.room.book.Changed() {
+	for _, f := range t.room.ledger.ViolationsSinceAudit() {
 		t.verdict.counts[f.Kind]++
-		t.verdict.stories = append(t.verdict.stories, t.room.book.Story(f))
+		t.verdict.reports = append(t.verdict.reports, t.room.ledger.Explain(f))
 	}
 	return nil
 }
@@ -378,7 +378,7 @@ func (r caseResult) String() string {
 		note = " (target: at most 1.3)"
 	}
 	return fmt.Sprintf("%-13s acknowledged %4d, lost %d, doubled %d, reordered %d, differing %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
-		r.name, r.acknowledged, r.counts[ledger.Lost], r.counts[ledger.Doubled], r.counts[ledger.Overtaken], r.counts[ledger.Differ], r.counts[splitBrain],
+		r.name, r.acknowledged, r.counts[ledger.Lost], r.counts[ledger.Duplicated], r.counts[ledger.Reordered], r.counts[ledger.Diverged], r.counts[splitBrain],
 		r.devices.Seconds(), r.database.Seconds(), ratio, note)
 }
 
@@ -386,7 +386,7 @@ func printResults(results []caseResult) (passed int) {
 	fmt.Println()
 	for _, r := range results {
 		outcome := "FAIL"
-		if len(r.stories) == 0 {
+		if len(r.reports) == 0 {
 			outcome = "ok  "
 			passed++
 		}

@@ -45,7 +45,7 @@ func (p *probe) run(ctx context.Context, h *testHost) {
 // session writes over one connection until it ends. A commit is never cancelled, because
 // PostgreSQL reports a cancelled wait for the standby as a success.
 func (p *probe) session(ctx context.Context, h *testHost) {
-	cmd := h.database.command(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.folder, "-U", "postgres")
+	cmd := h.database.command(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return
@@ -81,6 +81,6 @@ func (p *probe) acks() []ledger.Ack {
 
 // missing returns the confirmed commits that a host does not have.
 func (p *probe) missing(ctx context.Context, h *testHost) ([]ledger.Ack, error) {
-	rows, err := h.database.ask(ctx, "postgres", "SELECT id FROM probe")
+	rows, err := h.database.query(ctx, "postgres", "SELECT id FROM probe")
 	return slices.DeleteFunc(p.acks(), func(a ledger.Ack) bool { return strings.Contains(rows, a.Command) }), err
 }

@@ -4,5 +4,5 @@ package main
 
 import "os"
 
-// pause does nothing where processes cannot be stopped.
+// pause does nothing on systems that cannot suspend a process.
 func pause(*os.Process, bool) error { return nil }

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// pause stops the program as a suspended machine does, until it is told to go on.
+// pause suspends (on) or resumes the process, to simulate a suspended machine.
 func pause(p *os.Process, on bool) error {
 	if on {
 		return p.Signal(syscall.SIGSTOP)

@@ -14,12 +14,12 @@ import (
 	"time"
 )
 
-// server is the real program as a process of its own, always at one address.
+// server is the real server, run as a child process at a fixed address.
 type server struct {
 	program, dir, name, data, address string
-	args, env                         []string // of its own
-	disk                              disk     // nil where it cannot be filled
-	clock                             *clock   // nil where it stays right
+	args, env                         []string     // additional arguments and environment
+	disk                              disk         // nil if a full disk cannot be simulated
+	clock                             *skewedClock // nil if the clock cannot be shifted
 
 	mu      sync.Mutex
 	process *os.Process
@@ -28,13 +28,12 @@ type server struct {
 }
 
 const (
-	roomName   = "Phòng họp thử"
-	officeName = "Thư Ký"
-	secret     = "205814"
+	roomName      = "Phòng họp thử"
+	secretaryName = "Thư Ký"
+	testPIN       = "205814"
 )
 
-// newServer builds the server where no program is named, and finds a free port;
-// nothing runs yet.
+// newServer picks a free port and, if program is empty, builds the server. It does not start it.
 func newServer(ctx context.Context, program, dir string) (*server, error) {
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", "127.0.0.1:0")
@@ -59,18 +58,18 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 	return s, nil
 }
 
-// disk is where the room's data lies.
+// disk simulates a full disk under the room's data directory.
 type disk interface {
-	fill() error // until nothing more can be written
+	fill() error // makes further writes fail
 	free() error
 	close() error
 }
 
-func (s *server) log() string { return filepath.Join(s.dir, s.name+".log") }
+func (s *server) logPath() string { return filepath.Join(s.dir, s.name+".log") }
 
-// start starts the program; it is ready soon after.
+// start starts the process without waiting until it is ready.
 func (s *server) start() error {
-	out, err := os.OpenFile(s.log(), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
+	out, err := os.OpenFile(s.logPath(), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
@@ -90,14 +89,14 @@ func (s *server) start() error {
 }
 
 func (s *server) environment() []string {
-	env := append(os.Environ(), "PHONGHOP_ROOM="+roomName, "PHONGHOP_SECRETARY="+officeName, "PHONGHOP_PIN="+secret)
+	env := append(os.Environ(), "PHONGHOP_ROOM="+roomName, "PHONGHOP_SECRETARY="+secretaryName, "PHONGHOP_PIN="+testPIN)
 	if s.clock != nil {
-		env = append(env, clockFile+"="+s.clock.file)
+		env = append(env, clockFileEnv+"="+s.clock.file)
 	}
 	return append(env, s.env...)
 }
 
-// kill ends the program as a power cut does.
+// kill kills the process, as a power cut would, and waits for the exit.
 func (s *server) kill() {
 	s.mu.Lock()
 	s.killed = true
@@ -109,8 +108,8 @@ func (s *server) kill() {
 	}
 }
 
-// weak says which faults this machine can make only in part, or not at all.
-func (s *server) weak() string {
+// describeFaults describes which disk and clock faults are available on this machine.
+func (s *server) describeFaults() string {
 	disk, clock := "no full disk (only on Linux)", "a clock that jumps"
 	if s.disk != nil {
 		disk = fmt.Sprint(s.disk)
@@ -121,8 +120,8 @@ func (s *server) weak() string {
 	return "the server has " + disk + ", and " + clock
 }
 
-// end ends everything and leaves nothing, but what is to be kept.
-func (s *server) end(keep bool) (err error) {
+// close kills the server and, unless keep is set, removes its files.
+func (s *server) close(keep bool) (err error) {
 	s.kill()
 	if s.disk != nil && !keep {
 		err = s.disk.close()
@@ -134,39 +133,39 @@ func (s *server) end(keep bool) (err error) {
 	return errors.Join(err, os.RemoveAll(s.dir))
 }
 
-// at implements place.
-func (s *server) at() string { return s.address }
+// nextAddress implements backend.
+func (s *server) nextAddress() string { return s.address }
 
-// alone implements place.
-func (s *server) alone() error {
+// checkExited implements backend.
+func (s *server) checkExited() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	select {
 	case <-s.ended:
 		if !s.killed {
-			return fmt.Errorf("the server ended by itself:\n%s", s.tail())
+			return fmt.Errorf("the server ended by itself:\n%s", s.logTail())
 		}
 	default:
 	}
 	return nil
 }
 
-// tail implements place.
-func (s *server) tail() string {
-	const most = 4 << 10
-	f, err := os.Open(s.log()) //nolint:gosec // a log of the test
+// logTail implements backend.
+func (s *server) logTail() string {
+	const limit = 4 << 10
+	f, err := os.Open(s.logPath()) //nolint:gosec // a log of the test
 	if err != nil {
 		return err.Error()
 	}
 	defer func() { _ = f.Close() }()
-	if info, err := f.Stat(); err == nil && info.Size() > most {
-		_, _ = f.Seek(-most, io.SeekEnd)
+	if info, err := f.Stat(); err == nil && info.Size() > limit {
+		_, _ = f.Seek(-limit, io.SeekEnd)
 	}
 	text, _ := io.ReadAll(f)
 	return string(text)
 }
 
-// run runs another command of the program to its end.
+// run runs a subcommand of the server binary to completion.
 func (s *server) run(args ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()

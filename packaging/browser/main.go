@@ -1,5 +1,5 @@
-// Command browser puts the built client for browsers where the server embeds
-// it: compressed for both kinds of browsers, and described by its hash.
+// Command browser copies the built web client to the directory that the server embeds. It compresses the client with
+// brotli and gzip, and records its hash in built.json.
 //
 //	browser PROGRAM.wasm WASM_EXEC.js FOLDER
 package main
@@ -21,11 +21,10 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// heaviest is how much the program may weigh, in bytes and not compressed: a
-// device must hold and compile all of it. Whoever needs more thinks twice, and
-// says here why: beyond 35 MB came letters, finding in all meetings, papers that
-// are changed on the spot, and tasks, without a new library.
-const heaviest = 39e6
+// maxWasmBytes limits the uncompressed size of the client, which a device must hold and compile in full. Before
+// raising it, think twice and note the reason here. Growth beyond 35 MB came from letters, search across meetings,
+// editing documents in place, and tasks, without a new library.
+const maxWasmBytes = 39e6
 
 func main() {
 	quality := flag.Int("quality", brotli.BestCompression, "how hard brotli tries, 0 to 11; 9 is enough for a test")
@@ -34,23 +33,22 @@ func main() {
 		fmt.Fprintln(os.Stderr, "browser [-quality N] PROGRAM.wasm WASM_EXEC.js FOLDER")
 		os.Exit(2)
 	}
-	if err := put(flag.Arg(0), flag.Arg(1), flag.Arg(2), *quality); err != nil {
+	if err := writeFiles(flag.Arg(0), flag.Arg(1), flag.Arg(2), *quality); err != nil {
 		fmt.Fprintln(os.Stderr, "browser:", err)
 		os.Exit(1)
 	}
 }
 
-// put writes the files; the description last, so that a build that was broken
-// off leaves none that looks ready.
-func put(program, runtime, folder string, quality int) error {
-	data, err := os.ReadFile(program) //nolint:gosec // the caller's choice
+// writeFiles writes built.json last, so that an interrupted build does not look complete.
+func writeFiles(program, runtime, folder string, quality int) error {
+	data, err := os.ReadFile(program) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
-	if len(data) > heaviest {
-		return fmt.Errorf("the program has %.1f MB, more than %.1f: go list -deps tells what it reaches, walls_test.go what it must not", mb(len(data)), mb(heaviest))
+	if len(data) > maxWasmBytes {
+		return fmt.Errorf("the client is %.1f MB, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go", mb(len(data)), mb(maxWasmBytes))
 	}
-	exec, err := os.ReadFile(runtime) //nolint:gosec // the caller's choice
+	exec, err := os.ReadFile(runtime) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
@@ -58,7 +56,7 @@ func put(program, runtime, folder string, quality int) error {
 	if err := os.Remove(described); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	br, gz, err := squeeze(data, quality)
+	br, gz, err := compressBoth(data, quality)
 	if err != nil {
 		return err
 	}
@@ -71,7 +69,7 @@ func put(program, runtime, folder string, quality int) error {
 		name string
 		data []byte
 	}{{"phonghop.wasm.br", br}, {"phonghop.wasm.gz", gz}, {"wasm_exec.js", exec}, {"built.json", append(description, '\n')}} {
-		if err := os.WriteFile(filepath.Join(folder, f.name), f.data, 0o644); err != nil { //nolint:gosec // everybody may read it
+		if err := os.WriteFile(filepath.Join(folder, f.name), f.data, 0o644); err != nil { //nolint:gosec // the file is public
 			return err
 		}
 	}
@@ -81,17 +79,17 @@ func put(program, runtime, folder string, quality int) error {
 
 func mb(n int) float64 { return float64(n) / 1e6 }
 
-// squeeze compresses both ways at the same time: brotli takes a minute.
-func squeeze(data []byte, quality int) (br, gz []byte, err error) {
+// compressBoth runs brotli and gzip concurrently, because brotli takes a minute.
+func compressBoth(data []byte, quality int) (br, gz []byte, err error) {
 	var wait sync.WaitGroup
 	var brErr, gzErr error
 	wait.Go(func() {
-		br, brErr = through(data, func(to io.Writer) (io.WriteCloser, error) {
+		br, brErr = compress(data, func(to io.Writer) (io.WriteCloser, error) {
 			return brotli.NewWriterOptions(to, brotli.WriterOptions{Quality: quality, LGWin: 24}), nil
 		})
 	})
 	wait.Go(func() {
-		gz, gzErr = through(data, func(to io.Writer) (io.WriteCloser, error) {
+		gz, gzErr = compress(data, func(to io.Writer) (io.WriteCloser, error) {
 			return gzip.NewWriterLevel(to, gzip.BestCompression)
 		})
 	})
@@ -99,7 +97,7 @@ func squeeze(data []byte, quality int) (br, gz []byte, err error) {
 	return br, gz, errors.Join(brErr, gzErr)
 }
 
-func through(data []byte, compressor func(io.Writer) (io.WriteCloser, error)) ([]byte, error) {
+func compress(data []byte, compressor func(io.Writer) (io.WriteCloser, error)) ([]byte, error) {
 	var out bytes.Buffer
 	w, err := compressor(&out)
 	if err != nil {

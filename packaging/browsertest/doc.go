@@ -1,8 +1,6 @@
-// Package browsertest tries the client in a real browser against a real
-// server: it has tests only. They are skipped where Chromium is not installed
-// or the client for browsers was not built.
+// Package browser tests the web client in real browsers against a real server. It contains only tests, which are
+// skipped if Chromium is not installed or the web client was not built.
 //
-// PHONGHOP_PICTURES names a folder for pictures of what was seen;
-// PHONGHOP_SERVER_PROGRAM another server, which is given the sample of these sources;
-// PHONGHOP_STOCK see stock.Open.
+// PHONGHOP_PICTURES names a directory for screenshots. PHONGHOP_SERVER_PROGRAM names another server binary, which runs
+// on the sample data of this source tree. For PHONGHOP_STOCK, see stock.Open.
 package browsertest

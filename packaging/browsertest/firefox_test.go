@@ -21,22 +21,21 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// firefox is a tab of Firefox, driven by WebDriver BiDi: the browser itself
-// speaks it.
+// firefox drives a Firefox tab over WebDriver BiDi, which Firefox implements itself.
 type firefox struct {
-	ws   *websocket.Conn
-	tab  string
-	said func(string) // hears what the page says
+	ws        *websocket.Conn
+	tab       string
+	onConsole func(string)
 
-	mu     sync.Mutex
-	last   int
-	waits  map[int]chan answer
-	gone   error
-	fallen int // fingers that are down
+	mu          sync.Mutex
+	lastID      int
+	pending     map[int]chan bidiMessage
+	closeErr    error
+	fingersDown int
 }
 
-// answer is what the browser says to a command.
-type answer struct {
+// bidiMessage is a response or an event from Firefox.
+type bidiMessage struct {
 	ID      int             `json:"id"`
 	Type    string          `json:"type"`
 	Method  string          `json:"method"`
@@ -46,7 +45,7 @@ type answer struct {
 	Params  json.RawMessage `json:"params"`
 }
 
-// firefoxSettings are those of a tablet, on which nothing but the test happens.
+// firefoxSettings emulate a tablet and disable background activity.
 const firefoxSettings = `user_pref("dom.w3c_touch_events.enabled", 1);
 user_pref("webgl.force-enabled", true);
 user_pref("intl.accept_languages", "vi");
@@ -58,15 +57,14 @@ user_pref("network.captive-portal-service.enabled", false);
 user_pref("network.connectivity-service.enabled", false);
 `
 
-// firefoxOf opens Firefox as a device. It trusts the house's authority, which
-// is installed as the help page says.
-func firefoxOf(t testing.TB, h *house, d device) *tablet {
+// newFirefoxTab opens Firefox as device d. It trusts the server's CA, installed as the help page describes.
+func newFirefoxTab(t testing.TB, h *testServer, d device) *browserTab {
 	t.Helper()
 	profile := t.TempDir()
 	if err := os.WriteFile(filepath.Join(profile, "user.js"), []byte(firefoxSettings), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	trust(t, profile, h.fetch("/authority.pem"))
+	addCAToNSS(t, profile, h.fetch("/authority.pem"))
 	program, err := exec.LookPath("firefox-esr")
 	if err != nil {
 		program, err = exec.LookPath("firefox")
@@ -74,12 +72,12 @@ func firefoxOf(t testing.TB, h *house, d device) *tablet {
 	if err != nil {
 		t.Skip("there is no Firefox here: packaging/debian-packages.sh browser installs it")
 	}
-	running(t, screen(t, d), program, "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
+	startProcess(t, startXvfb(t, d), program, "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
 
-	b := &tablet{t: t, device: d}
-	f := &firefox{waits: map[int]chan answer{}, said: b.hear}
-	b.engine = f
-	b.until("Firefox can be driven", func() bool {
+	b := &browserTab{t: t, device: d}
+	f := &firefox{pending: map[int]chan bidiMessage{}, onConsole: b.logConsole}
+	b.driver = f
+	b.waitFor("Firefox can be driven", func() bool {
 		var at struct {
 			Port int `json:"ws_port"`
 		}
@@ -96,45 +94,44 @@ func firefoxOf(t testing.TB, h *house, d device) *tablet {
 		return true
 	})
 	ended := make(chan struct{})
-	go func() { defer close(ended); f.listen() }()
+	go func() { defer close(ended); f.readLoop() }()
 	t.Cleanup(func() { _ = f.ws.Close(); <-ended })
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
-	if err := f.begin(ctx, d); err != nil {
+	if err := f.startSession(ctx, d); err != nil {
 		t.Fatal(err)
 	}
 	return b
 }
 
-// screen is the environment of a screen that nobody sees: without one, Firefox
-// has no graphics to draw with.
-func screen(t testing.TB, d device) []string {
+// startXvfb starts a virtual display, which Firefox needs for WebGL, and returns its environment.
+func startXvfb(t testing.TB, d device) []string {
 	t.Helper()
 	number, tells, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), "Xvfb", "-displayfd", "3", "-nolisten", "tcp", "-screen", "0", fmt.Sprintf("%dx%dx24", d.wide+200, d.high+200))
+	cmd := exec.CommandContext(t.Context(), "Xvfb", "-displayfd", "3", "-nolisten", "tcp", "-screen", "0", fmt.Sprintf("%dx%dx24", d.width+200, d.height+200))
 	cmd.ExtraFiles = []*os.File{tells}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Process.Kill(); _ = cmd.Wait() })
 	_ = tells.Close()
-	said, err := bufio.NewReader(number).ReadString('\n')
+	output, err := bufio.NewReader(number).ReadString('\n')
 	if err != nil {
 		t.Fatalf("Xvfb: %v", err)
 	}
 	_ = number.Close()
-	return append(os.Environ(), "DISPLAY=:"+strings.TrimSpace(said), "WAYLAND_DISPLAY=", "MOZ_ENABLE_WAYLAND=0")
+	return append(os.Environ(), "DISPLAY=:"+strings.TrimSpace(output), "WAYLAND_DISPLAY=", "MOZ_ENABLE_WAYLAND=0")
 }
 
-// running starts a program that ends with the test.
-func running(t testing.TB, env []string, program string, arguments ...string) {
+// startProcess starts a program that is killed when the test ends.
+func startProcess(t testing.TB, env []string, program string, arguments ...string) {
 	t.Helper()
 	cmd := exec.Command(program, arguments...)
 	cmd.Env = env
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // it has helpers
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // to kill its child processes too
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -146,8 +143,8 @@ func running(t testing.TB, env []string, program string, arguments ...string) {
 	})
 }
 
-// trust installs an authority in a folder of a browser that keeps its own.
-func trust(t testing.TB, folder string, authority []byte) {
+// addCAToNSS installs a CA certificate in the NSS database in a directory.
+func addCAToNSS(t testing.TB, folder string, authority []byte) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "phonghop.crt")
 	if err := os.WriteFile(file, authority, 0o600); err != nil {
@@ -160,7 +157,7 @@ func trust(t testing.TB, folder string, authority []byte) {
 	}
 }
 
-func (f *firefox) begin(ctx context.Context, d device) error {
+func (f *firefox) startSession(ctx context.Context, d device) error {
 	if _, err := f.call(ctx, "session.new", map[string]any{"capabilities": map[string]any{}}); err != nil {
 		return err
 	}
@@ -177,28 +174,28 @@ func (f *firefox) begin(ctx context.Context, d device) error {
 		return err
 	}
 	_, err = f.call(ctx, "browsingContext.setViewport", map[string]any{
-		"context": f.tab, "viewport": map[string]any{"width": d.wide, "height": d.high}, "devicePixelRatio": d.scale,
+		"context": f.tab, "viewport": map[string]any{"width": d.width, "height": d.height}, "devicePixelRatio": d.scale,
 	})
 	return err
 }
 
-// listen hands answers to those who wait for them, until the browser is gone.
-func (f *firefox) listen() {
+// readLoop delivers responses to their callers until the connection closes.
+func (f *firefox) readLoop() {
 	for {
-		var a answer
+		var a bidiMessage
 		err := f.ws.ReadJSON(&a)
 		f.mu.Lock()
 		if err != nil {
-			f.gone = err
-			for _, to := range f.waits {
+			f.closeErr = err
+			for _, to := range f.pending {
 				close(to)
 			}
-			f.waits = nil
+			f.pending = nil
 			f.mu.Unlock()
 			return
 		}
-		to := f.waits[a.ID]
-		delete(f.waits, a.ID)
+		to := f.pending[a.ID]
+		delete(f.pending, a.ID)
 		f.mu.Unlock()
 		switch {
 		case a.Type == "event":
@@ -208,7 +205,7 @@ func (f *firefox) listen() {
 				if entry.Type == "javascript" && entry.Level == "error" {
 					kind = "exception"
 				}
-				f.said(kind + ": " + entry.Text)
+				f.onConsole(kind + ": " + entry.Text)
 			}
 		case to != nil:
 			to <- a
@@ -217,15 +214,15 @@ func (f *firefox) listen() {
 }
 
 func (f *firefox) call(ctx context.Context, method string, params any) (json.RawMessage, error) {
-	to := make(chan answer, 1)
+	to := make(chan bidiMessage, 1)
 	f.mu.Lock()
-	if f.gone != nil {
+	if f.closeErr != nil {
 		defer f.mu.Unlock()
-		return nil, fmt.Errorf("%s: Firefox is gone: %w", method, f.gone)
+		return nil, fmt.Errorf("%s: Firefox is gone: %w", method, f.closeErr)
 	}
-	f.last++
-	f.waits[f.last] = to
-	err := f.ws.WriteJSON(map[string]any{"id": f.last, "method": method, "params": params})
+	f.lastID++
+	f.pending[f.lastID] = to
+	err := f.ws.WriteJSON(map[string]any{"id": f.lastID, "method": method, "params": params})
 	f.mu.Unlock()
 	if err != nil {
 		return nil, err
@@ -267,7 +264,7 @@ func (f *firefox) evaluate(ctx context.Context, expression string) (json.RawMess
 	return json.RawMessage(out.Result.Value), nil
 }
 
-func (f *firefox) photograph(ctx context.Context) ([]byte, error) {
+func (f *firefox) screenshot(ctx context.Context) ([]byte, error) {
 	data, err := f.call(ctx, "browsingContext.captureScreenshot", map[string]any{"context": f.tab})
 	if err != nil {
 		return nil, err
@@ -279,22 +276,22 @@ func (f *firefox) photograph(ctx context.Context) ([]byte, error) {
 	return base64.StdEncoding.DecodeString(shot.Data)
 }
 
-// touch moves all fingers in one step: those that lift do so together.
+// touch moves all fingers in one step, so they also lift together.
 func (f *firefox) touch(ctx context.Context, kind input.DispatchTouchEventType, at []point) error {
 	if kind == input.DispatchTouchEventTypeTouchEnd {
-		at = make([]point, f.fallen)
+		at = make([]point, f.fingersDown)
 	}
-	f.fallen = len(at)
-	return f.act(ctx, fingerActions(kind, at))
+	f.fingersDown = len(at)
+	return f.performActions(ctx, fingerActions(kind, at))
 }
 
 func (f *firefox) press(ctx context.Context, keys string) error {
-	return f.act(ctx, keyActions(keys))
+	return f.performActions(ctx, keyActions(keys))
 }
 
 func (f *firefox) write(ctx context.Context, text string) error { return f.press(ctx, text) }
 
-func (f *firefox) act(ctx context.Context, actions []any) error {
+func (f *firefox) performActions(ctx context.Context, actions []any) error {
 	_, err := f.call(ctx, "input.performActions", map[string]any{"context": f.tab, "actions": actions})
 	return err
 }

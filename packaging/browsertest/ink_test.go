@@ -17,9 +17,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// written is what a person has written for himself on the first page, as the
-// server has it.
-func (h *house) written(token string) (all []ink.Stroke) {
+// privateStrokes returns a user's private strokes on the first page, as stored by the server.
+func (h *testServer) privateStrokes(token string) (all []ink.Stroke) {
 	h.t.Helper()
 	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(pin.New(pin.Fingerprint{}))}
 	ws, resp, err := d.DialContext(h.t.Context(), strings.Replace(h.url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
@@ -27,7 +26,7 @@ func (h *house) written(token string) (all []ink.Stroke) {
 		h.t.Fatal(err)
 	}
 	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
-	stream := "person/" + h.m
+	stream := "person/" + h.meetingID
 	if err := ws.WriteJSON(protocol.Message{
 		Type: protocol.TypeHello, Version: protocol.Version, Client: uuid.NewString(), Program: "test", Streams: []protocol.Position{{Stream: stream}},
 	}); err != nil {
@@ -52,26 +51,26 @@ func (h *house) written(token string) (all []ink.Stroke) {
 	}
 }
 
-// signsIn signs a person in beside his tablet.
-func (h *house) signsIn(p person) (token string) {
+// signInOverAPI signs a person in on a second device.
+func (h *testServer) signInOverAPI(p person) (token string) {
 	h.t.Helper()
 	var s protocol.Session
 	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
 	return s.Token
 }
 
-// dark is what letters and icons are drawn in.
-func dark(img image.Image, x, y int) bool {
-	r, g, b := colour(img, x, y)
+// isDark reports whether a pixel has the colour of text and icons.
+func isDark(img image.Image, x, y int) bool {
+	r, g, b := colourAt(img, x, y)
 	return r < 80 && g < 80 && b < 80
 }
 
-// firstTool is the first tool of the bar below: the pencil.
-func (b *tablet) firstTool(img image.Image) (point, bool) {
+// findPencil finds the first tool in the bottom bar.
+func (b *browserTab) findPencil(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
 	for x := 0; x < size.X/2; x++ {
 		for y := size.Y - int(60*b.scale); y < size.Y-int(10*b.scale); y++ {
-			if dark(img, x, y) {
+			if isDark(img, x, y) {
 				return point{float64(x)/b.scale + 8, float64(y) / b.scale}, true
 			}
 		}
@@ -79,33 +78,33 @@ func (b *tablet) firstTool(img image.Image) (point, bool) {
 	return point{}, false
 }
 
-// takesPen turns to writing, until the palette is there.
-func (b *tablet) takesPen() {
+// openPalette switches to annotating and waits for the palette.
+func (b *browserTab) openPalette() {
 	b.t.Helper()
-	b.until("the palette is there", func() bool {
-		if at, ok := b.button(b.look()); ok && at.x > float64(b.wide)*0.7 && at.y < float64(b.high)*0.3 {
+	b.waitFor("the palette is there", func() bool {
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.x > float64(b.width)*0.7 && at.y < float64(b.height)*0.3 {
 			return true
 		}
-		if at, ok := b.firstTool(b.look()); ok {
+		if at, ok := b.findPencil(b.screenshot()); ok {
 			b.tap(at.x, at.y)
-			b.arrived()
+			b.waitFrames()
 		}
 		return false
 	})
 }
 
-// stylus sends what a pen does at a place, as hard as it is pressed.
-func (b *tablet) stylus(kind input.DispatchMouseEventType, at point, force float64) {
+// stylus sends a pen event with the given pressure.
+func (b *browserTab) stylus(kind input.DispatchMouseEventType, at point, force float64) {
 	b.t.Helper()
 	p := input.DispatchMouseEventParams{Type: kind, X: at.x, Y: at.y, Force: force, Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1, PointerType: input.DispatchMouseEventPointerTypePen}
 	if kind == input.DispatchMouseEventTypeMouseReleased {
 		p.Buttons = 0
 	}
-	send(b, input.DispatchMouseEvent, p)
+	callCDP(b, input.DispatchMouseEvent, p)
 }
 
-// draws writes a line with a pen that is pressed harder and harder.
-func (b *tablet) draws(from, to point, meanwhile func(step int)) {
+// drawLine draws with a pen and increasing pressure.
+func (b *browserTab) drawLine(from, to point, meanwhile func(step int)) {
 	b.t.Helper()
 	const steps = 12
 	b.stylus(input.DispatchMouseEventTypeMousePressed, from, 0.1)
@@ -120,24 +119,24 @@ func (b *tablet) draws(from, to point, meanwhile func(step int)) {
 	b.stylus(input.DispatchMouseEventTypeMouseReleased, to, 0)
 }
 
-// palm lays the side of a hand on the glass: large touches.
-func (b *tablet) palm(kind input.DispatchTouchEventType, at ...point) {
+// palm sends large touches, like the side of a hand.
+func (b *browserTab) palm(kind input.DispatchTouchEventType, at ...point) {
 	b.t.Helper()
 	points := []*input.TouchPoint{}
 	for i, p := range at {
 		id, wide, high := float64(i), 46.0, 31.0
 		points = append(points, &input.TouchPoint{X: p.x, Y: p.y, ID: &id, RadiusX: &wide, RadiusY: &high})
 	}
-	send(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
+	callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
 }
 
-// blue counts the pixels of the pen's ink on the page's side of the screen.
-func (b *tablet) blue() (n int) {
-	img := b.look()
+// countInkPixels counts the blue pixels in the page area.
+func (b *browserTab) countInkPixels() (n int) {
+	img := b.screenshot()
 	size := img.Bounds().Size()
 	for y := size.Y / 10; y < size.Y*85/100; y++ {
 		for x := 0; x < size.X*3/4; x++ {
-			if r, g, bl := colour(img, x, y); bl > 120 && bl >= r+64 && bl >= g+48 {
+			if r, g, bl := colourAt(img, x, y); bl > 120 && bl >= r+64 && bl >= g+48 {
 				n++
 			}
 		}
@@ -145,79 +144,78 @@ func (b *tablet) blue() (n int) {
 	return n
 }
 
-// Fingers and a pen write what was meant, and nothing else: what the system
-// takes away leaves no stroke, nor does the hand beside a pen.
+// Only intended strokes are drawn: cancelled touches and a palm next to the pen leave none.
 func TestWritingWithFingersAndPen(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	h.chair()
-	h.begin()
-	all := h.pages()
-	b := tab(t, browse(t, h), landscape.coarse())
-	b.visit(h.front + "/")
-	writer := h.who("delegate")
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), landscape.lowDPI())
+	b.visit(h.proxyURL + "/")
+	writer := h.personWithRole("delegate")
 	b.signIn(writer)
-	b.goOn(all, 1)
-	b.calm()
-	b.takesPen()
-	token := h.signsIn(writer)
-	left, right := float64(b.wide)*0.15, float64(b.wide)*0.5
+	b.tapThroughToPage(all, 1)
+	b.waitStable()
+	b.openPalette()
+	token := h.signInOverAPI(writer)
+	left, right := float64(b.width)*0.15, float64(b.width)*0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
 	has := func(what string, want int) {
 		t.Helper()
-		b.until(what, func() bool { return len(h.written(token)) >= want })
-		if got := h.written(token); len(got) != want {
+		b.waitFor(what, func() bool { return len(h.privateStrokes(token)) >= want })
+		if got := h.privateStrokes(token); len(got) != want {
 			t.Fatalf("%s: %d strokes, want %d", what, len(got), want)
 		}
 	}
 
 	b.drag(10, line(200))
 	has("a finger writes", 1)
-	b.calm()
-	before := b.blue()
+	b.waitStable()
+	before := b.countInkPixels()
 	if before == 0 {
 		t.Error("what was written is not to be seen")
 	}
-	b.takenAway(line(260))
-	b.calm()
-	if after := b.blue(); after != before {
+	b.cancelledDrag(line(260))
+	b.waitStable()
+	if after := b.countInkPixels(); after != before {
 		t.Errorf("a stroke that was taken away is to be seen: %d pixels more", after-before)
 	}
 	b.drag(10, line(320))
 	has("a finger writes after a stroke that was taken away", 2)
 
-	b.besideThePen(line)
+	b.drawWithPalmDown(line)
 	has("a pen writes, not the hand beside it", 3)
 	b.palm(input.DispatchTouchEventTypeTouchStart, point{right, 600})
 	for i := range 8 {
 		b.palm(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
 	}
 	b.palm(input.DispatchTouchEventTypeTouchEnd)
-	b.takenAway(line(440))
-	b.draws(line(500)[0], line(500)[1], nil)
+	b.cancelledDrag(line(440))
+	b.drawLine(line(500)[0], line(500)[1], nil)
 	has("no hand writes after the pen", 4)
-	b.keep("ink-pen")
+	b.saveScreenshot("ink-pen")
 	if n := h.state().Contents[h.item].Shown.Page; n != 1 {
 		t.Errorf("the room was taken to page %d", n)
 	}
-	for _, s := range h.written(token) {
+	for _, s := range h.privateStrokes(token) {
 		if ink.HasPressure(s.Ink) {
 			t.Error("pressure counts, which nobody has asked for")
 		}
 	}
 
-	b.writesNote(point{left, 600}, "Số liệu?")
+	b.writeNote(point{left, 600}, "Số liệu?")
 	has("a note is kept by a touch beside it", 5)
-	if got := h.written(token)[4].Text; got != "Số liệu?" {
+	if got := h.privateStrokes(token)[4].Text; got != "Số liệu?" {
 		t.Errorf("the note says %q", got)
 	}
 
-	b.asksForPressure()
-	b.draws(line(560)[0], line(560)[1], nil)
+	b.enablePressure()
+	b.drawLine(line(560)[0], line(560)[1], nil)
 	has("a pen writes with pressure", 6)
-	b.calm()
-	b.keep("ink-pressure")
-	pressed := h.written(token)[5]
+	b.waitStable()
+	b.saveScreenshot("ink-pressure")
+	pressed := h.privateStrokes(token)[5]
 	points, err := ink.Unpack(pressed.Ink)
 	if err != nil || !ink.HasPressure(pressed.Ink) {
 		t.Fatalf("%s without pressure: %v", pressed, err)
@@ -225,42 +223,41 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	if first, last := points[0].Pressure, points[len(points)-1].Pressure; first > 0.4 || last < 0.6 {
 		t.Errorf("pressed from %.2f to %.2f", first, last)
 	}
-	b.quiet()
+	b.assertNoConsoleErrors()
 }
 
-// writesNote places a note with the pen, writes in it and touches the veil beside it. The input of the page goes with the sheet: it
-// would lie over the screen's corner.
-func (b *tablet) writesNote(at point, text string) {
+// writeNote places a note with the pen, types in it, and taps outside the dialog. The hidden input must close with the
+// dialog, or it would cover a corner of the screen.
+func (b *browserTab) writeNote(at point, text string) {
 	b.t.Helper()
-	layer, ok := b.button(b.look())
+	layer, ok := b.findPrimaryButton(b.screenshot())
 	if !ok {
 		b.t.Fatal("there is no palette")
 	}
-	pen, note := point{layer.x - 26, layer.y + 60}, point{layer.x - 26, layer.y + 194} // stand below it
+	pen, note := point{layer.x - 26, layer.y + 60}, point{layer.x - 26, layer.y + 194} // below the layer button
 	b.tap(note.x, note.y)
-	b.arrived()
-	b.draws(at, at, nil)
-	b.until("a note is asked for", func() bool { return value[bool](b, `document.activeElement.id === "keyboard-lines"`) })
-	send(b, input.InsertText, input.InsertTextParams{Text: text})
-	b.arrived()
-	b.keep("ink-note")
-	away := func() bool { return value[bool](b, `!document.querySelector("#keyboard-lines.open")`) }
-	b.until("nothing lies over the page", func() bool {
-		b.tap(20, float64(b.high)/2)
-		return b.led(away)
+	b.waitFrames()
+	b.drawLine(at, at, nil)
+	b.waitFor("a note is asked for", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
+	callCDP(b, input.InsertText, input.InsertTextParams{Text: text})
+	b.waitFrames()
+	b.saveScreenshot("ink-note")
+	away := func() bool { return eval[bool](b, `!document.querySelector("#keyboard-lines.open")`) }
+	b.waitFor("nothing lies over the page", func() bool {
+		b.tap(20, float64(b.height)/2)
+		return b.waitBriefly(away)
 	})
-	b.calm() // the sheet still takes touches while it goes
+	b.waitStable() // the dialog still takes touches while it closes
 	b.tap(pen.x, pen.y)
-	b.arrived()
-	b.keep("ink-noted")
+	b.waitFrames()
+	b.saveScreenshot("ink-noted")
 }
 
-// besideThePen writes with a pen while the hand lies on the glass, comes down
-// anew, moves and is taken away.
-func (b *tablet) besideThePen(line func(float64) [2]point) {
+// drawWithPalmDown draws with a pen while a palm touches the screen, touches again, moves and is cancelled.
+func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 	b.t.Helper()
-	at := point{float64(b.wide) * 0.55, 480}
-	b.draws(line(380)[0], line(380)[1], func(step int) {
+	at := point{float64(b.width) * 0.55, 480}
+	b.drawLine(line(380)[0], line(380)[1], func(step int) {
 		switch {
 		case step == 2:
 			b.palm(input.DispatchTouchEventTypeTouchStart, at)
@@ -274,38 +271,38 @@ func (b *tablet) besideThePen(line func(float64) [2]point) {
 	})
 }
 
-// asksForPressure presses the words under the pen that have pressure count.
-func (b *tablet) asksForPressure() {
+// enablePressure taps the pen setting that enables pressure.
+func (b *browserTab) enablePressure() {
 	b.t.Helper()
-	b.until("the pen's own panel is open", func() bool {
-		if at, ok := b.lowestWhite(b.look()); ok {
+	b.waitFor("the pen's own panel is open", func() bool {
+		if at, ok := b.findLowestPanelButton(b.screenshot()); ok {
 			b.tap(at.x, at.y)
 			return true
 		}
-		img := b.look()
+		img := b.screenshot()
 		size := img.Bounds().Size()
-		for y := size.Y * 88 / 100; y > size.Y/2; y-- { // the palette's last word, at its right: what is beside it takes strokes back
+		for y := size.Y * 88 / 100; y > size.Y/2; y-- { // the palette's last label, on the right; the button next to it is undo
 			for x := size.X - 1; x > size.X*9/10; x-- {
-				if dark(img, x, y) {
+				if isDark(img, x, y) {
 					b.tap(float64(x)/b.scale-12, float64(y)/b.scale-4)
-					b.arrived()
+					b.waitFrames()
 					return false
 				}
 			}
 		}
 		return false
 	})
-	b.calm()
-	b.keep("ink-panel")
+	b.waitStable()
+	b.saveScreenshot("ink-panel")
 }
 
-// lowestWhite is the lowest broad button of the panel at the side.
-func (b *tablet) lowestWhite(img image.Image) (point, bool) {
+// findLowestPanelButton finds the lowest wide button of the side panel.
+func (b *browserTab) findLowestPanelButton(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
 	for y := size.Y * 88 / 100; y > size.Y/5; y-- {
 		run := 0
 		for x := size.X * 7 / 10; x < size.X; x++ {
-			if !white(img, x, y) {
+			if !isWhite(img, x, y) {
 				run = 0
 			} else if run++; float64(run) > 200*b.scale {
 				return point{float64(x)/b.scale - 100, float64(y)/b.scale - 12}, true

@@ -12,37 +12,36 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// pages are the first pages of the shown document, by number.
-type pages map[int]light
+// referencePages are the first pages of the presented document, by number, for recognising them on screen.
+type referencePages map[int]integralImage
 
-// known is how many of them are told apart.
-const known = 12
+const referencePageCount = 12
 
-func (h *house) pages() pages {
-	all := pages{}
-	for n := 1; n <= known; n++ {
-		all[n] = lightOf(h.picture(n, 200))
+func (h *testServer) renderReferencePages() referencePages {
+	all := referencePages{}
+	for n := 1; n <= referencePageCount; n++ {
+		all[n] = newIntegralImage(h.renderPage(n, 200))
 	}
 	return all
 }
 
-func (p pages) ratio() float64 {
+func (p referencePages) aspectRatio() float64 {
 	return float64(p[1].h) / float64(p[1].w)
 }
 
-// shown is the page that the screen shows, and where; 0 where it is none.
-func (b *tablet) shown(all pages) (int, box) {
-	img := b.look()
-	in, ok := b.pageBox(img, all.ratio())
+// visiblePage returns the number and position of the page on screen; the number is 0 if there is none.
+func (b *browserTab) visiblePage(all referencePages) (int, rect) {
+	img := b.screenshot()
+	in, ok := b.findPage(img, all.aspectRatio())
 	if !ok {
 		return 0, in
 	}
-	// The foot of the page may be under a button.
-	part := box{in.x, in.y, in.w, min(in.h, float64(b.high)*0.78-in.y)}
-	screen := lightOf(img)
+	// A button may cover the bottom of the page.
+	part := rect{in.x, in.y, in.w, min(in.h, float64(b.height)*0.78-in.y)}
+	screen := newIntegralImage(img)
 	best, least, second := 0, 255.0, 255.0
 	for n, picture := range all {
-		switch d := b.differs(screen, picture, in, part); {
+		switch d := b.pageDistance(screen, picture, in, part); {
 		case d < least:
 			best, least, second = n, d, least
 		case d < second:
@@ -55,179 +54,175 @@ func (b *tablet) shown(all pages) (int, box) {
 	return best, in
 }
 
-// reads waits until the screen shows a page, and says where.
-func (b *tablet) reads(all pages, number int) (at box) {
+// waitForPage waits until the page is on screen and returns its position.
+func (b *browserTab) waitForPage(all referencePages, number int) (at rect) {
 	b.t.Helper()
-	b.until("page "+string(rune('0'+number/10))+string(rune('0'+number%10))+" is shown", func() bool {
+	b.waitFor("page "+string(rune('0'+number/10))+string(rune('0'+number%10))+" is shown", func() bool {
 		var n int
-		n, at = b.shown(all)
+		n, at = b.visiblePage(all)
 		return n == number
 	})
 	return at
 }
 
-// enlargesNoMore taps twice, which shows the whole page again. On a busy
-// machine two taps can come too late after each other to be a double one.
-func (b *tablet) enlargesNoMore(all pages, number int) {
+// resetZoom double-taps until the whole page is visible. On a busy machine the taps may be too far apart, so it
+// retries.
+func (b *browserTab) resetZoom(all referencePages, number int) {
 	b.t.Helper()
-	b.until("a double tap shows the whole page", func() bool {
-		b.doubleTap(float64(b.wide)/2, float64(b.high)/2)
-		return b.led(func() bool { n, _ := b.shown(all); return n == number })
+	b.waitFor("a double tap shows the whole page", func() bool {
+		b.doubleTap(float64(b.width)/2, float64(b.height)/2)
+		return b.waitBriefly(func() bool { n, _ := b.visiblePage(all); return n == number })
 	})
 }
 
-// goOn touches the one filled button until a page of the document is shown.
-func (b *tablet) goOn(all pages, number int) {
+// tapThroughToPage taps the primary button until the given page is on screen.
+func (b *browserTab) tapThroughToPage(all referencePages, number int) {
 	b.t.Helper()
-	b.until("the button leads to the page", func() bool {
-		if n, _ := b.shown(all); n == number {
+	b.waitFor("the button leads to the page", func() bool {
+		if n, _ := b.visiblePage(all); n == number {
 			return true
 		}
-		if at, ok := b.button(b.look()); ok {
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
 			b.tap(at.x, at.y)
-			b.arrived()
+			b.waitFrames()
 		}
 		return false
 	})
 }
 
-// write types a text as an input method for Vietnamese does, where the browser
-// lets a test do so.
-func (b *tablet) write(text string) {
+// typeText enters text like a Vietnamese input method, if the browser allows that.
+func (b *browserTab) typeText(text string) {
 	b.t.Helper()
-	b.drive("write", func(ctx context.Context) error { return b.engine.write(ctx, text) })
+	b.drive("write", func(ctx context.Context) error { return b.driver.write(ctx, text) })
 }
 
-// tapField touches the field for the name, the first that is white, and
-// lets the tap arrive.
-func (b *tablet) tapField() bool {
+// tapField taps the name field, the first white area, and waits until the tap is processed.
+func (b *browserTab) tapField() bool {
 	b.t.Helper()
-	y, ok := b.firstWhite(b.look())
+	y, ok := b.findFirstWhiteRow(b.screenshot())
 	if ok {
-		b.tap(float64(b.wide)/2, y+20)
-		b.arrived()
+		b.tap(float64(b.width)/2, y+20)
+		b.waitFrames()
 	}
 	return ok
 }
 
-// signIn signs a person in with fingers and keys, from the list of names.
-func (b *tablet) signIn(p person) {
+// signIn signs a person in through the list of names, by touch and keyboard.
+func (b *browserTab) signIn(p person) {
 	b.t.Helper()
-	open := func() bool { return value[bool](b, `document.getElementById("keyboard").className === "open"`) }
-	b.until("the field for the name is there", func() bool {
+	open := func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }
+	b.waitFor("the field for the name is there", func() bool {
 		return b.tapField() && open()
 	})
-	if b.ctx == nil || b.spells {
-		b.write(p.Name)
+	if b.ctx == nil || b.composeNames {
+		b.typeText(p.Name)
 	} else { // each letter is a frame
-		send(b, input.InsertText, input.InsertTextParams{Text: p.Name})
+		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
 	}
-	b.until("the name stands in the field", func() bool { return value[string](b, `document.getElementById("keyboard").value`) == p.Name })
-	below := value[float64](b, `document.getElementById("keyboard").getBoundingClientRect().bottom`)
-	b.keep("name")
-	b.until("the person is chosen", func() bool {
-		b.tap(float64(b.wide)/2, below+55)
-		b.arrived()
+	b.waitFor("the name stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == p.Name })
+	below := eval[float64](b, `document.getElementById("keyboard").getBoundingClientRect().bottom`)
+	b.saveScreenshot("name")
+	b.waitFor("the person is chosen", func() bool {
+		b.tap(float64(b.width)/2, below+55)
+		b.waitFrames()
 		return !open()
 	})
-	b.press(p.PIN)
-	b.press("\r")
+	b.pressKeys(p.PIN)
+	b.pressKeys("\r")
 }
 
-// quiet fails the test where the page complained.
-func (b *tablet) quiet() {
+// assertNoConsoleErrors fails the test if the console shows an exception, a CSP violation or a panic.
+func (b *browserTab) assertNoConsoleErrors() {
 	b.t.Helper()
-	for _, said := range b.console() {
-		low := strings.ToLower(said)
+	for _, output := range b.takeConsole() {
+		low := strings.ToLower(output)
 		if strings.Contains(low, "exception") || strings.Contains(low, "content security policy") || strings.Contains(low, "panic") {
-			b.t.Errorf("the page said %q", said)
+			b.t.Errorf("the page said %q", output)
 		}
 	}
 }
 
-// The way of a delegate with a tablet: from the link in the QR code to
-// reading along, reading apart, and back, over a network that goes away.
-func TestADelegateWithATablet(t *testing.T) {
+// From the QR code link to following the presenter, reading alone and following again, including a network outage.
+func TestDelegateJourneyOnTablet(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	h.chair()
-	h.begin()
-	all := h.pages()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
 	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait} {
 		t.Run(name, func(t *testing.T) {
 			h.t = t
-			h.show(1)
-			b := tab(t, browseWhole(t, h), d)
-			b.spells = true
-			b.do("open the link of the QR code", chromedp.Navigate(h.front+"/join?fp=x&id=y"))
+			h.present(1)
+			b := newTab(t, startFullBrowser(t, h), d)
+			b.composeNames = true
+			b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+"/join?fp=x&id=y"))
 			b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
-			b.shownUp()
-			b.signIn(h.who("delegate"))
-			b.goOn(all, 1)
-			b.keep(name + "-following")
-			h.show(7)
-			b.reads(all, 7)
+			b.waitForClient()
+			b.signIn(h.personWithRole("delegate"))
+			b.tapThroughToPage(all, 1)
+			b.saveScreenshot(name + "-following")
+			h.present(7)
+			b.waitForPage(all, 7)
 
-			at := b.swipes(all, 8)
-			b.pinches(h, at)
-			b.enlargesNoMore(all, 8)
-			h.show(9)
-			b.goOn(all, 9)
+			at := b.swipeToPage(all, 8)
+			b.checkPinchZoom(h, at)
+			b.resetZoom(all, 8)
+			h.present(9)
+			b.tapThroughToPage(all, 9)
 
-			b.visit(h.front + "/") // loaded anew, the browser knows the person
-			b.goOn(all, 9)
+			b.visit(h.proxyURL + "/") // still signed in after the reload
+			b.tapThroughToPage(all, 9)
 
-			h.wire.set(true)
-			h.show(11)
+			h.proxy.setCut(true)
+			h.present(11)
 			time.Sleep(time.Second)
-			h.wire.set(false)
-			b.reads(all, 11)
-			b.keep(name + "-back")
-			b.quiet()
+			h.proxy.setCut(false)
+			b.waitForPage(all, 11)
+			b.saveScreenshot(name + "-back")
+			b.assertNoConsoleErrors()
 		})
 	}
 }
 
-// swipes turns to a page with one finger, and says where it lies. On a machine
-// that has too much to do a swipe may come in too slow to be one.
-func (b *tablet) swipes(all pages, number int) (at box) {
+// swipeToPage swipes to the next page and returns its position. On a busy machine a swipe may be too slow to count, so
+// it retries.
+func (b *browserTab) swipeToPage(all referencePages, number int) (at rect) {
 	b.t.Helper()
-	middle := float64(b.high) / 2
-	b.until("a finger turns the page", func() bool {
+	middle := float64(b.height) / 2
+	b.waitFor("a finger turns the page", func() bool {
 		var n int
-		if n, at = b.shown(all); n == number-1 {
-			b.swipe(point{float64(b.wide) * 0.7, middle}, point{float64(b.wide) * 0.3, middle + 6})
-			return b.led(func() bool { n, at = b.shown(all); return n == number })
+		if n, at = b.visiblePage(all); n == number-1 {
+			b.swipe(point{float64(b.width) * 0.7, middle}, point{float64(b.width) * 0.3, middle + 6})
+			return b.waitBriefly(func() bool { n, at = b.visiblePage(all); return n == number })
 		}
 		return n == number
 	})
 	return at
 }
 
-// shownUp waits until the client has drawn itself.
-func (b *tablet) shownUp() {
+// waitForClient waits until the client is displayed.
+func (b *browserTab) waitForClient() {
 	b.t.Helper()
-	b.until("the client shows itself", func() bool { return value[bool](b, `!!document.querySelector("#boot.gone")`) })
+	b.waitFor("the client shows itself", func() bool { return eval[bool](b, `!!document.querySelector("#boot.gone")`) })
 }
 
-// pinches magnifies the page with two fingers, and looks whether it grew
-// around them as much as they went apart.
-func (b *tablet) pinches(h *house, at box) {
+// checkPinchZoom zooms with two fingers and checks that the page grew around them by the same factor.
+func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
 	b.t.Helper()
 	const ratio = 2.0
 	m := point{at.x + at.w*0.5, at.y + at.h*0.3}
 	b.drag(12, [2]point{{m.x - 40, m.y}, {m.x - 40*ratio, m.y}}, [2]point{{m.x + 40, m.y}, {m.x + 40*ratio, m.y}})
-	picture := lightOf(h.picture(8, 800))
-	view := box{float64(b.wide) * 0.05, float64(b.high) * 0.15, float64(b.wide) * 0.9, float64(b.high) * 0.6}
+	picture := newIntegralImage(h.renderPage(8, 800))
+	view := rect{float64(b.width) * 0.05, float64(b.height) * 0.15, float64(b.width) * 0.9, float64(b.height) * 0.6}
 	least, grown := 255.0, 0.0
-	b.until("the page is magnified", func() bool {
-		screen := lightOf(b.look())
+	b.waitFor("the page is magnified", func() bool {
+		screen := newIntegralImage(b.screenshot())
 		least = 255
 		for r := 0.8; r <= 2.6; r += 0.05 {
 			for dx := -40.0; dx <= 40; dx += 10 {
 				for dy := -40.0; dy <= 40; dy += 10 {
-					in := box{m.x + (at.x-m.x)*r + dx, m.y + (at.y-m.y)*r + dy, at.w * r, at.h * r}
-					if d := b.differs(screen, picture, in, view); d < least {
+					in := rect{m.x + (at.x-m.x)*r + dx, m.y + (at.y-m.y)*r + dy, at.w * r, at.h * r}
+					if d := b.pageDistance(screen, picture, in, view); d < least {
 						least, grown = d, r
 					}
 				}
@@ -235,44 +230,43 @@ func (b *tablet) pinches(h *house, at box) {
 		}
 		return grown > 1.1
 	})
-	b.keep("pinched")
+	b.saveScreenshot("pinched")
 	if grown < ratio*0.88 || grown > ratio*1.12 || least > 14 {
 		b.t.Errorf("two fingers that went apart by %.2f magnified the page by %.2f (the picture differs by %.1f)", ratio, grown, least)
 	}
 }
 
-// A finger scrolls the list of names on every kind of device, and nothing of
-// the page itself moves.
+// On every device a finger scrolls the list of names, and the HTML page itself does not move.
 func TestFingersScrollLists(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	browser := browse(t, h)
+	h := startServer(t)
+	browser := startBrowser(t, h)
 	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait, "phone": phone} {
 		t.Run(name, func(t *testing.T) {
-			b := tab(t, browser, d.coarse())
-			b.visit(h.front + "/")
+			b := newTab(t, browser, d.lowDPI())
+			b.visit(h.proxyURL + "/")
 			time.Sleep(time.Second)
-			before := b.look()
-			b.keep(name + "-names")
-			x := float64(b.wide) / 2
-			b.drag(12, [2]point{{x, float64(b.high) * 0.8}, {x, float64(b.high) * 0.4}})
-			b.until("the list has moved", func() bool { return changed(before, b.look()) > 0.02 })
-			if moved := value[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)"); moved != 0 {
+			before := b.screenshot()
+			b.saveScreenshot(name + "-names")
+			x := float64(b.width) / 2
+			b.drag(12, [2]point{{x, float64(b.height) * 0.8}, {x, float64(b.height) * 0.4}})
+			b.waitFor("the list has moved", func() bool { return changedRatio(before, b.screenshot()) > 0.02 })
+			if moved := eval[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)"); moved != 0 {
 				t.Errorf("the page itself moved: %v", moved)
 			}
-			b.quiet()
+			b.assertNoConsoleErrors()
 		})
 	}
 }
 
-// changed is the part of two pictures that differs.
-func changed(a, b image.Image) float64 {
+// changedRatio returns the share of two images that differs.
+func changedRatio(a, b image.Image) float64 {
 	n, all := 0, 0
-	was, is := lightOf(a), lightOf(b)
+	was, is := newIntegralImage(a), newIntegralImage(b)
 	for y := 0; y < a.Bounds().Dy(); y += 4 {
 		for x := 0; x < a.Bounds().Dx(); x += 4 {
 			all++
-			if d := was.around(float64(x), float64(y), 1) - is.around(float64(x), float64(y), 1); d > 30 || d < -30 {
+			if d := was.meanAround(float64(x), float64(y), 1) - is.meanAround(float64(x), float64(y), 1); d > 30 || d < -30 {
 				n++
 			}
 		}
@@ -280,37 +274,35 @@ func changed(a, b image.Image) float64 {
 	return float64(n) / float64(all)
 }
 
-// Vietnamese comes in as it is written: by an input method, letter by letter,
-// and pasted; pictures of a tablet's keyboard do not.
-func TestVietnameseIsWritten(t *testing.T) {
+// Vietnamese is accepted from an input method, letter by letter, and pasted. Emoji are dropped.
+func TestVietnameseTextInput(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	b := tab(t, browse(t, h), portrait)
-	b.visit(h.front + "/")
-	b.until("the field is open", func() bool {
-		return b.tapField() && value[bool](b, `document.getElementById("keyboard").className === "open"`)
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.waitFor("the field is open", func() bool {
+		return b.tapField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
 	})
 	const text = "Nguyễn Thị Phượng, quận Bình Thạnh"
 	field := func(want string) {
 		t.Helper()
-		b.until(want+" stands in the field", func() bool { return value[string](b, `document.getElementById("keyboard").value`) == want })
+		b.waitFor(want+" stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == want })
 	}
-	b.write(text)
+	b.typeText(text)
 	field(text)
 	for range []rune(text) {
-		b.press("\b")
+		b.pressKeys("\b")
 	}
 	field("")
-	send(b, input.InsertText, input.InsertTextParams{Text: "Phượng 😀"}) // a decomposed word and a picture
+	callCDP(b, input.InsertText, input.InsertTextParams{Text: "Phượng 😀"}) // a decomposed word and an emoji
 	field("Phượng ")
-	b.quiet()
+	b.assertNoConsoleErrors()
 }
 
-// Browsers that cannot show the client say so, in the reader's language.
-func TestBrowsersThatCannot(t *testing.T) {
+func TestUnsupportedBrowserMessageIsLocalised(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	browser := browse(t, h)
+	h := startServer(t)
+	browser := startBrowser(t, h)
 	for name, c := range map[string]struct{ script, says string }{
 		"no WebGL":       {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL"},
 		"no WebAssembly": {`delete window.WebAssembly`, "quá cũ"},
@@ -318,36 +310,36 @@ func TestBrowsersThatCannot(t *testing.T) {
 		"a broken one":   {`WebAssembly.instantiateStreaming = () => Promise.reject(new Error("broken"))`, "tải lại"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := tab(t, browser, phone)
-			send(b, page.Enable, page.EnableParams{})
-			send(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: c.script})
-			b.do("open the page", chromedp.Navigate(h.front+"/"))
-			b.until("it says why", func() bool {
-				return strings.Contains(value[string](b, `document.getElementById("boot-text").textContent`), c.says)
+			b := newTab(t, browser, phone)
+			callCDP(b, page.Enable, page.EnableParams{})
+			callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: c.script})
+			b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
+			b.waitFor("it says why", func() bool {
+				return strings.Contains(eval[string](b, `document.getElementById("boot-text").textContent`), c.says)
 			})
-			b.keep(strings.ReplaceAll(name, " ", "-"))
+			b.saveScreenshot(strings.ReplaceAll(name, " ", "-"))
 		})
 	}
 }
 
-// The page takes no script but its own, and keeps the sign-in from all.
-func TestThePageIsClosed(t *testing.T) {
+// The page runs only its own scripts, and no script can read the session.
+func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	b := tab(t, browse(t, h), laptop)
-	b.visit(h.front + "/")
-	p := h.who("delegate")
-	got := value[string](b, `(() => { const r = new XMLHttpRequest(); r.open("POST", "/v1/sessions", false);
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), laptop)
+	b.visit(h.proxyURL + "/")
+	p := h.personWithRole("delegate")
+	got := eval[string](b, `(() => { const r = new XMLHttpRequest(); r.open("POST", "/v1/sessions", false);
 		r.setRequestHeader("Content-Type", "application/json"); r.setRequestHeader("X-Phonghop-Cookie", "1");
 		r.send(JSON.stringify({person: "`+p.ID+`", pin: "`+p.PIN+`", device: {id: "d"}})); return r.status + " " + JSON.parse(r.responseText).token + document.cookie; })()`)
 	if got != "201 " {
 		t.Errorf("signed in with %q: a script must not see the sign-in", got)
 	}
-	// Later, because the debugger's own expressions may do more than the page.
-	value[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.smuggled = 1"; document.body.appendChild(s);
+	// Deferred, because expressions run by the debugger have more rights than the page.
+	eval[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.smuggled = 1"; document.body.appendChild(s);
 		try { eval("window.smuggled = 1") } catch (e) { window.refused = 1 } }, 0)`)
-	b.until("the page has tried", func() bool { return value[bool](b, `!!window.refused || !!window.smuggled`) })
-	ran := value[bool](b, `!!window.smuggled`)
+	b.waitFor("the page has tried", func() bool { return eval[bool](b, `!!window.refused || !!window.smuggled`) })
+	ran := eval[bool](b, `!!window.smuggled`)
 	if ran {
 		t.Error("a script that was smuggled into the page ran")
 	}

@@ -22,22 +22,21 @@ import (
 	"phonghop/shared/pin"
 )
 
-// sitting is one meeting of a window of the app, at which the chair sits, and
-// of two tablets with browsers.
-type sitting struct {
-	*house
-	chairs         *stage.House
-	chair          *stage.Window
-	words          map[string]string
-	upright, broad *tablet
-	known          pages
+// mixedMeeting is a meeting with the chair in a desktop window and two delegates in browsers.
+type mixedMeeting struct {
+	*testServer
+	chairEnv                  *stage.Env
+	chair                     *stage.Window
+	labels                    map[string]string
+	portraitTab, landscapeTab *browserTab
+	references                referencePages
 }
 
-// join is the address that the QR code of the room holds.
-func (h *house) join() string {
+// joinURL returns the URL in the room's QR code.
+func (h *testServer) joinURL() string {
 	h.t.Helper()
 	key := pin.New(pin.Fingerprint{})
-	conn, err := tls.Dial("tcp", strings.TrimPrefix(h.url, "https://"), pin.ClientConfig(key)) // learns the room's key
+	conn, err := tls.Dial("tcp", strings.TrimPrefix(h.url, "https://"), pin.ClientConfig(key)) // learns the server's key
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -53,8 +52,8 @@ func (h *house) join() string {
 	return discovery.Address{Host: at.Hostname(), Port: uint16(port), Fingerprint: key.Fingerprint()}.JoinURL()
 }
 
-// all lists the sample's people of a role, by precedence.
-func (h *house) all(role string) (out []person) {
+// peopleWithRole returns the sample users with a role, in order of precedence.
+func (h *testServer) peopleWithRole(role string) (out []person) {
 	for _, p := range h.people {
 		if p.Role == role {
 			out = append(out, p)
@@ -63,9 +62,9 @@ func (h *house) all(role string) (out []person) {
 	return out
 }
 
-// sightClient builds the client that tells what it shows, or skips the test
-// where there is nothing to show it on.
-func sightClient(t *testing.T) (folder string) {
+// buildInspectableClient builds the desktop client that reports its visible elements, or skips the test if the X11
+// tools are missing.
+func buildInspectableClient(t *testing.T) (folder string) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("whole windows take minutes")
@@ -75,76 +74,76 @@ func sightClient(t *testing.T) (folder string) {
 			t.Skipf("%s is missing: packaging/debian-packages.sh demo installs it", tool)
 		}
 	}
-	program, err := made.Client()
+	program, err := sharedFixtures.Client()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return filepath.Dir(program)
 }
 
-// sit opens a room, and the chair's window in it.
-func sit(t *testing.T) *sitting {
+// newMixedMeeting starts a server and the chair's window.
+func newMixedMeeting(t *testing.T) *mixedMeeting {
 	t.Helper()
-	chromium(t)
-	programs := sightClient(t)
-	s := &sitting{house: open(t)}
-	if err := json.Unmarshal(translations.Vietnamese, &s.words); err != nil {
+	chromiumPath(t)
+	programs := buildInspectableClient(t)
+	s := &mixedMeeting{testServer: startServer(t)}
+	if err := json.Unmarshal(translations.Vietnamese, &s.labels); err != nil {
 		t.Fatal(err)
 	}
-	dir, err := os.MkdirTemp("", "sitting-") // sockets have short names, which folders of tests do not
+	dir, err := os.MkdirTemp("", "sitting-") // t.TempDir is too long for socket paths
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.chairs = &stage.House{Dir: dir, Programs: programs, Within: patience, Say: t.Logf}
+	s.chairEnv = &stage.Env{Dir: dir, BinDir: programs, StepTimeout: waitTimeout, Logf: t.Logf}
 	t.Cleanup(func() {
-		s.chairs.End()
+		s.chairEnv.StopAll()
 		if err := os.RemoveAll(dir); err != nil {
 			t.Error(err)
 		}
 	})
-	s.house.chair() // to look at the meeting, not to run it
+	s.testServer.signInChair() // only to read the meeting's state
 	st := s.state()
 	s.item = st.Agenda[0]
 	d := st.Contents[s.item].Documents[0]
-	s.place = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
-	s.known = s.pages()
-	p := s.who("chair")
-	s.chair, err = s.chairs.OpenWindow(t.Context(), stage.Seat{Name: "chair", Role: "chair", Width: 1280, Height: 800},
-		"--server", s.join(), "--as", p.ID, "--pin", p.PIN, "--data", filepath.Join(dir, "chair"))
+	s.position = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	s.references = s.renderReferencePages()
+	p := s.personWithRole("chair")
+	s.chair, err = s.chairEnv.OpenWindow(t.Context(), stage.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800},
+		"--server", s.joinURL(), "--as", p.ID, "--pin", p.PIN, "--data", filepath.Join(dir, "chair"))
 	s.must(err)
 	return s
 }
 
-// must ends the test where the chair's window did not do what it should.
-func (s *sitting) must(err error) {
+// must fails the test, with a screenshot of the chair's window, if err is not nil.
+func (s *mixedMeeting) must(err error) {
 	s.t.Helper()
 	if err == nil {
 		return
 	}
-	s.photograph("-failed")
+	s.saveScreenshot("-failed")
 	s.t.Fatal(err)
 }
 
-// photograph keeps a picture of the chair's window, where one is wanted.
-func (s *sitting) photograph(name string) {
+// saveScreenshot saves a screenshot of the chair's window if PHONGHOP_PICTURES is set.
+func (s *mixedMeeting) saveScreenshot(name string) {
 	s.t.Helper()
 	folder := os.Getenv("PHONGHOP_PICTURES")
 	if folder == "" || s.chair == nil {
 		return
 	}
 	var err error
-	if s.chair.Last, err = s.chair.Look(context.Background()); err == nil {
-		err = s.chair.Keep(folder, name)
+	if s.chair.Last, err = s.chair.Screenshot(context.Background()); err == nil {
+		err = s.chair.SaveScreenshot(folder, name)
 	}
 	if err != nil {
 		s.t.Logf("photograph of the chair's window: %v", err)
 	}
 }
 
-// word is what stands on the screens for a key.
-func (s *sitting) word(key string, values ...string) string {
+// label returns the translated text for a key.
+func (s *mixedMeeting) label(key string, values ...string) string {
 	s.t.Helper()
-	text, ok := s.words[key]
+	text, ok := s.labels[key]
 	if !ok {
 		s.t.Fatalf("the screens have no words %q", key)
 	}
@@ -154,132 +153,128 @@ func (s *sitting) word(key string, values ...string) string {
 	return text
 }
 
-// press presses a word in the chair's window.
-func (s *sitting) press(words string) {
+// tap taps a text in the chair's window.
+func (s *mixedMeeting) tap(text string) {
 	s.t.Helper()
-	s.must(s.chair.Tap(s.t.Context(), words))
+	s.must(s.chair.Tap(s.t.Context(), text))
 }
 
-// sees waits until the chair sees words.
-func (s *sitting) sees(words string) {
+// waitForText waits until the chair's window shows the text.
+func (s *mixedMeeting) waitForText(text string) {
 	s.t.Helper()
-	_, err := s.chair.Find(s.t.Context(), words)
+	_, err := s.chair.Find(s.t.Context(), text)
 	s.must(err)
 }
 
-// insist presses a button until it is gone: in their first second, buttons
-// that matter take no press, and some ask once more.
-func (s *sitting) insist(words string) {
+// tapUntilGone taps a button until it disappears. Important buttons ignore taps in their first second, and some ask
+// for confirmation.
+func (s *mixedMeeting) tapUntilGone(text string) {
 	s.t.Helper()
-	s.sees(words)
-	s.must(s.chairs.Until(s.t.Context(), "the chair goes on after "+words, func(ctx context.Context) (bool, error) {
-		if !s.chair.Shows(ctx, words) {
+	s.waitForText(text)
+	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair goes on after "+text, func(ctx context.Context) (bool, error) {
+		if !s.chair.Shows(ctx, text) {
 			return true, nil
 		}
-		if err := s.chair.Tap(ctx, words, "widget.Button"); err != nil {
+		if err := s.chair.Tap(ctx, text, "widget.Button"); err != nil {
 			return false, err
 		}
 		for range 10 {
-			if !s.chair.Shows(ctx, words) {
+			if !s.chair.Shows(ctx, text) {
 				return true, nil
 			}
-			time.Sleep(100 * time.Millisecond) // the window's own time
+			time.Sleep(100 * time.Millisecond) // the window runs on real time
 		}
 		return false, nil
 	}))
 }
 
-// both waits until both tablets show a page.
-func (s *sitting) both(page int) {
+// waitBothShow waits until both tabs show a page.
+func (s *mixedMeeting) waitBothShow(page int) {
 	s.t.Helper()
-	for _, b := range []*tablet{s.broad, s.upright} {
-		b.reads(s.known, page)
+	for _, b := range []*browserTab{s.landscapeTab, s.portraitTab} {
+		b.waitForPage(s.references, page)
 	}
 }
 
-// turn turns pages in the chair's window, and waits until the server shows the
-// last of them.
-func (s *sitting) turn(from, to int) {
+// turnPages turns pages in the chair's window and waits until the server has each.
+func (s *mixedMeeting) turnPages(from, to int) {
 	s.t.Helper()
 	for n := from + 1; n <= to; n++ {
-		s.press(s.word("reader.next"))
-		s.shownPage(s.upright, n)
+		s.tap(s.label("reader.next"))
+		s.waitPresented(s.portraitTab, n)
 	}
 }
 
-// offline takes the network from one browser alone, or gives it back.
-func (b *tablet) offline(off bool) {
+// setOffline disconnects or reconnects only this tab.
+func (b *browserTab) setOffline(off bool) {
 	b.t.Helper()
-	send(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
+	callCDP(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
 		MatchedNetworkConditions: []*network.Conditions{{Offline: off, DownloadThroughput: -1, UploadThroughput: -1}},
 	})
-	send(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: off, DownloadThroughput: -1, UploadThroughput: -1})
+	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: off, DownloadThroughput: -1, UploadThroughput: -1})
 }
 
-// gather lets both delegates come in, and the chair open the meeting and call
-// its first item.
-func (s *sitting) gather() {
+// joinAndOpen has both delegates join, and the chair open the meeting and start its first item.
+func (s *mixedMeeting) joinAndOpen() {
 	s.t.Helper()
-	delegates := s.all("delegate")
-	s.upright, s.broad = tab(s.t, browse(s.t, s.house), portrait), tab(s.t, browse(s.t, s.house), landscape.coarse())
-	s.enter(s.upright, delegates[0])
-	s.enter(s.broad, delegates[1])
-	s.press("Phiên họp thường kỳ tháng 11 năm 2026")
-	s.press(s.word("chair.title"))
-	s.insist(s.word("chair.open_meeting"))
-	s.insist(s.word("attendance.open_anyway"))
-	s.insist(s.word("chair.start_item", "1"))
-	s.sees(s.word("chair.screen_shows"))
-	s.upright.goOn(s.known, 1)
-	s.broad.goOn(s.known, 1)
+	delegates := s.peopleWithRole("delegate")
+	s.portraitTab, s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), portrait), newTab(s.t, startBrowser(s.t, s.testServer), landscape.lowDPI())
+	s.joinByQRLink(s.portraitTab, delegates[0])
+	s.joinByQRLink(s.landscapeTab, delegates[1])
+	s.tap("Phiên họp thường kỳ tháng 11 năm 2026")
+	s.tap(s.label("chair.title"))
+	s.tapUntilGone(s.label("chair.open_meeting"))
+	s.tapUntilGone(s.label("attendance.open_anyway"))
+	s.tapUntilGone(s.label("chair.start_item", "1"))
+	s.waitForText(s.label("chair.screen_shows"))
+	s.portraitTab.tapThroughToPage(s.references, 1)
+	s.landscapeTab.tapThroughToPage(s.references, 1)
 }
 
-// One meeting: the chair at a window of the app, two delegates with browsers.
-func TestOneMeeting(t *testing.T) {
+func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	t.Parallel()
-	s := sit(t)
-	s.gather()
-	s.turn(1, 7)
-	s.both(7)
-	s.upright.keep("meeting-upright")
-	s.broad.keep("meeting-broad")
-	s.apart()
-	s.without()
-	s.upright.quiet()
-	s.broad.quiet()
+	s := newMixedMeeting(t)
+	s.joinAndOpen()
+	s.turnPages(1, 7)
+	s.waitBothShow(7)
+	s.portraitTab.saveScreenshot("meeting-upright")
+	s.landscapeTab.saveScreenshot("meeting-broad")
+	s.checkReadingAlone()
+	s.checkOfflineAndReload()
+	s.portraitTab.assertNoConsoleErrors()
+	s.landscapeTab.assertNoConsoleErrors()
 }
 
-// apart lets one delegate turn with a finger and magnify with two; he stays
-// where he is when the chair goes on, and is back after one tap.
-func (s *sitting) apart() {
+// checkReadingAlone has one delegate swipe and zoom. Their view stays when the chair moves on, and follows again after
+// one tap.
+func (s *mixedMeeting) checkReadingAlone() {
 	s.t.Helper()
-	b := s.upright
-	b.pinches(s.house, b.swipes(s.known, 8))
-	s.turn(7, 8)
-	s.broad.reads(s.known, 8)
-	b.enlargesNoMore(s.known, 8)
-	s.turn(8, 9)
-	s.broad.reads(s.known, 9)
-	if n, _ := b.shown(s.known); n != 8 {
+	b := s.portraitTab
+	b.checkPinchZoom(s.testServer, b.swipeToPage(s.references, 8))
+	s.turnPages(7, 8)
+	s.landscapeTab.waitForPage(s.references, 8)
+	b.resetZoom(s.references, 8)
+	s.turnPages(8, 9)
+	s.landscapeTab.waitForPage(s.references, 9)
+	if n, _ := b.visiblePage(s.references); n != 8 {
 		s.t.Errorf("who reads apart was taken to page %d", n)
 	}
 	var back point
-	b.until("a button leads back", func() (ok bool) { back, ok = b.button(b.look()); return ok })
+	b.waitFor("a button leads back", func() (ok bool) { back, ok = b.findPrimaryButton(b.screenshot()); return ok })
 	b.tap(back.x, back.y)
-	b.reads(s.known, 9)
+	b.waitForPage(s.references, 9)
 }
 
-// without takes the network from one tablet while the chair goes on, and loads
-// the other anew.
-func (s *sitting) without() {
+// checkOfflineAndReload takes one tab offline while the chair moves on, and reloads the other.
+func (s *mixedMeeting) checkOfflineAndReload() {
 	s.t.Helper()
-	s.upright.offline(true)
-	s.turn(9, 10)
-	s.broad.reads(s.known, 10)
-	s.broad.again()
-	s.broad.reads(s.known, 10)
-	s.upright.offline(false)
-	s.both(10)
-	s.turn(10, 11)
-	s.both(11)
+	s.portraitTab.setOffline(true)
+	s.turnPages(9, 10)
+	s.landscapeTab.waitForPage(s.references, 10)
+	s.landscapeTab.reload()
+	s.landscapeTab.waitForPage(s.references, 10)
+	s.portraitTab.setOffline(false)
+	s.waitBothShow(10)
+	s.turnPages(10, 11)
+	s.waitBothShow(11)
 }

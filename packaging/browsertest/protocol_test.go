@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// laterProtocol swaps in the protocol's next version.
-func (s swap) laterProtocol(t *testing.T) {
+// bumpProtocolVersion increments the protocol version in the overlay.
+func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("..", "..", "shared", "protocol", "protocol.go"))
 	if err != nil {
@@ -27,11 +27,11 @@ func (s swap) laterProtocol(t *testing.T) {
 	if err := os.WriteFile(file, []byte(strings.Replace(string(text), was, is, 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s.put(t, "shared/protocol/protocol.go", file)
+	s.replace(t, "shared/protocol/protocol.go", file)
 }
 
-// laterClient builds the client for browsers that speaks the later protocol.
-func (s swap) laterClient(t *testing.T) (folder string) {
+// buildWebClient builds the web client with the overlay.
+func (s buildOverlay) buildWebClient(t *testing.T) (folder string) {
 	t.Helper()
 	folder = t.TempDir()
 	cmd := exec.Command("sh", filepath.Join("..", "browser.sh"), "later")
@@ -42,64 +42,62 @@ func (s swap) laterClient(t *testing.T) (folder string) {
 	return folder
 }
 
-// A server that speaks a later protocol takes the old one's place, and gives
-// it back: either way the tab that was open loads the client that fits by
-// itself, once, and sends what waited.
-func TestANewProtocolBringsItsClient(t *testing.T) {
+// The server is upgraded to a newer protocol and then downgraded. Each time the open tab reloads the matching client
+// once and sends its pending commands.
+func TestProtocolChangeReloadsClient(t *testing.T) {
 	t.Parallel()
-	h, b, all := presents(t)
-	first := build(t)
-	later := swap{}
-	later.laterProtocol(t)
-	later.clientFrom(t, later.laterClient(t))
-	program := later.server(t)
-	before, old, loads := b.sets(), b.program(), b.loads()
-	h.replace(b, all, 2, program)
-	h.sent(b, all, 2)
+	h, b, all := startWithPresenterTab(t)
+	first := buildServer(t)
+	later := buildOverlay{}
+	later.bumpProtocolVersion(t)
+	later.useWebClient(t, later.buildWebClient(t))
+	program := later.buildServer(t)
+	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
+	h.replaceServer(b, all, 2, program)
+	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 1 {
 		t.Errorf("the page was loaded anew %d times, want once", n)
 	}
-	b.keep("later-protocol")
-	h.renewed(b, all, 2, before[0], old)
-	b.reads(all, 2)
+	b.saveScreenshot("later-protocol")
+	h.waitClientUpdated(b, all, 2, before[0], old)
+	b.waitForPage(all, 2)
 
-	value[int](b, `sessionStorage.removeItem("phonghop-loaded"), 0`) // as a minute later: no page is loaded anew twice in a minute
-	since, middle := b.sets(), b.program()
-	h.replace(b, all, 3, first)
-	h.sent(b, all, 3)
-	if is := b.program(); is != old {
+	eval[int](b, `sessionStorage.removeItem("phonghop-loaded"), 0`) // simulate a minute passing: a page reloads at most once a minute
+	since, middle := b.clientCaches(), b.clientURL()
+	h.replaceServer(b, all, 3, first)
+	h.waitCommandSent(b, all, 3)
+	if is := b.clientURL(); is != old {
 		t.Errorf("after the old server came back %s runs, not %s", is, old)
 	}
-	h.renewed(b, all, 3, since[0], middle)
-	b.quiet()
+	h.waitClientUpdated(b, all, 3, since[0], middle)
+	b.assertNoConsoleErrors()
 }
 
-// A client that no server fits says so and hangs nowhere: the page is loaded
-// anew once and not for ever, and what waits to be sent waits on.
-func TestAClientThatFitsNoServer(t *testing.T) {
+// The client reports the mismatch, does not hang or loop, and keeps its pending commands.
+func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	t.Parallel()
-	h, b, all := presents(t)
-	first := build(t)
-	later := swap{}
-	later.laterProtocol(t)
-	program := later.server(t)
-	loads := b.loads()
-	h.replace(b, all, 2, program)
-	b.until("the page is loaded anew", func() bool { return loads.Load() > 0 })
-	b.shownUp()
+	h, b, all := startWithPresenterTab(t)
+	first := buildServer(t)
+	later := buildOverlay{}
+	later.bumpProtocolVersion(t)
+	program := later.buildServer(t)
+	loads := b.countLoads()
+	h.replaceServer(b, all, 2, program)
+	b.waitFor("the page is loaded anew", func() bool { return loads.Load() > 0 })
+	b.waitForClient()
 	time.Sleep(5 * time.Second)
-	b.calm()
-	b.keep("fits-no-server")
+	b.waitStable()
+	b.saveScreenshot("fits-no-server")
 	if n := loads.Load(); n != 1 {
 		t.Errorf("the page was loaded anew %d times, want once", n)
 	}
-	if n := b.wished(2); n != 1 {
+	if n := b.countPendingShow(2); n != 1 {
 		t.Errorf("%d outboxes have the wish, want one", n)
 	}
 	h.stop()
 	h.serve(first, nil)
-	h.leadTo(h.url)
-	b.again()
-	h.sent(b, all, 2)
-	b.quiet()
+	h.redirectProxy(h.url)
+	b.reload()
+	h.waitCommandSent(b, all, 2)
+	b.assertNoConsoleErrors()
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// testPage runs a program of tests in a page and tells how it ended.
+// testPage runs a Go test binary in a page and records its exit code.
 const testPage = `<!DOCTYPE html><meta charset="utf-8"><script src="wasm_exec.js"></script><script>
 const go = new Go();
 go.argv = ["test", "-test.v", "-test.timeout=2m"].concat(ARGUMENTS);
@@ -25,27 +25,25 @@ go.exit = code => { window.ended = code; };
 WebAssembly.instantiateStreaming(fetch("test.wasm"), go.importObject).then(made => go.run(made.instance)).catch(e => { console.log(String(e)); window.ended = -1; });
 </script>`
 
-// What the client keeps in a browser passes the same tests as what it keeps on
-// a disk: here they run in the browser.
-func TestTheStoreInABrowser(t *testing.T) {
+// The browser's storage must pass the same tests as the disk storage.
+func TestCacheInBrowser(t *testing.T) {
 	t.Parallel()
-	testedInAPage(t, "phonghop/client/internal/cache", http.NotFoundHandler(), 10, "-rapid.nofailfile", "-rapid.checks=20")
+	runPackageTestsInBrowser(t, "phonghop/client/internal/cache", http.NotFoundHandler(), 10, "-rapid.nofailfile", "-rapid.checks=20")
 }
 
-// The client's requests go through the browser.
-func TestRequestsInABrowser(t *testing.T) {
+func TestFetchInBrowser(t *testing.T) {
 	t.Parallel()
-	testedInAPage(t, "phonghop/client/internal/session", answers(), 5, "-test.run=^TestBrowserFetch")
+	runPackageTestsInBrowser(t, "phonghop/client/internal/session", fetchTestHandler(), 5, "-test.run=^TestBrowserFetch")
 }
 
-// Long work lets the browser hear fingers and draw.
-func TestBreathsInABrowser(t *testing.T) {
+// Long computations must yield, so that the browser can handle input and draw.
+func TestYieldInBrowser(t *testing.T) {
 	t.Parallel()
-	testedInAPage(t, "phonghop/client/internal/breath", http.NotFoundHandler(), 1)
+	runPackageTestsInBrowser(t, "phonghop/client/internal/breath", http.NotFoundHandler(), 1)
 }
 
-// answers are what a server says to the tests of requests.
-func answers() http.Handler {
+// fetchTestHandler serves the endpoints of the fetch tests.
+func fetchTestHandler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("/heard", func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(io.LimitReader(r.Body, 1<<20))
@@ -67,17 +65,17 @@ func answers() http.Handler {
 	mux.HandleFunc("/stalls", func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.WriteString(w, "the beginning")
 		_ = http.NewResponseController(w).Flush()
-		<-r.Context().Done() // until the browser has given up
+		<-r.Context().Done() // until the browser cancels the request
 	})
 	mux.Handle("/elsewhere", http.RedirectHandler("/large", http.StatusFound))
 	return mux
 }
 
-// testedInAPage runs a package's tests in a page, of which at least some have
-// to pass. What is no file of the page is asked of the server's other part.
-func testedInAPage(t *testing.T, tested string, other http.Handler, least int, arguments ...string) {
+// runPackageTestsInBrowser runs a package's tests in a page and requires a minimum number to pass. other serves all
+// requests that are not for the page's files.
+func runPackageTestsInBrowser(t *testing.T, tested string, other http.Handler, least int, arguments ...string) {
 	t.Helper()
-	program := shell(t)
+	program := headlessShellPath(t)
 	folder := t.TempDir()
 	build := exec.Command("go", "test", "-c", "-vet=off", "-o", filepath.Join(folder, "test.wasm"), tested)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
@@ -92,11 +90,11 @@ func testedInAPage(t *testing.T, tested string, other http.Handler, least int, a
 	if err != nil {
 		t.Fatal(err)
 	}
-	said, err := json.Marshal(arguments)
+	output, err := json.Marshal(arguments)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, data := range map[string][]byte{"wasm_exec.js": run, "index.html": []byte(strings.Replace(testPage, "ARGUMENTS", string(said), 1))} {
+	for name, data := range map[string][]byte{"wasm_exec.js": run, "index.html": []byte(strings.Replace(testPage, "ARGUMENTS", string(output), 1))} {
 		if err := os.WriteFile(filepath.Join(folder, name), data, 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -107,33 +105,33 @@ func testedInAPage(t *testing.T, tested string, other http.Handler, least int, a
 	for _, name := range []string{"/{$}", "/wasm_exec.js", "/test.wasm"} {
 		mux.Handle(name, files)
 	}
-	inAPage(t, program, mux, least)
+	runTestPage(t, program, mux, least)
 }
 
-// inAPage opens a page of tests and waits for their end.
-func inAPage(t *testing.T, program string, page http.Handler, least int) {
+// runTestPage opens a test page and waits until the tests finish.
+func runTestPage(t *testing.T, program string, page http.Handler, least int) {
 	t.Helper()
 	server := httptest.NewServer(page)
 	t.Cleanup(server.Close)
-	ctx, end := started(t, program, modest...)
+	ctx, end := launch(t, program, baselineCompilerOnly...)
 	t.Cleanup(end)
 	tab, cancel := chromedp.NewContext(ctx)
 	t.Cleanup(cancel)
-	b := &tablet{t: t, engine: chrome{}, ctx: tab, device: laptop}
+	b := &browserTab{t: t, driver: chrome{}, ctx: tab, device: laptop}
 	b.do("open a tab")
-	if err := chromedp.Listen(tab, b.listen); err != nil {
+	if err := chromedp.Listen(tab, b.onEvent); err != nil {
 		t.Fatal(err)
 	}
-	send(b, runtime.Enable, cdp.Empty{})
+	callCDP(b, runtime.Enable, cdp.Empty{})
 	b.do("run the tests", chromedp.Navigate(strings.Replace(server.URL, "127.0.0.1", "localhost", 1)+"/"))
-	b.until("the tests have ended", func() bool { return value[bool](b, `window.ended !== undefined`) })
-	var said bytes.Buffer
+	b.waitFor("the tests have ended", func() bool { return eval[bool](b, `window.ended !== undefined`) })
+	var output bytes.Buffer
 	passed := 0
-	for _, line := range b.console() {
-		said.WriteString(line + "\n")
+	for _, line := range b.takeConsole() {
+		output.WriteString(line + "\n")
 		passed += strings.Count(line, "--- PASS")
 	}
-	if code := value[int](b, `window.ended`); code != 0 || passed < least {
-		t.Errorf("ended with %d, %d tests passed:\n%s", code, passed, said.String())
+	if code := eval[int](b, `window.ended`); code != 0 || passed < least {
+		t.Errorf("ended with %d, %d tests passed:\n%s", code, passed, output.String())
 	}
 }

@@ -25,11 +25,11 @@ import (
 	"phonghop/packaging/stock"
 )
 
-// swap says which files of the sources are others in a build, by their places.
-type swap map[string]string
+// buildOverlay maps source files to their replacements, for go build -overlay.
+type buildOverlay map[string]string
 
-// put has a file of the project be another one.
-func (s swap) put(t testing.TB, place, other string) {
+// replace replaces a file, given by its path from the repository root.
+func (s buildOverlay) replace(t testing.TB, place, other string) {
 	t.Helper()
 	from, err := filepath.Abs(filepath.Join("..", "..", place))
 	if err != nil {
@@ -38,10 +38,10 @@ func (s swap) put(t testing.TB, place, other string) {
 	s[from] = other
 }
 
-// flag is what tells the compiler of it.
-func (s swap) flag(t testing.TB) string {
+// flag writes the overlay file and returns the -overlay flag.
+func (s buildOverlay) flag(t testing.TB) string {
 	t.Helper()
-	data, err := json.Marshal(map[string]swap{"Replace": s})
+	data, err := json.Marshal(map[string]buildOverlay{"Replace": s})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,11 +52,11 @@ func (s swap) flag(t testing.TB) string {
 	return "-overlay=" + file
 }
 
-// server builds a server of the swapped sources.
-func (s swap) server(t testing.TB) (program string) {
+// buildServer builds the server with the overlay.
+func (s buildOverlay) buildServer(t testing.TB) (program string) {
 	t.Helper()
 	program = filepath.Join(t.TempDir(), "phonghop-server")
-	cmd := exec.Command("go", "build", "-trimpath", stock.Quickly, s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
+	cmd := exec.Command("go", "build", "-trimpath", stock.FastLinkFlag, s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build another server: %v\n%s", err, out)
@@ -64,18 +64,18 @@ func (s swap) server(t testing.TB) (program string) {
 	return program
 }
 
-// clientFrom takes the client for browsers from a folder.
-func (s swap) clientFrom(t testing.TB, folder string) {
+// useWebClient replaces the embedded web client with the one in a directory.
+func (s buildOverlay) useWebClient(t testing.TB, folder string) {
 	t.Helper()
 	for _, name := range []string{"phonghop.wasm.br", "phonghop.wasm.gz", "wasm_exec.js", "built.json"} {
-		s.put(t, "server/internal/browser/files/"+name, filepath.Join(folder, name))
+		s.replace(t, "server/internal/browser/files/"+name, filepath.Join(folder, name))
 	}
 }
 
-// otherClient is the client for browsers with other bytes, which do the same.
-func otherClient(t *testing.T) (folder string) {
+// modifiedWebClient returns a directory with a web client that has different bytes but the same behaviour.
+func modifiedWebClient(t *testing.T) (folder string) {
 	t.Helper()
-	packed, err := os.Open(filepath.Join(embedded, "phonghop.wasm.gz"))
+	packed, err := os.Open(filepath.Join(webClientDir, "phonghop.wasm.gz"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,8 +88,8 @@ func otherClient(t *testing.T) (folder string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	program = append(program, "\x00\x06\x05other"...) // a part of a program that nobody reads
-	runtime, err := os.ReadFile(filepath.Join(embedded, "wasm_exec.js"))
+	program = append(program, "\x00\x06\x05other"...) // a custom WebAssembly section, which is ignored
+	runtime, err := os.ReadFile(filepath.Join(webClientDir, "wasm_exec.js"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,44 +119,43 @@ func otherClient(t *testing.T) (folder string) {
 	return folder
 }
 
-// program is the address of the client that a tab runs.
-func (b *tablet) program() string {
+// clientURL returns the URL of the client binary that the tab runs.
+func (b *browserTab) clientURL() string {
 	b.t.Helper()
-	return value[string](b, `document.body.dataset.program`)
+	return eval[string](b, `document.body.dataset.program`)
 }
 
-// sets lists the complete sets of files that the browser keeps, one of each version.
-func (b *tablet) sets() []string {
+// clientCaches lists the browser's caches of client files, one per version.
+func (b *browserTab) clientCaches() []string {
 	b.t.Helper()
-	value[int](b, `(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`)
-	b.until("the caches answer", func() bool { return value[bool](b, `!!window.kept`) })
-	return value[[]string](b, `window.kept`)
+	eval[int](b, `(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`)
+	b.waitFor("the caches answer", func() bool { return eval[bool](b, `!!window.kept`) })
+	return eval[[]string](b, `window.kept`)
 }
 
-// replace stops the server, has the chair's tablet wish for a page meanwhile,
-// and starts another server in the same place.
-func (h *house) replace(b *tablet, all pages, page int, program string) {
+// replaceServer stops the server, turns the page in the chair's tab, and starts another server behind the same proxy.
+func (h *testServer) replaceServer(b *browserTab, all referencePages, page int, program string) {
 	h.t.Helper()
 	h.stop()
-	b.turns(all, page)
-	b.wishKept(page)
+	b.turnByKey(all, page)
+	b.waitPendingShow(page)
 	h.serve(program, nil)
-	h.leadTo(h.url)
+	h.redirectProxy(h.url)
 }
 
-// sent waits until the server shows the page that was wished for, and nothing waits.
-func (h *house) sent(b *tablet, all pages, page int) {
+// waitCommandSent waits until the server has the page turn and the outbox is empty.
+func (h *testServer) waitCommandSent(b *browserTab, all referencePages, page int) {
 	h.t.Helper()
-	h.shownPage(b, page)
-	b.reads(all, page)
-	b.until("nothing waits any more", func() bool { return b.outboxes() == 0 })
+	h.waitPresented(b, page)
+	b.waitForPage(all, page)
+	b.waitFor("nothing waits any more", func() bool { return b.countOutboxes() == 0 })
 }
 
-// loads counts how often a tab loads its page, from now on.
-func (b *tablet) loads() *atomic.Int32 {
+// countLoads counts the tab's page loads from now on.
+func (b *browserTab) countLoads() *atomic.Int32 {
 	b.t.Helper()
 	var n atomic.Int32
-	send(b, page.Enable, page.EnableParams{})
+	callCDP(b, page.Enable, page.EnableParams{})
 	if err := chromedp.Listen(b.ctx, func(e any) {
 		if at, ok := e.(*page.EventFrameNavigated); ok && at.Frame.ParentID == "" {
 			n.Add(1)
@@ -167,129 +166,124 @@ func (b *tablet) loads() *atomic.Int32 {
 	return &n
 }
 
-// presents opens a meeting whose chair presents with a browser that can start
-// the client without the network.
-func presents(t *testing.T) (*house, *tablet, pages) {
+// startWithPresenterTab opens a meeting whose chair presents in a tab that can start the client offline.
+func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePages) {
 	t.Helper()
-	h := open(t)
-	h.chair()
-	h.begin()
-	all := h.pages()
-	b := tab(t, browse(t, h), portrait)
-	b.visit(h.front + "/")
-	b.signIn(h.who("chair"))
-	b.goOn(all, 1)
-	b.settled()
-	b.again() // with the worker
-	b.reads(all, 1)
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("chair"))
+	b.tapThroughToPage(all, 1)
+	b.waitOfflineReady()
+	b.reload() // now controlled by the service worker
+	b.waitForPage(all, 1)
 	return h, b, all
 }
 
-// renewed waits until the browser keeps the set of files of the client that
-// runs, and no other, and starts with it without the network.
-func (h *house) renewed(b *tablet, all pages, page int, before, old string) {
+// waitClientUpdated waits until the browser caches only the running client's files and can start from them offline.
+func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page int, before, old string) {
 	h.t.Helper()
 	var now string
-	// A worker must not be stopped while it is about to take the place: it waits, or is done.
-	b.until("the new client's files are there", func() bool {
-		value[int](b, `navigator.serviceWorker.getRegistration().then(r => { window.waiting = !!r.waiting }), 0`)
-		sets := b.sets()
-		return len(sets) > 1 && value[bool](b, `!!window.waiting`) || !slices.Contains(sets, before)
+	// Do not stop a worker while it is activating: it must be waiting or active.
+	b.waitFor("the new client's files are there", func() bool {
+		eval[int](b, `navigator.serviceWorker.getRegistration().then(r => { window.waiting = !!r.waiting }), 0`)
+		sets := b.clientCaches()
+		return len(sets) > 1 && eval[bool](b, `!!window.waiting`) || !slices.Contains(sets, before)
 	})
-	// A browser that is looked into does not stop a worker that has nothing to do, and the next one waits for that.
-	send(b, serviceworker.Enable, cdp.Empty{})
-	send(b, serviceworker.StopAllWorkers, cdp.Empty{})
-	b.until("one set of files is kept, a new one", func() bool {
-		sets := b.sets()
+	// With a debugger attached, the browser does not stop an idle worker, which blocks the next one.
+	callCDP(b, serviceworker.Enable, cdp.Empty{})
+	callCDP(b, serviceworker.StopAllWorkers, cdp.Empty{})
+	b.waitFor("one set of files is kept, a new one", func() bool {
+		sets := b.clientCaches()
 		if len(sets) == 1 {
 			now = sets[0]
 		}
 		return now != "" && now != before
 	})
-	running := b.program()
+	running := b.clientURL()
 	if running == old {
 		h.t.Errorf("the client that runs is still %s", old)
 	}
-	h.wire.set(true)
-	b.again()
-	b.reads(all, page)
-	if is := b.program(); is != running {
+	h.proxy.setCut(true)
+	b.reload()
+	b.waitForPage(all, page)
+	if is := b.clientURL(); is != running {
 		h.t.Errorf("without the network %s runs, not %s", is, running)
 	}
-	h.wire.set(false)
+	h.proxy.setCut(false)
 }
 
-// A server with another client takes the old one's place: the tab that was
-// open goes on and sends what waited; the page that is loaded next is the new
-// client's, and nothing of the old one is kept.
-func TestANewServerBringsANewClient(t *testing.T) {
+// The open tab continues and sends its pending commands. The next page load runs the new client, and the old files are
+// deleted.
+func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	t.Parallel()
-	h, b, all := presents(t)
-	other := swap{}
-	other.clientFrom(t, otherClient(t))
-	program := other.server(t)
-	before, old, loads := b.sets(), b.program(), b.loads()
+	h, b, all := startWithPresenterTab(t)
+	other := buildOverlay{}
+	other.useWebClient(t, modifiedWebClient(t))
+	program := other.buildServer(t)
+	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
 	if len(before) != 1 {
 		t.Fatalf("the browser keeps %v", before)
 	}
-	h.replace(b, all, 2, program)
-	h.sent(b, all, 2)
+	h.replaceServer(b, all, 2, program)
+	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 0 {
 		t.Errorf("the page was loaded anew %d times in a reader's hands", n)
 	}
-	if b.program() != old {
+	if b.clientURL() != old {
 		t.Error("the open page is another one")
 	}
-	b.again()
-	b.reads(all, 2)
-	b.turns(all, 3)
-	h.sent(b, all, 3)
-	h.renewed(b, all, 3, before[0], old)
-	b.quiet()
+	b.reload()
+	b.waitForPage(all, 2)
+	b.turnByKey(all, 3)
+	h.waitCommandSent(b, all, 3)
+	h.waitClientUpdated(b, all, 3, before[0], old)
+	b.assertNoConsoleErrors()
 }
 
-// Where the network breaks off just as the client's files are to be kept, they
-// are kept once it is back, without the page being loaded anew.
-func TestTheFilesAreKeptOnABadNetwork(t *testing.T) {
+// If the network fails while the client's files are being cached, caching resumes without a reload.
+func TestClientFilesAreCachedAfterNetworkReturns(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	b := tab(t, browse(t, h), portrait)
-	b.do("open the page", chromedp.Navigate(h.front+"/"))
-	b.until("the program has come", func() bool {
-		return value[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`)
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
+	b.waitFor("the program has come", func() bool {
+		return eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`)
 	})
-	h.wire.set(true)
-	b.shownUp()
+	h.proxy.setCut(true)
+	b.waitForClient()
 	time.Sleep(2 * time.Second)
-	if value[bool](b, `!!navigator.serviceWorker.controller`) {
+	if eval[bool](b, `!!navigator.serviceWorker.controller`) {
 		t.Error("the files were kept without the network")
 	}
-	h.wire.set(false)
-	b.settled()
-	if sets := b.sets(); len(sets) != 1 {
+	h.proxy.setCut(false)
+	b.waitOfflineReady()
+	if sets := b.clientCaches(); len(sets) != 1 {
 		t.Errorf("the browser keeps %v", sets)
 	}
-	b.quiet()
+	b.assertNoConsoleErrors()
 }
 
-// A worker that the browser ended as it took another's place has left the
-// other's files: they go when the page is loaded the next time.
-func TestFilesThatWereLeftBehindGo(t *testing.T) {
+// A worker that is killed while activating leaves the old cache behind. The next page load deletes it.
+func TestStaleClientCachesAreDeleted(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	b := tab(t, browse(t, h), portrait)
-	b.visit(h.front + "/")
-	b.settled()
-	b.again() // with the worker
-	value[int](b, `(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`)
-	b.until("the old files are there", func() bool { return value[bool](b, `window.planted`) })
-	if sets := b.sets(); len(sets) != 2 {
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.waitOfflineReady()
+	b.reload() // now controlled by the service worker
+	eval[int](b, `(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`)
+	b.waitFor("the old files are there", func() bool { return eval[bool](b, `window.planted`) })
+	if sets := b.clientCaches(); len(sets) != 2 {
 		t.Fatalf("the browser keeps %v", sets)
 	}
-	b.again()
-	b.until("the old files are gone", func() bool { return len(b.sets()) == 1 })
-	if sets := b.sets(); sets[0] == "phonghop-client-earlier" {
+	b.reload()
+	b.waitFor("the old files are gone", func() bool { return len(b.clientCaches()) == 1 })
+	if sets := b.clientCaches(); sets[0] == "phonghop-client-earlier" {
 		t.Errorf("the browser keeps %v", sets)
 	}
-	b.quiet()
+	b.assertNoConsoleErrors()
 }

@@ -13,132 +13,129 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// What a visit weighs and how long it takes until the client has drawn
-// itself; how long until a page that the chair turns is on the screen.
-// Each figure stands beside its ratio to what it should be at most. A slow
-// device is this machine with a thread of a quarter of its pace. The times are
-// the middle of some browsers, each at rest and alone before it is visited.
+// BenchmarkVisits measures the bytes and the time until the client is displayed, and the time until a page turn is on
+// screen. Each metric is also reported relative to its limit. A slow device is emulated by throttling the CPU to a
+// quarter. Times are medians over several idle browsers, run one at a time.
 func BenchmarkVisits(b *testing.B) {
-	h := openFull(b)
-	h.chair()
-	h.begin()
-	all := h.pages()
+	h := startServerWithAllDocuments(b)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
 	for b.Loop() {
 		var took, slow [len(visitLimits)][]float64
-		for range browsers {
-			alone(b, h, func(browser context.Context) {
+		for range browsersPerSample {
+			withIdleBrowser(b, h, func(browser context.Context) {
 				for visit := range visitLimits {
-					t := tab(b, browser, portrait)
-					took[visit] = append(took[visit], t.visited(h))
+					t := newTab(b, browser, portrait)
+					took[visit] = append(took[visit], t.timeVisit(h))
 					t.do("let the rest come", chromedp.Sleep(3*time.Second))
-					report(b, t.wired()/1e3, "kB-"+visitNames[visit], visitLimits[visit].kB)
-					t.leaves()
+					reportWithLimit(b, t.receivedBytes()/1e3, "kB-"+visitNames[visit], visitLimits[visit].kB)
+					t.closeTab()
 				}
 			})
-			alone(b, h, func(browser context.Context) {
+			withIdleBrowser(b, h, func(browser context.Context) {
 				for visit := range visitLimits[:2] {
-					t := tab(b, browser, portrait)
-					send(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
-					slow[visit] = append(slow[visit], t.visited(h))
+					t := newTab(b, browser, portrait)
+					callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
+					slow[visit] = append(slow[visit], t.timeVisit(h))
 					t.do("let the rest come", chromedp.Sleep(5*time.Second))
-					t.leaves()
+					t.closeTab()
 				}
 			})
 		}
 		for visit, name := range visitNames {
-			report(b, middle(took[visit]), "ms-"+name, visitLimits[visit].ms)
+			reportWithLimit(b, median(took[visit]), "ms-"+name, visitLimits[visit].ms)
 			if len(slow[visit]) > 0 {
-				report(b, middle(slow[visit]), "ms-slow-device-"+name, 5000)
+				reportWithLimit(b, median(slow[visit]), "ms-slow-device-"+name, 5000)
 			}
 		}
-		alone(b, h, func(browser context.Context) {
-			t := tab(b, browser, portrait)
-			t.visit(h.front + "/")
-			t.signIn(h.who("delegate"))
-			t.goOn(all, 1)
-			h.show(2)
+		withIdleBrowser(b, h, func(browser context.Context) {
+			t := newTab(b, browser, portrait)
+			t.visit(h.proxyURL + "/")
+			t.signIn(h.personWithRole("delegate"))
+			t.tapThroughToPage(all, 1)
+			h.present(2)
 			from := time.Now()
-			t.reads(all, 2)
-			report(b, float64(time.Since(from).Milliseconds()), "ms-turned", 1000)
-			h.show(1)
+			t.waitForPage(all, 2)
+			reportWithLimit(b, float64(time.Since(from).Milliseconds()), "ms-turned", 1000)
+			h.present(1)
 		})
 	}
 }
 
-// A slow device's first visit, beside that of an empty window of the toolkit as it comes,
-// from the same server's page in the same browser.
+// BenchmarkFirstVisit compares a slow device's first visit with that of an empty, unpatched Fyne window, served by the
+// same page in the same browser.
 func BenchmarkFirstVisit(b *testing.B) {
-	ours := openFull(b)
+	ours := startServerWithAllDocuments(b)
 	b.Setenv("PHONGHOP_SERVER_PROGRAM", emptyServer(b))
-	empty := openFull(b)
+	empty := startServerWithAllDocuments(b)
 	for b.Loop() {
-		took := map[*house][]float64{}
-		for _, h := range slices.Repeat([]*house{ours, empty}, 3*browsers) { // single visits differ by a third
-			alone(b, h, func(browser context.Context) {
-				t := tab(b, browser, portrait)
-				send(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
-				took[h] = append(took[h], t.visited(h))
+		took := map[*testServer][]float64{}
+		for _, h := range slices.Repeat([]*testServer{ours, empty}, 3*browsersPerSample) { // single visits vary by a third
+			withIdleBrowser(b, h, func(browser context.Context) {
+				t := newTab(b, browser, portrait)
+				callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
+				took[h] = append(took[h], t.timeVisit(h))
 			})
 		}
-		b.ReportMetric(middle(took[empty]), "ms-empty")
-		report(b, middle(took[ours]), "ms", 1.5*middle(took[empty]))
+		b.ReportMetric(median(took[empty]), "ms-empty")
+		reportWithLimit(b, median(took[ours]), "ms", 1.5*median(took[empty]))
 	}
 }
 
-// emptyServer builds a server whose client is an empty window.
+// emptyServer builds a server whose web client is an empty window.
 func emptyServer(b *testing.B) (program string) {
 	b.Helper()
 	wasm, folder := filepath.Join(b.TempDir(), "empty.wasm"), b.TempDir()
 	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
-	pack := exec.Command("go", "run", "../browser", "-quality", "5", wasm, filepath.Join(embedded, "wasm_exec.js"), folder) //nolint:gosec // likewise
+	pack := exec.Command("go", "run", "../browser", "-quality", "5", wasm, filepath.Join(webClientDir, "wasm_exec.js"), folder) //nolint:gosec // likewise
 	for _, cmd := range []*exec.Cmd{build, pack} {
 		if out, err := cmd.CombinedOutput(); err != nil {
 			b.Fatalf("%s: %v\n%s", cmd, err, out)
 		}
 	}
-	s := swap{}
-	s.clientFrom(b, folder)
-	return s.server(b)
+	s := buildOverlay{}
+	s.useWebClient(b, folder)
+	return s.buildServer(b)
 }
 
-// browsers is of how many browsers a time is the middle.
-const browsers = 3
+// browsersPerSample is the number of browsers over which the median is taken.
+const browsersPerSample = 3
 
-// alone starts a browser, waits until it has nothing to do, and ends it
-// afterwards, so that it does not take its part of the next one's time.
-func alone(b *testing.B, h *house, do func(browser context.Context)) {
+// withIdleBrowser starts a browser, lets it become idle, calls do, and closes it so that it does not slow down the
+// next one.
+func withIdleBrowser(b *testing.B, h *testServer, do func(browser context.Context)) {
 	b.Helper()
-	browser, end := started(b, chromium(b), chromedp.Flag("ignore-certificate-errors-spki-list", h.key()))
+	browser, end := launch(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()))
 	defer end()
 	time.Sleep(3 * time.Second)
 	do(browser)
 }
 
-// visited is how many milliseconds the page takes to show the client.
-func (b *tablet) visited(h *house) float64 {
+// timeVisit returns the milliseconds until the client is displayed.
+func (b *browserTab) timeVisit(h *testServer) float64 {
 	b.t.Helper()
 	from := time.Now()
-	b.visit(h.front + "/")
+	b.visit(h.proxyURL + "/")
 	return float64(time.Since(from).Milliseconds())
 }
 
-// middle is the median of some figures.
-func middle(of []float64) float64 {
+func median(of []float64) float64 {
 	of = slices.Sorted(slices.Values(of))
 	return of[len(of)/2]
 }
 
-// leaves closes the tab: what one comes back to does not run beside it.
-func (b *tablet) leaves() {
+// closeTab closes the tab, so that it does not compete with the next one.
+func (b *browserTab) closeTab() {
 	b.t.Helper()
 	if err := chromedp.Cancel(b.ctx); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-// report reports a figure, and how it stands to what it should be at most.
-func report(b *testing.B, figure float64, unit string, limit float64) {
+// reportWithLimit reports a metric and its ratio to the limit.
+func reportWithLimit(b *testing.B, figure float64, unit string, limit float64) {
 	b.Helper()
 	b.ReportMetric(figure, unit)
 	b.ReportMetric(figure/limit, unit+"/limit")
@@ -146,12 +143,12 @@ func report(b *testing.B, figure float64, unit string, limit float64) {
 
 var visitNames = [len(visitLimits)]string{"first", "second", "third"}
 
-// visitLimits are what a first, a second and a third visit may take.
+// visitLimits are the limits for the first, second and third visit.
 var visitLimits = [3]struct{ ms, kB float64 }{{5000, 10_000}, {2000, 200}, {2000, 200}}
 
-// wired is how many bytes have come over the wire.
-func (b *tablet) wired() float64 {
+// receivedBytes returns the number of bytes received from the network.
+func (b *browserTab) receivedBytes() float64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.bytes
+	return b.bytesReceived
 }

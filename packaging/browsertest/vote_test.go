@@ -10,22 +10,21 @@ import (
 	"phonghop/shared/poll"
 )
 
-// enter goes into the room by the link of the QR code, and signs a person in.
-func (h *house) enter(b *tablet, p person) {
+// joinByQRLink opens the link in the QR code and signs a person in.
+func (h *testServer) joinByQRLink(b *browserTab, p person) {
 	b.t.Helper()
-	link, err := url.Parse(h.join())
+	link, err := url.Parse(h.joinURL())
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	b.do("open the link of the QR code", chromedp.Navigate(h.front+link.RequestURI()))
+	b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+link.RequestURI()))
 	b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
-	b.shownUp()
+	b.waitForClient()
 	b.signIn(p)
 }
 
-// resolution is the plan of a vote by show of hands, in which those who are
-// named vote.
-func (h *house) resolution(electors []person) meeting.VotePlan {
+// openVotePlan returns the plan of a non-secret vote with the given electors.
+func (h *testServer) openVotePlan(electors []person) meeting.VotePlan {
 	h.t.Helper()
 	plan, ok := meeting.VoteTemplate(meeting.TemplateResolution)
 	if !ok || plan.Poll.Mode == poll.Secret {
@@ -38,63 +37,62 @@ func (h *house) resolution(electors []person) meeting.VotePlan {
 	return plan
 }
 
-// pose opens such a vote.
-func (h *house) pose(vote meeting.VoteID, electors []person) {
+// openVote prepares, poses and opens a vote with openVotePlan.
+func (h *testServer) openVote(vote meeting.VoteID, electors []person) {
 	h.t.Helper()
-	h.do(meeting.PrepareVote{Item: h.item, Vote: vote, Plan: h.resolution(electors)}, meeting.PoseVote{Item: h.item, Vote: vote}, meeting.OpenVote{Item: h.item, Vote: vote})
+	h.do(meeting.PrepareVote{Item: h.item, Vote: vote, Plan: h.openVotePlan(electors)}, meeting.PoseVote{Item: h.item, Vote: vote}, meeting.OpenVote{Item: h.item, Vote: vote})
 	if v, _ := h.state().Contents[h.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
 		h.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
 	}
 }
 
-// taken is how many ballots of a vote the server has.
-func (h *house) taken(vote meeting.VoteID) int {
+// ballotCount returns the number of ballots that the server has for a vote.
+func (h *testServer) ballotCount(vote meeting.VoteID) int {
 	h.t.Helper()
 	v, _ := h.state().Contents[h.item].FindVote(vote)
 	return v.Voted.Len()
 }
 
-// casts says yes with a finger and confirms it, until the ballot is taken.
-func (b *tablet) casts(picture string, taken func() bool) {
+// voteYes taps "yes" and confirms, until taken reports true.
+func (b *browserTab) voteYes(picture string, taken func() bool) {
 	b.t.Helper()
-	b.until("the ballot asks", func() bool { _, ok := b.green(); return ok })
-	b.keep(picture)
-	b.until("the ballot is taken", func() bool {
+	b.waitFor("the ballot asks", func() bool { _, ok := b.findYesOption(); return ok })
+	b.saveScreenshot(picture)
+	b.waitFor("the ballot is taken", func() bool {
 		if taken() {
 			return true
 		}
-		if at, ok := b.button(b.look()); ok { // sends what was chosen
-			b.keep(picture + "-chosen")
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok { // submits the choice
+			b.saveScreenshot(picture + "-chosen")
 			b.tap(at.x, at.y)
-		} else if at, ok := b.green(); ok {
+		} else if at, ok := b.findYesOption(); ok {
 			b.tap(at.x, at.y)
 		}
-		b.arrived()
+		b.waitFrames()
 		return taken()
 	})
 }
 
-// Delegates who came by the link of the QR code, before the meeting began,
-// vote with a finger: what they cast is counted.
-func TestAVoteByTheLinkOfTheQRCode(t *testing.T) {
+// The delegates join before the meeting opens and vote by touch. Their ballots are counted.
+func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	t.Parallel()
-	h := open(t)
-	h.chair()
+	h := startServer(t)
+	h.signInChair()
 	h.item = h.state().Agenda[0]
-	electors := h.all("delegate")[:2]
-	upright, broad := tab(t, browse(t, h), portrait), tab(t, browse(t, h), landscape.coarse())
-	h.enter(upright, electors[0])
-	h.enter(broad, electors[1])
-	h.begin()
-	all := h.pages()
-	upright.goOn(all, 1)
-	broad.goOn(all, 1)
+	electors := h.peopleWithRole("delegate")[:2]
+	upright, broad := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
+	h.joinByQRLink(upright, electors[0])
+	h.joinByQRLink(broad, electors[1])
+	h.openMeeting()
+	all := h.renderReferencePages()
+	upright.tapThroughToPage(all, 1)
+	broad.tapThroughToPage(all, 1)
 
-	h.pose("v1", electors)
-	upright.casts("vote-upright", func() bool { return h.taken("v1") == 1 })
-	broad.casts("vote-broad", func() bool { return h.taken("v1") == 2 })
+	h.openVote("v1", electors)
+	upright.voteYes("vote-upright", func() bool { return h.ballotCount("v1") == 1 })
+	broad.voteYes("vote-broad", func() bool { return h.ballotCount("v1") == 2 })
 	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
-	upright.until("it is counted", func() bool {
+	upright.waitFor("it is counted", func() bool {
 		v, _ := h.state().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
@@ -103,6 +101,6 @@ func TestAVoteByTheLinkOfTheQRCode(t *testing.T) {
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}
-	upright.quiet()
-	broad.quiet()
+	upright.assertNoConsoleErrors()
+	broad.assertNoConsoleErrors()
 }

@@ -17,10 +17,9 @@ import (
 	"github.com/chromedp/cdproto/input"
 )
 
-// webkit is a window of WebKitGTK's own browser, driven by its WebDriver. It
-// has a mouse: its driver knows no fingers.
+// webkit drives WebKitGTK's MiniBrowser over WebDriver. It uses a mouse, because the driver does not support touch.
 type webkit struct {
-	session string // the address of the session
+	session string // URL of the WebDriver session
 }
 
 func (w *webkit) call(ctx context.Context, method, path string, in, out any) error {
@@ -51,8 +50,8 @@ func (w *webkit) call(ctx context.Context, method, path string, in, out any) err
 	return json.Unmarshal(data, &struct{ Value any }{out})
 }
 
-// miniBrowser is WebKitGTK's own browser.
-func miniBrowser(t testing.TB) string {
+// miniBrowserPath returns the path of WebKitGTK's browser or skips the test.
+func miniBrowserPath(t testing.TB) string {
 	t.Helper()
 	for _, pattern := range []string{"/usr/lib/*/webkit2gtk-4.1/MiniBrowser", "/usr/lib/*/webkit*gtk-*/MiniBrowser", "/usr/libexec/webkit*gtk-*/MiniBrowser"} {
 		if found, err := filepath.Glob(pattern); err == nil && len(found) > 0 {
@@ -63,10 +62,10 @@ func miniBrowser(t testing.TB) string {
 	return ""
 }
 
-// webkitOf opens WebKitGTK's browser on a screen of its own.
-func webkitOf(t testing.TB, d device) *tablet {
+// newWebKitTab opens WebKitGTK's browser on its own virtual display.
+func newWebKitTab(t testing.TB, d device) *browserTab {
 	t.Helper()
-	program := miniBrowser(t)
+	program := miniBrowserPath(t)
 	driver, err := exec.LookPath("WebKitWebDriver")
 	if err != nil {
 		t.Skip("there is no driver of WebKitGTK here: packaging/debian-packages.sh browser installs it")
@@ -77,10 +76,10 @@ func webkitOf(t testing.TB, d device) *tablet {
 	}
 	port := free.Addr().(*net.TCPAddr).Port
 	_ = free.Close()
-	running(t, screen(t, d), driver, "--port="+strconv.Itoa(port))
+	startProcess(t, startXvfb(t, d), driver, "--port="+strconv.Itoa(port))
 	w := &webkit{session: "http://127.0.0.1:" + strconv.Itoa(port)}
-	b := &tablet{t: t, engine: w, device: d}
-	b.until("WebKitGTK can be driven", func() bool {
+	b := &browserTab{t: t, driver: w, device: d}
+	b.waitFor("WebKitGTK can be driven", func() bool {
 		var ready struct{ Ready bool }
 		return w.call(t.Context(), "GET", "/status", nil, &ready) == nil
 	})
@@ -88,7 +87,7 @@ func webkitOf(t testing.TB, d device) *tablet {
 	b.drive("open a window", func(ctx context.Context) error {
 		return w.call(ctx, "POST", "/session", map[string]any{"capabilities": map[string]any{"alwaysMatch": map[string]any{
 			"acceptInsecureCerts":      true,
-			"webkitgtk:browserOptions": map[string]any{"binary": program, "args": []string{"--automation", "--geometry=" + fmt.Sprintf("%dx%d", d.wide, d.high)}},
+			"webkitgtk:browserOptions": map[string]any{"binary": program, "args": []string{"--automation", "--geometry=" + fmt.Sprintf("%dx%d", d.width, d.height)}},
 		}}}, &made)
 	})
 	w.session += "/session/" + made.SessionID
@@ -106,7 +105,7 @@ func (w *webkit) evaluate(ctx context.Context, expression string) (json.RawMessa
 	return json.RawMessage(out), err
 }
 
-func (w *webkit) photograph(ctx context.Context) ([]byte, error) {
+func (w *webkit) screenshot(ctx context.Context) ([]byte, error) {
 	var data string
 	if err := w.call(ctx, "GET", "/screenshot", nil, &data); err != nil {
 		return nil, err
@@ -114,18 +113,20 @@ func (w *webkit) photograph(ctx context.Context) ([]byte, error) {
 	return base64.StdEncoding.DecodeString(data)
 }
 
-// touch has the mouse do what the first finger does.
+// touch emulates the first finger with the mouse.
 func (w *webkit) touch(ctx context.Context, kind input.DispatchTouchEventType, at []point) error {
 	if len(at) == 0 {
 		at = make([]point, 1)
 	}
-	return w.act(ctx, []any{source("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, pointerSteps(kind, at[0])...)})
+	return w.performActions(ctx, []any{inputSource("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, pointerSteps(kind, at[0])...)})
 }
 
-func (w *webkit) press(ctx context.Context, keys string) error { return w.act(ctx, keyActions(keys)) }
+func (w *webkit) press(ctx context.Context, keys string) error {
+	return w.performActions(ctx, keyActions(keys))
+}
 
 func (w *webkit) write(ctx context.Context, text string) error { return w.press(ctx, text) }
 
-func (w *webkit) act(ctx context.Context, actions []any) error {
+func (w *webkit) performActions(ctx context.Context, actions []any) error {
 	return w.call(ctx, "POST", "/actions", map[string]any{"actions": actions}, nil)
 }

@@ -1,11 +1,9 @@
-// Command demo shows the sample meeting: it fills a new data folder, starts
-// the server on it, and opens the windows of the chair, of a delegate and of
-// the projector.
+// Command demo shows the sample meeting. It creates a new data directory, starts the server, and opens windows for the
+// chair, a delegate and the projector.
 //
-// Where there is no screen it makes one for every window, plays a short
-// meeting over the server's public interface (opening, turning pages, a
-// delegate who comes late, closing), waits until every window shows each step,
-// and leaves photographs of them. It fails if a window does not follow.
+// Without a display it creates a virtual screen for each window and runs a short meeting over the server's public API
+// (opening, page turns, a late delegate, closing). It waits until every window shows each step, saves screenshots, and
+// fails if a window does not follow.
 package main
 
 import (
@@ -22,31 +20,31 @@ import (
 	"phonghop/packaging/stage"
 )
 
-// The windows of the play, and one that comes later.
+// The windows that open at the start, and one that joins later.
 var (
-	cast = []stage.Seat{
+	initialWindows = []stage.WindowSpec{
 		{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		{Name: "delegate", Role: "delegate", Width: 1280, Height: 800},
 		{Name: "projector", Role: "projector", Width: 1920, Height: 1080},
 	}
-	late = stage.Seat{Name: "late-delegate", Role: "delegate", Number: 1, Width: 800, Height: 1280}
+	lateWindow = stage.WindowSpec{Name: "late-delegate", Role: "delegate", Index: 1, Width: 800, Height: 1280}
 )
 
-// options are what the command line says.
+// options holds the command-line flags.
 type options struct {
-	programs string        // the folder of phonghop-server and phonghop
-	pictures string        // where photographs are left
-	listen   string        // where the server listens, with windows on a real screen
-	within   time.Duration // how long one step may take; generous, for slow machines
-	headless bool
+	programs      string // the directory of phonghop-server and phonghop
+	screenshotDir string
+	listen        string        // the server's address when there is a real display
+	stepTimeout   time.Duration // generous, for slow machines
+	headless      bool
 }
 
 func main() {
 	o := options{}
 	flag.StringVar(&o.programs, "programs", "bin", "folder of the programs phonghop-server and phonghop")
-	flag.StringVar(&o.pictures, "pictures", "demo-pictures", "where photographs are left")
+	flag.StringVar(&o.screenshotDir, "pictures", "demo-pictures", "where photographs are left")
 	flag.StringVar(&o.listen, "listen", ":8443", "where the server listens for the room; on a port of its own, and this machine only, without a screen")
-	flag.DurationVar(&o.within, "within", 2*time.Minute, "how long one step may take")
+	flag.DurationVar(&o.stepTimeout, "within", 2*time.Minute, "how long one step may take")
 	flag.BoolVar(&o.headless, "headless", os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "", "play by itself on screens that nobody sees")
 	flag.Parse()
 
@@ -59,47 +57,47 @@ func main() {
 	}
 }
 
-// run prepares the sample in a folder of its own, which is gone afterwards.
+// run runs the demo in a temporary directory.
 func run(ctx context.Context, o options) (err error) {
 	dir, err := os.MkdirTemp("", "phonghop-demo-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	h := &stage.House{Dir: dir, Programs: o.programs, Within: o.within, Trace: true, Say: say}
-	// What was started is ended before its folder goes, the last one first.
-	defer h.End()
+	h := &stage.Env{Dir: dir, BinDir: o.programs, StepTimeout: o.stepTimeout, DumpOnTimeout: true, Logf: logf}
+	// Stop all processes before their directory is removed.
+	defer h.StopAll()
 
-	say("filling a room with the sample meeting")
-	if err := h.Fill(ctx); err != nil {
+	logf("filling a room with the sample meeting")
+	if err := h.CreateSample(ctx); err != nil {
 		return err
 	}
 	if o.headless {
-		return playAlone(ctx, h, o)
+		return runHeadless(ctx, h, o)
 	}
-	return showWindows(ctx, h, o)
+	return runInteractive(ctx, h, o)
 }
 
-// showWindows is the demo for somebody who sits in front of it.
-func showWindows(ctx context.Context, h *stage.House, o options) error {
-	if err := h.Serve(ctx, o.listen, true); err != nil {
+// runInteractive opens the windows on the real display and waits until they are closed.
+func runInteractive(ctx context.Context, h *stage.Env, o options) error {
+	if err := h.StartServer(ctx, o.listen, true); err != nil {
 		return err
 	}
 	printPeople(h)
 	var windows []*stage.Process
-	for _, w := range cast {
-		p, err := h.Open(w, os.Environ())
+	for _, w := range initialWindows {
+		p, err := h.StartClient(w, os.Environ())
 		if err != nil {
 			return err
 		}
 		windows = append(windows, p)
 	}
-	say("three windows open: the chair, a delegate and the projector; close them all, or press Ctrl-C, to end the demo")
+	logf("three windows open: the chair, a delegate and the projector; close them all, or press Ctrl-C, to end the demo")
 	for _, p := range windows {
 		select {
 		case <-p.Done:
 			if p.Err != nil && ctx.Err() == nil {
-				return fmt.Errorf("%s ended: %w\n%s", p.Name, p.Err, p.Tail())
+				return fmt.Errorf("%s ended: %w\n%s", p.Name, p.Err, p.LogTail())
 			}
 		case <-ctx.Done():
 			return nil
@@ -108,23 +106,23 @@ func showWindows(ctx context.Context, h *stage.House, o options) error {
 	return nil
 }
 
-// playAlone is the demo that plays itself.
-func playAlone(ctx context.Context, h *stage.House, o options) error {
-	if err := stage.Tools(); err != nil {
+// runHeadless runs the scripted meeting on virtual screens.
+func runHeadless(ctx context.Context, h *stage.Env, o options) error {
+	if err := stage.CheckScreenTools(); err != nil {
 		return err
 	}
-	pictures, err := filepath.Abs(o.pictures)
+	screenshotDir, err := filepath.Abs(o.screenshotDir)
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(pictures, 0o755); err != nil { //nolint:gosec // pictures to be looked at
+	if err := os.MkdirAll(screenshotDir, 0o755); err != nil { //nolint:gosec // screenshots are not secret
 		return err
 	}
-	if err := h.Serve(ctx, "127.0.0.1:0", false); err != nil {
+	if err := h.StartServer(ctx, "127.0.0.1:0", false); err != nil {
 		return err
 	}
-	// Photographs of an earlier play would pass for this one's.
-	old, err := filepath.Glob(filepath.Join(pictures, "*.png"))
+	// Old screenshots could be mistaken for those of this run.
+	old, err := filepath.Glob(filepath.Join(screenshotDir, "*.png"))
 	if err != nil {
 		return err
 	}
@@ -133,16 +131,16 @@ func playAlone(ctx context.Context, h *stage.House, o options) error {
 			return err
 		}
 	}
-	return play(ctx, h, pictures)
+	return runScenario(ctx, h, screenshotDir)
 }
 
-func say(format string, args ...any) { fmt.Printf("demo: "+format+"\n", args...) }
+func logf(format string, args ...any) { fmt.Printf("demo: "+format+"\n", args...) }
 
-// printPeople tells how to sign in.
-func printPeople(h *stage.House) {
+// printPeople prints the sample users and their PINs.
+func printPeople(h *stage.Env) {
 	fmt.Println()
 	for _, p := range h.People {
 		fmt.Printf("  %-10s PIN %s  %s  %s\n", p.Role, p.PIN, p.Name, p.Position)
 	}
-	fmt.Printf("\n  Another device in this network joins at port %d of this machine.\n\n", h.Room.At.Port)
+	fmt.Printf("\n  Another device in this network joins at port %d of this machine.\n\n", h.API.Address.Port)
 }

@@ -15,43 +15,42 @@ import (
 	"phonghop/shared/pin"
 )
 
-// arrivals are people who come to a meeting, each new. They are a process of
-// their own, which goes behind all others: who comes brings his own processor,
-// and takes none from those who are there.
-type arrivals struct {
-	At      string        `json:"at"`
-	Meeting string        `json:"meeting"` // "": the server is the bare one
-	Over    time.Duration `json:"over"`
-	People  []comer       `json:"people"`
+// arrivalPlan describes new devices that join a meeting. They run in a separate low-priority process, because real
+// devices bring their own CPUs and take none from those already connected.
+type arrivalPlan struct {
+	At      string         `json:"at"`
+	Meeting string         `json:"meeting"` // "" when the target is the bare server
+	Over    time.Duration  `json:"over"`
+	People  []arrivingUser `json:"people"`
 }
 
-type comer struct {
+type arrivingUser struct {
 	ID    string `json:"id"`
 	Token string `json:"token"`
 }
 
-// arrived is what became of them.
-type arrived struct {
+// arrivalResult is the outcome of an arrivalPlan.
+type arrivalResult struct {
 	Took time.Duration `json:"took"`
 	Err  string        `json:"err,omitempty"`
 }
 
-func (a arrived) result() (time.Duration, error) {
+func (a arrivalResult) result() (time.Duration, error) {
 	if a.Err != "" {
 		return 0, errors.New(a.Err)
 	}
 	return a.Took, nil
 }
 
-// arrivals has everybody come as the order says, and tells how long it took
-// until the last of them had the meeting. Until leave is called they stay.
-func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived, leave func(), err error) {
+// startArrivals starts the arrivals process. done reports how long it took until the last device had the meeting. The
+// devices stay connected until leave is called.
+func (r *benchRun) startArrivals(ctx context.Context, order arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, nil, err
 	}
 	args := []string{program, "-arrive"}
-	if exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: gives way at once, not when its slice is over
+	if exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
 		args = append([]string{"chrt", "--idle", "0"}, args...)
 	} else if nice, err := exec.LookPath("nice"); err == nil {
 		args = append([]string{nice, "-n", "19"}, args...)
@@ -70,16 +69,16 @@ func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived
 		return nil, nil, err
 	}
 	leave = func() { _, _ = in.Close(), cmd.Wait() }
-	for _, p := range r.crowd.people[:r.devices] {
-		order.People = append(order.People, comer{p.id, p.token})
+	for _, p := range r.room.people[:r.devices] {
+		order.People = append(order.People, arrivingUser{p.id, p.token})
 	}
 	if err := json.NewEncoder(in).Encode(order); err != nil {
 		leave()
 		return nil, nil, err
 	}
-	answer := make(chan arrived, 1)
+	answer := make(chan arrivalResult, 1)
 	go func() {
-		var a arrived
+		var a arrivalResult
 		if err := json.NewDecoder(out).Decode(&a); err != nil {
 			a.Err = err.Error()
 		}
@@ -88,10 +87,10 @@ func (r *run) arrivals(ctx context.Context, order arrivals) (done <-chan arrived
 	return answer, leave, nil
 }
 
-// arrive is that other process.
-func arrive(in io.Reader, out io.Writer) error {
-	debug.SetGCPercent(800) // no real device collects the garbage of a thousand
-	var order arrivals
+// runArrivals is the main function of the arrivals process.
+func runArrivals(in io.Reader, out io.Writer) error {
+	debug.SetGCPercent(800) // no real device pays for the garbage of a thousand
+	var order arrivalPlan
 	from := json.NewDecoder(in)
 	if err := from.Decode(&order); err != nil {
 		return err
@@ -100,15 +99,15 @@ func arrive(in io.Reader, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	c := &crowd{office: stage.Enter(at), key: pin.New(pin.Fingerprint{})}
+	c := &testRoom{api: stage.NewClient(at), key: pin.New(pin.Fingerprint{})}
 	all := make([]*device, len(order.People))
 	defer func() { closeAll(all) }()
 	begin := time.Now()
-	_, err = spread(len(all), order.Over, func(i int) (_ time.Duration, err error) {
-		all[i], err = c.arrive(context.Background(), person{id: order.People[i].ID, token: order.People[i].Token}, order.Meeting, nil)
+	_, err = spreadOver(len(all), order.Over, func(i int) (_ time.Duration, err error) {
+		all[i], err = c.join(context.Background(), person{id: order.People[i].ID, token: order.People[i].Token}, order.Meeting, nil)
 		return 0, err
 	})
-	a := arrived{Took: time.Since(begin)}
+	a := arrivalResult{Took: time.Since(begin)}
 	if err != nil {
 		a.Err = err.Error()
 	}

@@ -19,21 +19,20 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// within is how long anything may take, also on a machine that does much else.
-const within = 2 * time.Minute
+// stepTimeout limits every step. It is generous, for busy machines.
+const stepTimeout = 2 * time.Minute
 
-// device is a client that keeps nothing: it counts what it hears, and knows the
-// answers to its own commands.
+// device is a minimal client without state. It only counts messages and waits for the answers to its own commands.
 type device struct {
 	ws      *websocket.Conn
-	answers chan []byte   // to commands
-	ready   chan struct{} // closed when every stream has answered
+	answers chan []byte   // answers to its commands
+	ready   chan struct{} // closed when the first message of every stream has arrived
 	ended   chan error
 }
 
-func (c *crowd) dial(ctx context.Context, p person) (*websocket.Conn, error) {
-	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(c.key), HandshakeTimeout: within, EnableCompression: true}
-	ws, resp, err := d.DialContext(ctx, strings.Replace(c.office.At.URL(), "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
+func (c *testRoom) dial(ctx context.Context, p person) (*websocket.Conn, error) {
+	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(c.key), HandshakeTimeout: stepTimeout, EnableCompression: true}
+	ws, resp, err := d.DialContext(ctx, strings.Replace(c.api.Address.URL(), "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
 	if err != nil {
 		return nil, err
 	}
@@ -42,9 +41,8 @@ func (c *crowd) dial(ctx context.Context, p person) (*websocket.Conn, error) {
 	return ws, nil
 }
 
-// connect opens a socket that follows streams from their beginning.
-// Everything that comes is given to hear, if there is one.
-func (c *crowd) connect(ctx context.Context, p person, hear func([]byte), streams ...string) (*device, error) {
+// connect opens a socket and subscribes to streams from their start. onMessage, if not nil, receives every message.
+func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte), streams ...string) (*device, error) {
 	ws, err := c.dial(ctx, p)
 	if err != nil {
 		return nil, err
@@ -57,23 +55,23 @@ func (c *crowd) connect(ctx context.Context, p person, hear func([]byte), stream
 		return nil, errors.Join(err, ws.Close())
 	}
 	out := &device{ws: ws, answers: make(chan []byte, 16), ready: make(chan struct{}), ended: make(chan error, 1)}
-	go func() { out.ended <- out.listen(hear, len(streams)) }()
+	go func() { out.ended <- out.readLoop(onMessage, len(streams)) }()
 	return out, nil
 }
 
-// The server writes the type first: devices by the thousand need not read the
-// rest of what they only count.
-func is(data []byte, kind string) bool {
+// hasType reports whether a message has the given type. The server writes the type first, so thousands of devices need
+// not parse the rest.
+func hasType(data []byte, kind string) bool {
 	return bytes.HasPrefix(data, []byte(`{"type":"`+kind+`"`))
 }
 
-// head is how much of a stream's first message tells what it is.
-const head = 200
+// messageHeadSize is the number of bytes needed to identify a stream's first message.
+const messageHeadSize = 200
 
-// read takes the next message. Of a snapshot that nobody looks at only the head is
-// unpacked: a real device does the rest with a processor of its own.
+// read returns the next message. Unless whole is set, it decompresses only the head of a snapshot: a real device would
+// use its own CPU for the rest.
 func (d *device) read(whole bool) ([]byte, error) {
-	if whole { // as the devices of the other programs read
+	if whole { // the same way as the clients of the compared programs
 		_, data, err := d.ws.ReadMessage()
 		return data, err
 	}
@@ -81,101 +79,100 @@ func (d *device) read(whole bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	data, err := io.ReadAll(io.LimitReader(r, head))
-	if err != nil || len(data) < head || is(data, protocol.TypeStream) {
+	data, err := io.ReadAll(io.LimitReader(r, messageHeadSize))
+	if err != nil || len(data) < messageHeadSize || hasType(data, protocol.TypeStream) {
 		return data, err
 	}
 	rest, err := io.ReadAll(r)
 	return append(data, rest...), err
 }
 
-func (d *device) listen(hear func([]byte), waits int) error {
+func (d *device) readLoop(onMessage func([]byte), pending int) error {
 	for {
-		data, err := d.read(hear != nil || waits == 1) // with the last one, all have come whole
+		data, err := d.read(onMessage != nil || pending == 1) // read the last one fully, so that all have arrived
 		if err != nil {
 			return err
 		}
 		switch {
-		case is(data, protocol.TypeWelcome) && waits == 0:
+		case hasType(data, protocol.TypeWelcome) && pending == 0:
 			close(d.ready)
-		case is(data, protocol.TypeStream):
-			if bytes.Contains(data[:min(len(data), head)], []byte(`"code":`)) {
+		case hasType(data, protocol.TypeStream):
+			if bytes.Contains(data[:min(len(data), messageHeadSize)], []byte(`"code":`)) {
 				return fmt.Errorf("refused: %s", data)
 			}
-			if waits--; waits == 0 {
+			if pending--; pending == 0 {
 				close(d.ready)
 			}
-		case is(data, protocol.TypeDone), is(data, protocol.TypeRefused):
+		case hasType(data, protocol.TypeDone), hasType(data, protocol.TypeRefused):
 			d.answers <- data
 		}
-		if hear != nil {
-			hear(data)
+		if onMessage != nil {
+			onMessage(data)
 		}
 	}
 }
 
-// current waits until the device has everything that it asked for.
-func (d *device) current() error {
+// waitReady waits until the device has received all streams that it subscribed to.
+func (d *device) waitReady() error {
 	select {
 	case <-d.ready:
 		return nil
 	case err := <-d.ended:
-		return fmt.Errorf("the connection has ended: %w", err)
-	case <-time.After(within):
-		return errors.New("the server does not tell where the streams are")
+		return fmt.Errorf("connection closed: %w", err)
+	case <-time.After(stepTimeout):
+		return errors.New("timed out waiting for the streams")
 	}
 }
 
-// command is the message that gives a command.
-func command(stream string, c meeting.Command) (protocol.Message, error) {
+// commandMessage wraps a command in a socket message with a new ID.
+func commandMessage(stream string, c meeting.Command) (protocol.Message, error) {
 	body, err := meeting.EncodeCommand(c)
 	return protocol.Message{Type: protocol.TypeCommand, Command: uuid.NewString(), Stream: stream, Body: body}, err
 }
 
-// send gives a command, whose answer is to be waited for.
+// send sends a command. The caller must then call waitAnswer.
 func (d *device) send(stream string, c meeting.Command) error {
-	m, err := command(stream, c)
+	m, err := commandMessage(stream, c)
 	if err != nil {
 		return err
 	}
 	return d.ws.WriteJSON(m)
 }
 
-// answered waits until a command is durable.
-func (d *device) answered() error {
+// waitAnswer waits until a command is acknowledged as durable.
+func (d *device) waitAnswer() error {
 	select {
 	case data := <-d.answers:
-		if is(data, protocol.TypeRefused) {
+		if hasType(data, protocol.TypeRefused) {
 			return fmt.Errorf("%s", data)
 		}
 		return nil
 	case err := <-d.ended:
-		return fmt.Errorf("the connection has ended: %w", err)
-	case <-time.After(within):
-		return errors.New("a command has no answer")
+		return fmt.Errorf("connection closed: %w", err)
+	case <-time.After(stepTimeout):
+		return errors.New("timed out waiting for the answer to a command")
 	}
 }
 
-// do gives a command and tells how long it took until it was durable.
+// do sends a command and returns the time until it was durable.
 func (d *device) do(stream string, c meeting.Command) (time.Duration, error) {
 	at := time.Now()
 	if err := d.send(stream, c); err != nil {
 		return 0, err
 	}
-	err := d.answered()
+	err := d.waitAnswer()
 	return time.Since(at), err
 }
 
 func (d *device) close() { _ = d.ws.Close() }
 
-// arrive does what an app does that comes to a meeting for the first time: it
-// asks which room this is and which meetings there are, and follows one. Without
-// a meeting it makes the same connections to the bare server.
-func (c *crowd) arrive(ctx context.Context, p person, id string, hear func([]byte)) (*device, error) {
-	web := &http.Client{Transport: leftPacked{&http.Transport{TLSClientConfig: pin.ClientConfig(c.key)}}}
+// join does what a client does when it first joins a meeting: it fetches the room and the meeting list, then
+// subscribes to the meeting. With an empty id it makes the same connections to the bare server.
+func (c *testRoom) join(ctx context.Context, p person, id string, onMessage func([]byte)) (*device, error) {
+	web := &http.Client{Transport: rawGzipTransport{&http.Transport{TLSClientConfig: pin.ClientConfig(c.key)}}}
 	defer web.CloseIdleConnections()
 	for _, path := range []string{"/v1/room", "/v1/meetings"} {
-		if _, err := c.ask(ctx, web, p, http.MethodGet, path, nil); err != nil {
+		if _, err := c.request(ctx, web, p, http.MethodGet, path, nil); err != nil {
 			return nil, err
 		}
 	}
@@ -187,18 +184,18 @@ func (c *crowd) arrive(ctx context.Context, p person, id string, hear func([]byt
 		_, _, err = ws.ReadMessage()
 		return &device{ws: ws}, err
 	}
-	d, err := c.connect(ctx, p, hear, "room", protocol.MeetingStream(id), protocol.ItemStream(id, theItem), "person/"+id)
+	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(id), protocol.ItemStream(id, itemID), "person/"+id)
 	if err != nil {
 		return nil, err
 	}
-	return d, d.current()
+	return d, d.waitReady()
 }
 
-// leftPacked asks for packed answers, as an app does, and leaves them so.
-type leftPacked struct{ *http.Transport }
+// rawGzipTransport requests gzip responses, like the real client, but does not decompress them.
+type rawGzipTransport struct{ *http.Transport }
 
 // RoundTrip implements http.RoundTripper.
-func (t leftPacked) RoundTrip(r *http.Request) (*http.Response, error) {
+func (t rawGzipTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
 	r.Header.Set("Accept-Encoding", "gzip")
 	return t.Transport.RoundTrip(r)

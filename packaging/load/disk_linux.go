@@ -6,11 +6,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// datasync waits until what was written is on the disk.
+// datasync flushes the file's data to disk.
 func datasync(f *os.File) error { return unix.Fdatasync(int(f.Fd())) }
 
-// forget lets the system's memory lose a file, as a power cut does.
-func forget(f *os.File) error {
+// dropPageCache evicts a file from the page cache, as a power cut would.
+func dropPageCache(f *os.File) error {
 	if err := f.Sync(); err != nil {
 		return err
 	}

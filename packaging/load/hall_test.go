@@ -14,21 +14,21 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// cable leads connections on until it is cut.
-type cable struct {
+// tcpProxy forwards connections until it is cut.
+type tcpProxy struct {
 	listen net.Listener
 	mu     sync.Mutex
 	ends   []net.Conn
 }
 
-func lay(t *testing.T, to string) *cable {
+func startProxy(t *testing.T, to string) *tcpProxy {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &cable{listen: l}
+	c := &tcpProxy{listen: l}
 	t.Cleanup(c.cut)
 	go func() {
 		for {
@@ -52,8 +52,8 @@ func lay(t *testing.T, to string) *cable {
 	return c
 }
 
-// cut ends everything that goes through it, and lets nobody in any more.
-func (c *cable) cut() {
+// cut closes all connections and the listener.
+func (c *tcpProxy) cut() {
 	_ = c.listen.Close()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -62,79 +62,79 @@ func (c *cable) cut() {
 	}
 }
 
-// One of two ways to the room is cut while people write: all come back by the other,
-// and what was acknowledged is there once.
-func TestAHallComesBack(t *testing.T) {
+// One of two routes to the room is cut while people annotate. All devices reconnect by the other, and every
+// acknowledged stroke exists once.
+func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	room := servertest.New(t)
 	at, err := discovery.ParseAddress(room.URL)
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx := t.Context()
-	c, err := enter(ctx, nil, stage.Enter(at), servertest.PIN)
+	c, err := newTestRoom(ctx, nil, stage.NewClient(at), servertest.PIN)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.paper = func() ([]byte, error) { return servertest.PDF("Tờ trình", pages), nil }
-	way := lay(t, strings.TrimPrefix(room.URL, "https://"))
+	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
+	way := startProxy(t, strings.TrimPrefix(room.URL, "https://"))
 	other := *c
 	through, err := discovery.ParseAddress("https://" + way.listen.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
-	other.office = stage.Enter(through)
-	if err := c.invite(ctx, 4); err != nil {
+	other.api = stage.NewClient(through)
+	if err := c.ensurePeople(ctx, 4); err != nil {
 		t.Fatal(err)
 	}
 	other.people = c.people
-	h, err := open(ctx, []*crowd{c, &other}, 4)
+	h, err := newLiveMeeting(ctx, []*testRoom{c, &other}, 4)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := h.gather(ctx); err != nil {
+	if err := h.connectAll(ctx); err != nil {
 		t.Fatal(err)
 	}
-	rest := h.write(ctx)
+	rest := h.startWriters(ctx)
 	way.cut()
-	for range pages + 2 { // more than the document has
-		if _, err := h.turn(ctx, time.Now()); err != nil {
+	for range pageCount + 2 { // more turns than the document has pages
+		if _, err := h.turnPage(ctx, time.Now()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if err := rest(); err != nil {
 		t.Fatal(err)
 	}
-	if n, err := h.wrong(ctx); n != 0 || err != nil || len(h.kept()) < len(h.writers) {
-		t.Errorf("%d of %d are wrong: %v", n, len(h.kept()), err)
+	if n, err := h.countBadStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.writers) {
+		t.Errorf("%d of %d are wrong: %v", n, len(h.strokeLatencies()), err)
 	}
-	h.writers[0].kept = append(h.writers[0].kept, 0)
-	if n, err := h.wrong(ctx); n != 1 || err != nil {
+	h.writers[0].acked = append(h.writers[0].acked, 0)
+	if n, err := h.countBadStrokes(ctx); n != 1 || err != nil {
 		t.Errorf("a word that is not there is not missed: %d, %v", n, err)
 	}
 }
 
-func TestBoard(t *testing.T) {
-	b := board{known: make([]int, 2)}
-	turn, all := b.turned()
-	b.sees(0, page(turn).PageRef.Page)
-	b.sees(0, page(turn).PageRef.Page) // once more, after it came back
-	b.sees(1, page(turn-1).PageRef.Page)
+func TestTurnTracker(t *testing.T) {
+	b := turnTracker{lastSeen: make([]int, 2)}
+	turn, all := b.beginTurn()
+	b.recordPage(0, showPage(turn).PageRef.Page)
+	b.recordPage(0, showPage(turn).PageRef.Page) // again, as after a reconnection
+	b.recordPage(1, showPage(turn-1).PageRef.Page)
 	select {
 	case <-all:
 		t.Fatal("one device does not know it yet")
 	default:
 	}
-	b.sees(1, page(turn).PageRef.Page)
+	b.recordPage(1, showPage(turn).PageRef.Page)
 	<-all
 }
 
-func TestShownIn(t *testing.T) {
+func TestParseShownPage(t *testing.T) {
 	for text, want := range map[string]int{
 		`{"snapshot":{"documents":[{"id":"d-1"}],"shown":{"document":"d-1","version":1,"page":7}}}`:            7,
 		`[{"data":{"document":"d-1","version":1,"page":4}},{"data":{"document":"d-1","version":1,"page":15}}]`: 15,
 		`{"type":"welcome"}`: 0,
 	} {
-		if got, ok := shownIn([]byte(text)); got != want || ok != (want > 0) {
+		if got, ok := parseShownPage([]byte(text)); got != want || ok != (want > 0) {
 			t.Errorf("%s: %d", text, got)
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The bare server and those who arrive are this program once more.
+// The bare server and the arrivals process re-execute the test binary.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && (os.Args[1] == "-bare" || os.Args[1] == "-arrive") {
 		main()
@@ -27,31 +27,30 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// A whole room is filled, and everything that the works are made of is done in
-// it: so the generator speaks the protocol as it is.
-func TestAFullRoom(t *testing.T) {
+// Running the building blocks of all benchmarks shows that the load generator matches the current protocol.
+func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	room := servertest.New(t)
 	at, err := discovery.ParseAddress(room.URL)
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx := t.Context()
-	c, err := enter(ctx, nil, stage.Enter(at), servertest.PIN)
+	c, err := newTestRoom(ctx, nil, stage.NewClient(at), servertest.PIN)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.paper = func() ([]byte, error) { return servertest.PDF("Tờ trình", pages), nil }
-	house := &stage.House{Dir: t.TempDir(), Within: within}
-	defer house.End()
-	r := &run{crowd: c, theirs: &theirs{dir: house.Dir, house: house}, devices: 3, rounds: 3, say: t.Logf}
-	if err := r.theirs.certify(); err != nil {
+	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
+	env := &stage.Env{Dir: t.TempDir(), StepTimeout: stepTimeout}
+	defer env.StopAll()
+	r := &benchRun{room: c, peers: &peerSet{dir: env.Dir, env: env}, devices: 3, rounds: 3, logf: t.Logf}
+	if err := r.peers.createCertificate(); err != nil {
 		t.Fatal(err)
 	}
 	for _, w := range []struct {
 		name string
 		do   func(context.Context) ([]Row, error)
 		rows int
-	}{{"storm", r.storm, 4}, {"ballots", r.ballots, 1}, {"long", r.long, 2}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return tellThem(ctx, r) }, 2}} {
+	}{{"storm", r.benchArrivalBurst, 4}, {"ballots", r.benchBallots, 1}, {"long", r.benchLongMeeting, 2}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return runBroadcastSteps(ctx, r) }, 2}} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)
@@ -67,57 +66,57 @@ func TestAFullRoom(t *testing.T) {
 	}
 }
 
-func tellThem(ctx context.Context, r *run) ([]Row, error) {
-	id, err := r.crowd.meet(ctx, r.devices)
+func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
+	id, err := r.room.createMeeting(ctx, r.devices)
 	if err != nil {
 		return nil, err
 	}
-	f, err := r.ours(ctx, id, r.devices)
+	f, err := r.newBroadcaster(ctx, id, r.devices)
 	if err != nil {
 		return nil, err
 	}
-	defer f.end()
-	long := &life{run: r, id: id}
-	if err := errors.Join(long.second(ctx, 30), long.vote(ctx)); err != nil {
+	defer f.close()
+	long := &backgroundLoad{run: r, id: id}
+	if err := errors.Join(long.tick(ctx, 30), long.vote(ctx)); err != nil {
 		return nil, err
 	}
-	late, err := r.crowd.arrive(ctx, r.crowd.people[1], id, nil)
+	late, err := r.room.join(ctx, r.room.people[1], id, nil)
 	if err != nil {
 		return nil, err
 	}
 	defer late.close()
-	if _, err := late.do(protocol.MeetingStream(id), page(1)); err == nil {
+	if _, err := late.do(protocol.MeetingStream(id), showPage(1)); err == nil {
 		return nil, errors.New("a refused command counts as done")
 	}
-	return r.tell(ctx, id, f)
+	return r.measureOtherBroadcasts(ctx, id, f)
 }
 
-func TestTheLastOneCounts(t *testing.T) {
-	var g gate
-	g.arrived(1) // nobody waits yet
+func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
+	var g deliveryCounter
+	g.add(1) // no countdown yet
 	r := g.expect(4)
-	hear := g.hears("page.shown", "vote.opened")
-	for _, said := range []string{`{"kind":"page.shown"}`, `{"kind":"ink"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
-		hear([]byte(said))
+	onMessage := g.counting("page.shown", "vote.opened")
+	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"ink"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
+		onMessage([]byte(messages))
 	}
 	if _, err := r.wait(0); err == nil || !strings.HasPrefix(err.Error(), "1 have not") {
 		t.Fatalf("three of four have been heard: %v", err)
 	}
-	hear([]byte(`page.shown`))
+	onMessage([]byte(`page.shown`))
 	if _, err := r.wait(time.Minute); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func TestTimes(t *testing.T) {
-	var all times
+func TestLatencyQuantiles(t *testing.T) {
+	var all latencies
 	for i := 100; i > 0; i-- {
 		all = append(all, time.Duration(i))
 	}
-	if got := [3]time.Duration{all.at(0.5), all.at(0.99), all.at(1)}; got != [3]time.Duration{51, 100, 100} {
+	if got := [3]time.Duration{all.quantile(0.5), all.quantile(0.99), all.quantile(1)}; got != [3]time.Duration{51, 100, 100} {
 		t.Error(got)
 	}
-	if got := (times)(nil).at(0.5); got != 0 {
+	if got := (latencies)(nil).quantile(0.5); got != 0 {
 		t.Error(got)
 	}
 }
@@ -128,9 +127,9 @@ func TestTable(t *testing.T) {
 		Machine:  Machine{Processor: "Some CPU", Cores: 2, System: "linux/amd64", Busy: 1.26},
 		Versions: map[string]string{"centrifuge": "0.40.1", "Go": "1.26.8"},
 		Rows: []Row{
-			row("page turn", Figure{19.84, "ms"}, "centrifuge", Figure{16.6, "ms"}, 1),
-			row("memory", Figure{48.2, "KB"}, "goal", Figure{60, "KB"}, 1),
-			row("start", Figure{1532.4, "ms"}, "nothing", Figure{}, 0),
+			newRow("page turn", Measurement{19.84, "ms"}, "centrifuge", Measurement{16.6, "ms"}, 1),
+			newRow("memory", Measurement{48.2, "KB"}, "goal", Measurement{60, "KB"}, 1),
+			newRow("start", Measurement{1532.4, "ms"}, "nothing", Measurement{}, 0),
 		},
 		Missing: []string{"socket.io: npm is not there"},
 	}
@@ -161,45 +160,45 @@ Not measured: socket.io: npm is not there
 	}
 }
 
-func TestWhatASystemTells(t *testing.T) {
-	got := readFigures("# HELP go_goroutines Number.\ngo_goroutines 41\nprocess_resident_memory_bytes 5.8720256e+07\nhttp{code=\"200\"} 3\n")
-	if got[goroutines] != 41 || got[memory] != 58720256 {
+func TestParseSystemMetrics(t *testing.T) {
+	got := parseMetrics("# HELP go_goroutines Number.\ngo_goroutines 41\nprocess_resident_memory_bytes 5.8720256e+07\nhttp{code=\"200\"} 3\n")
+	if got[metricGoroutines] != 41 || got[metricMemory] != 58720256 {
 		t.Error(got)
 	}
-	if got, ok := readBusy("cpu  100 20 30 4000 500 6 7 8 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n"); !ok || got != 1.71 {
+	if got, ok := parseBusySeconds("cpu  100 20 30 4000 500 6 7 8 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n"); !ok || got != 1.71 {
 		t.Error(got, ok)
 	}
-	if _, ok := readBusy("intr 1"); ok {
+	if _, ok := parseBusySeconds("intr 1"); ok {
 		t.Error("that is no load")
 	}
 }
 
-// What Yjs itself says when a list gets its first thing.
+// The expected bytes are what Yjs itself produces for the first insertion into a list.
 func TestYjsUpdate(t *testing.T) {
-	const said = "010107000301077374726f6b65730301020300"
-	if got := hex.EncodeToString(yjsUpdate(7, 0, []byte{1, 2, 3})); got != "000213"+said {
+	const messages = "010107000301077374726f6b65730301020300"
+	if got := hex.EncodeToString(yjsUpdate(7, 0, []byte{1, 2, 3})); got != "000213"+messages {
 		t.Error(got)
 	}
-	if got := yjsUpdate(7, 300, make([]byte, 200)); len(got) != 2+2+len(said)/2-3+200+1+1 {
+	if got := yjsUpdate(7, 300, make([]byte, 200)); len(got) != 2+2+len(messages)/2-3+200+1+1 {
 		t.Error(len(got))
 	}
 }
 
-func TestOnlyThisMachine(t *testing.T) {
+func TestIsLocalHost(t *testing.T) {
 	for host, want := range map[string]bool{"127.0.0.1": true, "::1": true, "localhost": true, "192.168.1.10": false, "room.example": false} {
-		if here(host) != want {
+		if isLocalHost(host) != want {
 			t.Error(host)
 		}
 	}
 }
 
-func TestVerdict(t *testing.T) {
+func TestCheckGrowth(t *testing.T) {
 	run := func(memory func(i int) float64) (string, bool) {
 		var all []Sample
 		for i := range 100 {
-			all = append(all, Sample{At: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, Files: 210, Slow: float64(i)})
+			all = append(all, Sample{At: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, Files: 210, P99: float64(i)})
 		}
-		return verdict(all)
+		return checkGrowth(all)
 	}
 	for name, c := range map[string]struct {
 		memory func(i int) float64
@@ -209,11 +208,11 @@ func TestVerdict(t *testing.T) {
 		"garbage":             {func(i int) float64 { return 200 + 40*float64(i%10) }, true},
 		"grows":               {func(i int) float64 { return 200 + float64(i) }, false},
 	} {
-		if text, good := run(c.memory); good != c.good || strings.Contains(text, "GROWS") == good {
-			t.Errorf("%s: %v\n%s", name, good, text)
+		if text, passed := run(c.memory); passed != c.good || strings.Contains(text, "GROWS") == passed {
+			t.Errorf("%s: %v\n%s", name, passed, text)
 		}
 	}
-	if text, good := verdict(make([]Sample, 3)); !good || !strings.Contains(text, "too few") {
+	if text, passed := checkGrowth(make([]Sample, 3)); !passed || !strings.Contains(text, "too few") {
 		t.Error(text)
 	}
 }

@@ -1,7 +1,6 @@
-// Command load measures what a room bears. It fills one with people, lets
-// devices that speak the protocol do what a full hall does, and prints how long
-// it takes, beside limits and other programs that do the same in the same run.
-// Or it lets a meeting go on for long, and says whether the server grows.
+// Command load benchmarks a server. It fills a room with people, drives simulated devices over the real protocol, and
+// prints latencies next to targets, baselines and other programs measured in the same run. In soak mode it runs one
+// long meeting and reports whether the server's resource use grows.
 package main
 
 import (
@@ -26,31 +25,31 @@ import (
 type options struct {
 	programs, at, only, out string
 	devices, rounds, old    int
-	alone                   bool
+	skipPeers               bool
 	soak, rest              time.Duration
-	city                    bool
+	cluster                 bool
 	rooms                   int
 	simulate                bool
 	costs                   string
 }
 
-// firstPIN is the PIN of the first secretary, and of everybody.
-const firstPIN = "205814"
+// testPIN is the PIN of every user.
+const testPIN = "205814"
 
 func main() {
-	if len(os.Args) == 4 && os.Args[1] == "-bare" { // the limit, as a process of its own
+	if len(os.Args) == 4 && os.Args[1] == "-bare" { // child process: the baseline server
 		fmt.Fprintln(os.Stderr, serveBare(os.Args[2], os.Args[3]))
 		os.Exit(1)
 	}
-	if len(os.Args) == 2 && os.Args[1] == "-arrive" { // a crowd that comes, as a process of its own
-		if err := arrive(os.Stdin, os.Stdout); err != nil {
+	if len(os.Args) == 2 && os.Args[1] == "-arrive" { // child process: arriving devices
+		if err := runArrivals(os.Stdin, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}
 		return
 	}
 	var names []string
-	for _, w := range works {
+	for _, w := range benchmarks {
 		names = append(names, w.name)
 	}
 	o := options{}
@@ -62,9 +61,9 @@ func main() {
 	flag.IntVar(&o.rounds, "rounds", 0, "how often what is quick is measured; 0: 200, and 60 in each room of a city")
 	flag.IntVar(&o.old, "old", 30, "how many meetings the room has kept when the power is cut, each with as many strokes as there are devices")
 	flag.DurationVar(&o.rest, "rest", 0, "weigh the server's memory again so long after they were opened; meetings are let go within 10 minutes")
-	flag.BoolVar(&o.alone, "alone", false, "install no other programs to compare with")
+	flag.BoolVar(&o.skipPeers, "alone", false, "install no other programs to compare with")
 	flag.DurationVar(&o.soak, "soak", 0, "let a meeting go on for so long instead, and see whether the server grows")
-	flag.BoolVar(&o.city, "city", false, "measure many rooms on three servers over PostgreSQL and an S3 store instead, beside one server, and kill one")
+	flag.BoolVar(&o.cluster, "city", false, "measure many rooms on three servers over PostgreSQL and an S3 store instead, beside one server, and kill one")
 	flag.IntVar(&o.rooms, "rooms", 20, "how many rooms a city has")
 	flag.BoolVar(&o.simulate, "simulate", false, "say what 2, 4 and 8 machines carry when all rooms of a province meet at once; nothing is measured")
 	flag.StringVar(&o.costs, "costs", "", "processor `times` for it, where others were measured than on 2026-12-24: turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms")
@@ -78,7 +77,7 @@ func main() {
 	}
 }
 
-func say(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
+func logf(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
 
 func (o *options) run(ctx context.Context) error {
 	if o.simulate {
@@ -86,7 +85,7 @@ func (o *options) run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return province.Write(os.Stdout, province.Usual, costs)
+		return province.Write(os.Stdout, province.DefaultLoad, costs)
 	}
 	dir, err := os.MkdirTemp("", "phonghop-load-")
 	if err != nil {
@@ -96,15 +95,15 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	house := &stage.House{Dir: dir, Programs: programs, Within: within, Say: say}
+	env := &stage.Env{Dir: dir, BinDir: programs, StepTimeout: stepTimeout, Logf: logf}
 	defer func() {
-		house.End()
+		env.StopAll()
 		_ = os.RemoveAll(dir)
 	}()
-	if o.city {
-		return o.measureCity(ctx, house)
+	if o.cluster {
+		return o.measureCluster(ctx, env)
 	}
-	c, err := o.crowd(ctx, house)
+	c, err := o.openRoom(ctx, env)
 	if err != nil {
 		return err
 	}
@@ -114,24 +113,24 @@ func (o *options) run(ctx context.Context) error {
 		}
 		return soak(ctx, c, o)
 	}
-	return o.measure(ctx, &run{crowd: c, theirs: &theirs{dir: dir, house: house}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), old: o.old, rest: o.rest, say: say})
+	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetings: o.old, idleTime: o.rest, logf: logf})
 }
 
-func (o *options) measureCity(ctx context.Context, house *stage.House) error {
+func (o *options) measureCluster(ctx context.Context, env *stage.Env) error {
 	if o.at != "" {
-		return errors.New("a city has servers of its own")
+		return errors.New("the cluster benchmark starts its own servers and cannot use -at")
 	}
-	if err := firstRoom("Phòng họp"); err != nil {
+	if err := setRoomEnv("Phòng họp"); err != nil {
 		return err
 	}
-	c := &city{house: house, rooms: o.rooms, devices: cmp.Or(o.devices, 40), rounds: cmp.Or(o.rounds, 60)}
+	c := &clusterBench{env: env, rooms: o.rooms, devices: cmp.Or(o.devices, 40), rounds: cmp.Or(o.rounds, 60)}
 	t, err := c.measure(ctx)
 	return errors.Join(err, o.publish(t))
 }
 
-// firstRoom tells the servers that are started what their rooms are like.
-func firstRoom(name string) error {
-	for key, value := range map[string]string{"ROOM": name, "SECRETARY": "Thư Ký", "PIN": firstPIN, "BACKUPS": "-"} { //nolint:gosec // of a room that exists for the measuring only
+// setRoomEnv sets the environment from which started servers create their room.
+func setRoomEnv(name string) error {
+	for key, value := range map[string]string{"ROOM": name, "SECRETARY": "Thư Ký", "PIN": testPIN, "BACKUPS": "-"} { //nolint:gosec // a temporary room for the benchmark
 		if err := os.Setenv("PHONGHOP_"+key, value); err != nil {
 			return err
 		}
@@ -139,51 +138,51 @@ func firstRoom(name string) error {
 	return nil
 }
 
-// crowd is the room that is measured.
-func (o *options) crowd(ctx context.Context, house *stage.House) (*crowd, error) {
+// openRoom starts or connects to the room to measure.
+func (o *options) openRoom(ctx context.Context, env *stage.Env) (*testRoom, error) {
 	if o.at == "" {
-		if err := firstRoom("Phòng họp lớn"); err != nil {
+		if err := setRoomEnv("Phòng họp lớn"); err != nil {
 			return nil, err
 		}
-		if err := house.Serve(ctx, "127.0.0.1:0", false); err != nil {
+		if err := env.StartServer(ctx, "127.0.0.1:0", false); err != nil {
 			return nil, err
 		}
-		return enter(ctx, house, house.Room, firstPIN)
+		return newTestRoom(ctx, env, env.API, testPIN)
 	}
 	at, err := discovery.ParseAddress(o.at)
 	if err != nil {
 		return nil, err
 	}
-	if !here(at.Host) {
+	if !isLocalHost(at.Host) {
 		return nil, errors.New("only a server on this machine is measured: " + o.at)
 	}
-	return enter(ctx, nil, stage.Enter(at), os.Getenv("PHONGHOP_PIN"))
+	return newTestRoom(ctx, nil, stage.NewClient(at), os.Getenv("PHONGHOP_PIN"))
 }
 
-// measure does all works, prints the table, and says at the end what failed.
-func (o *options) measure(ctx context.Context, r *run) error {
-	t := &Table{At: time.Now().UTC(), Commit: commit(ctx), Machine: machine()}
-	if err := r.theirs.certify(); err != nil {
+// measure runs the selected benchmarks, prints the table and returns all failures.
+func (o *options) measure(ctx context.Context, r *benchRun) error {
+	t := &Table{At: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
+	if err := r.peers.createCertificate(); err != nil {
 		return err
 	}
-	if !o.alone {
-		r.have, t.Missing = r.theirs.fetch(ctx, say)
+	if !o.skipPeers {
+		r.installed, t.Missing = r.peers.install(ctx, logf)
 	}
 	t.Versions = r.versions()
 	var failed error
-	for _, w := range works {
+	for _, w := range benchmarks {
 		if o.only != "" && !slices.Contains(strings.Split(o.only, ","), w.name) {
 			continue
 		}
 		if ctx.Err() != nil {
 			break
 		}
-		say("%s", w.name)
+		logf("%s", w.name)
 		rows, err := w.do(r, ctx)
 		t.Rows = append(t.Rows, rows...)
 		if err != nil {
 			t.Missing = append(t.Missing, fmt.Sprintf("%s: %.300v", w.name, err))
-			if !errors.Is(err, errNotOurs) {
+			if !errors.Is(err, errExternalServer) {
 				failed = errors.Join(failed, fmt.Errorf("%s: %w", w.name, err))
 			}
 		}
@@ -191,7 +190,7 @@ func (o *options) measure(ctx context.Context, r *run) error {
 	return errors.Join(failed, o.publish(t))
 }
 
-// publish prints the table, and keeps it where that is asked for.
+// publish prints the table and, with -out, saves it as Markdown and JSON.
 func (o *options) publish(t *Table) error {
 	if err := t.writeMarkdown(os.Stdout); err != nil || o.out == "" {
 		return err

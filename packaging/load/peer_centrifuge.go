@@ -1,7 +1,7 @@
 //go:build ignore
 
-// A room of https://github.com/centrifugal/centrifuge: whatever one says, all
-// are told. It is built in a module of its own.
+// A broadcast server built on https://github.com/centrifugal/centrifuge, for comparison. It is built in its own
+// module.
 package main
 
 import (

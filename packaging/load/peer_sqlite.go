@@ -1,9 +1,8 @@
 //go:build ignore
 
-// Inserts what ballots leave into a new SQLite database in groups, each of them durable,
-// and prints how many milliseconds all took: the least that keeping them can cost. First
-// as an event and a receipt each, with the keys by which a room finds them; then as
-// one row of as many bytes, without a key. It is built in a module of its own.
+// A baseline for storing ballots. It inserts rows into a new SQLite database in durable batches and prints the total
+// milliseconds for two layouts: an event and a receipt per ballot with the server's keys, then one row of the same
+// size without a key. It is built in its own module.
 package main
 
 import (
@@ -49,7 +48,7 @@ func main() {
 	fmt.Println(same, bare)
 }
 
-// insert runs each statement so often, and says in how many milliseconds.
+// insert runs each statement count times and returns the elapsed milliseconds.
 func insert(db *sql.DB, count, group int, rows map[string]func(int) []any) float64 {
 	at := time.Now()
 	for done := 0; done < count; done += group {

@@ -29,73 +29,70 @@ import (
 //go:embed peer_*
 var sources embed.FS
 
-// What the other programs are, as their registries have them.
+// Versions of the compared programs.
 const (
-	centrifuge = "v0.40.1"
-	socketIO   = "4.8.4"
-	yWebsocket = "1.5.4"
-	plainWS    = "8.18.0"
+	centrifugeVersion = "v0.40.1"
+	socketIOVersion   = "4.8.4"
+	yWebsocketVersion = "1.5.4"
+	wsVersion         = "8.18.0"
 )
 
-// peer is another program that passes messages on to many, over TLS as well.
+// peer is a broadcast server to compare with. It also uses TLS.
 type peer struct {
-	name  string
-	path  string                   // of its socket
-	hello string                   // the first message of a device, if there is one
-	ready string                   // is in what tells a device that it is in
-	say   func(payload []byte) any // the message by which all get the payload: a string, or bytes
-	start func(address string) (program string, args []string)
+	name   string
+	path   string                   // of its WebSocket
+	hello  string                   // the client's first message, if any
+	ready  string                   // substring of the message that confirms the connection
+	encode func(payload []byte) any // returns the message that broadcasts the payload: a string or bytes
+	start  func(address string) (program string, args []string)
 
 	address string
 	process *stage.Process
 }
 
-// theirs is a folder with the other programs.
-type theirs struct {
+// peerSet installs and runs the compared programs in one directory.
+type peerSet struct {
 	dir   string
-	house *stage.House
-	trust *x509.CertPool
+	env   *stage.Env
+	roots *x509.CertPool
 }
 
-// bare is the least that could do the work: one write to the disk that is
-// waited for, and a fan-out through nothing but gorilla and TLS.
-func bare(folder string) *peer {
+// barePeer returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and TLS.
+func barePeer(folder string) *peer {
 	program, _ := os.Executable()
-	return &peer{name: "one durable write and a bare fan-out", path: "/", ready: "ready", say: func(p []byte) any { return string(p) },
+	return &peer{name: "one durable write and a bare fan-out", path: "/", ready: "ready", encode: func(p []byte) any { return string(p) },
 		start: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
 }
 
-// centrifugal is https://github.com/centrifugal/centrifuge, which keeps
-// nothing here.
-func (t *theirs) centrifugal() *peer {
+// centrifugePeer returns https://github.com/centrifugal/centrifuge, without persistence.
+func (t *peerSet) centrifugePeer() *peer {
 	return &peer{name: "centrifuge, not durable", path: "/", hello: `{"id":1,"connect":{}}`, ready: `"connect"`,
-		say: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
+		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
 		start: func(address string) (string, []string) {
 			return filepath.Join(t.dir, "centrifuge", "peer"), []string{address, t.dir}
 		}}
 }
 
-// socketsIO is https://socket.io, which keeps nothing here either.
-func (t *theirs) socketsIO() *peer {
+// socketIOPeer returns https://socket.io, without persistence.
+func (t *peerSet) socketIOPeer() *peer {
 	return &peer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", hello: "40", ready: `40{`,
-		say:   func(p []byte) any { return `42["said",` + string(p) + `]` },
-		start: func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
+		encode: func(p []byte) any { return `42["said",` + string(p) + `]` },
+		start:  func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
 }
 
-// shared is y-websocket, https://yjs.dev: a document that all write on.
-func (t *theirs) shared() *peer {
+// yjsPeer returns y-websocket (https://yjs.dev), with one shared document.
+func (t *peerSet) yjsPeer() *peer {
 	clock := 0
 	return &peer{name: "y-websocket, not durable", path: "/page", ready: "\x00\x00",
-		say: func(p []byte) any {
+		encode: func(p []byte) any {
 			clock++
 			return yjsUpdate(7, clock-1, p)
 		},
 		start: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} }}
 }
 
-// yjsUpdate is the message that puts bytes into a shared list, as the clock-th
-// thing that a client does: the protocol of y-websocket, and an update in the
-// first format of Yjs.
+// yjsUpdate returns the y-websocket message that inserts content into a shared list, as a Yjs v1 update with the given
+// client ID and clock.
 func yjsUpdate(client, clock int, content []byte) []byte {
 	number := func(to []byte, n int) []byte {
 		for ; n > 127; n >>= 7 {
@@ -106,15 +103,15 @@ func yjsUpdate(client, clock int, content []byte) []byte {
 	text := func(to, s []byte) []byte { return append(number(to, len(s)), s...) }
 	const binary, ofRoot = 3, 1
 	var u []byte
-	for _, n := range []int{1, 1, client, clock, binary, ofRoot} { // one client, one thing
+	for _, n := range []int{1, 1, client, clock, binary, ofRoot} { // one client, one item
 		u = number(u, n)
 	}
-	u = append(text(text(u, []byte("strokes")), content), 0) // and nothing deleted
+	u = append(text(text(u, []byte("strokes")), content), 0) // an empty delete set
 	return text([]byte{0, 2}, u)
 }
 
-// fetch installs the other programs, and says which are not to be had.
-func (t *theirs) fetch(ctx context.Context, say func(string, ...any)) (have map[string]bool, missing []string) {
+// install installs the compared programs and reports which are unavailable.
+func (t *peerSet) install(ctx context.Context, say func(string, ...any)) (have map[string]bool, missing []string) {
 	have = map[string]bool{}
 	try := func(name string, steps ...[]string) {
 		say("installing %s", name)
@@ -132,15 +129,15 @@ func (t *theirs) fetch(ctx context.Context, say func(string, ...any)) (have map[
 	for file, folder := range map[string]string{"peer_centrifuge.go": "centrifuge", "peer_sqlite.go": "sqlite", "peer_socketio.js": "node", "peer_yjs.js": "node"} {
 		data, err := sources.ReadFile(file)
 		at := filepath.Join(t.dir, folder)
-		if err = errors.Join(err, os.MkdirAll(at, 0o700), os.WriteFile(filepath.Join(at, file), data, 0o600)); err != nil { //nolint:gosec // below a folder of its own
+		if err = errors.Join(err, os.MkdirAll(at, 0o700), os.WriteFile(filepath.Join(at, file), data, 0o600)); err != nil { //nolint:gosec // inside its own temporary directory
 			return have, []string{err.Error()}
 		}
 	}
-	try("centrifuge", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifuge},
+	try("centrifuge", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifugeVersion},
 		[]string{"go", "build", "-o", "peer", "peer_centrifuge.go"})
-	try("sqlite", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "modernc.org/sqlite@" + versionOf(ctx, "modernc.org/sqlite")},
+	try("sqlite", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "modernc.org/sqlite@" + moduleVersion(ctx, "modernc.org/sqlite")},
 		[]string{"go", "build", "-o", "peer", "peer_sqlite.go"})
-	try("node", []string{"npm", "install", "--silent", "--no-audit", "--no-fund", "socket.io@" + socketIO, "y-websocket@" + yWebsocket, "ws@" + plainWS})
+	try("node", []string{"npm", "install", "--silent", "--no-audit", "--no-fund", "socket.io@" + socketIOVersion, "y-websocket@" + yWebsocketVersion, "ws@" + wsVersion})
 	return have, missing
 }
 
@@ -149,8 +146,8 @@ func lastLine(out []byte) string {
 	return lines[len(lines)-1]
 }
 
-// certify makes the certificate that all of them show.
-func (t *theirs) certify() error {
+// createCertificate creates the TLS certificate that all peers use.
+func (t *peerSet) createCertificate() error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return err
@@ -165,14 +162,14 @@ func (t *theirs) certify() error {
 		return err
 	}
 	chain := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
-	t.trust = x509.NewCertPool()
-	t.trust.AppendCertsFromPEM(chain)
+	t.roots = x509.NewCertPool()
+	t.roots.AppendCertsFromPEM(chain)
 	return errors.Join(os.WriteFile(filepath.Join(t.dir, "cert.pem"), chain, 0o600),
 		os.WriteFile(filepath.Join(t.dir, "key.pem"), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}), 0o600))
 }
 
-// serve starts a peer at a free port.
-func (t *theirs) serve(ctx context.Context, p *peer) error {
+// start starts a peer on a free port and waits until it answers.
+func (t *peerSet) start(ctx context.Context, p *peer) error {
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -186,10 +183,10 @@ func (t *theirs) serve(ctx context.Context, p *peer) error {
 	if program == "node" {
 		args[0] = filepath.Join(t.dir, "node", args[0])
 	}
-	if p.process, err = t.house.Start(strings.Fields(p.name)[0], program, args, os.Environ()); err != nil {
+	if p.process, err = t.env.Start(strings.Fields(p.name)[0], program, args, os.Environ()); err != nil {
 		return err
 	}
-	return t.house.Until(ctx, p.name+" answers", func(ctx context.Context) (bool, error) {
+	return t.env.WaitFor(ctx, p.name+" answers", func(ctx context.Context) (bool, error) {
 		ws, err := t.dial(ctx, p)
 		if err != nil {
 			return false, nil //nolint:nilerr // not yet
@@ -198,8 +195,8 @@ func (t *theirs) serve(ctx context.Context, p *peer) error {
 	})
 }
 
-func (t *theirs) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
-	d := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: t.trust, MinVersion: tls.VersionTLS12}, HandshakeTimeout: within}
+func (t *peerSet) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
+	d := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: t.roots, MinVersion: tls.VersionTLS12}, HandshakeTimeout: stepTimeout}
 	ws, resp, err := d.DialContext(ctx, "wss://"+p.address+p.path, nil)
 	if err != nil {
 		return nil, err
@@ -217,9 +214,9 @@ func (t *theirs) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
 	return nil, errors.Join(err, ws.Close())
 }
 
-// memory is what the peer's process takes, where the system tells.
-func (p *peer) memory() float64 {
-	data, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.process.ID()))
+// residentBytes returns the resident memory of the peer's process, or 0 if it is unknown.
+func (p *peer) residentBytes() float64 {
+	data, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.process.PID()))
 	if err != nil {
 		return 0
 	}

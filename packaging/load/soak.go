@@ -14,31 +14,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// soak lets a meeting go on: pages turn, people write and vote, devices go and
-// come back. What is written is cleared away again, so that what is to be kept
-// stays small, and only what is forgotten can grow.
-func soak(ctx context.Context, c *crowd, o *options) error {
-	r := &run{crowd: c, devices: o.devices, say: say}
-	id, err := c.meet(ctx, o.devices)
+// soak runs one long meeting: pages turn, people annotate and vote, devices leave and return. Annotations are cleared
+// regularly, so live data stays small and only leaks can grow.
+func soak(ctx context.Context, c *testRoom, o *options) error {
+	r := &benchRun{room: c, devices: o.devices, logf: logf}
+	id, err := c.createMeeting(ctx, o.devices)
 	if err != nil {
 		return err
 	}
-	f, err := r.ours(ctx, id, o.devices)
+	f, err := r.newBroadcaster(ctx, id, o.devices)
 	if err != nil {
 		return err
 	}
-	defer f.end()
+	defer f.close()
 	ctx, cancel := context.WithTimeout(ctx, o.soak)
 	defer cancel()
-	life := &life{run: r, id: id}
+	life := &backgroundLoad{run: r, id: id}
 	lived := make(chan error, 1)
 	go func() {
-		err := life.live(ctx)
-		cancel() // nothing goes on without it
+		err := life.loop(ctx)
+		cancel() // stop sampling too
 		lived <- err
 	}()
-	say("%d devices for %v", o.devices, o.soak)
-	all, err := watch(ctx, c, f, max(time.Second, o.soak/360))
+	logf("%d devices for %v", o.devices, o.soak)
+	all, err := collectSamples(ctx, c, f, max(time.Second, o.soak/360))
 	if err = errors.Join(err, <-lived); err != nil {
 		return err
 	}
@@ -46,24 +45,24 @@ func soak(ctx context.Context, c *crowd, o *options) error {
 	if folder == "" {
 		folder = "."
 	}
-	if err := errors.Join(os.MkdirAll(folder, 0o750), keepCSV(filepath.Join(folder, "soak.csv"), all), os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600)); err != nil {
+	if err := errors.Join(os.MkdirAll(folder, 0o750), writeCSV(filepath.Join(folder, "soak.csv"), all), os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600)); err != nil {
 		return err
 	}
-	say("soak.csv and soak.svg are in %s", folder)
-	text, good := verdict(all)
+	logf("soak.csv and soak.svg are in %s", folder)
+	text, passed := checkGrowth(all)
 	fmt.Println(text)
-	if !good {
-		return errors.New("the server grows")
+	if !passed {
+		return errors.New("the server's resource use grows")
 	}
 	return nil
 }
 
-// watch turns a page twice a second, and notes now and then how the server is.
-func watch(ctx context.Context, c *crowd, f *fan, every time.Duration) (all []Sample, err error) {
+// collectSamples turns a page twice a second and samples the server's metrics at the given interval.
+func collectSamples(ctx context.Context, c *testRoom, f *broadcaster, every time.Duration) (all []Sample, err error) {
 	begin := time.Now()
 	next := begin.Add(every)
 	for ctx.Err() == nil {
-		if err := inTurn([]*fan{f}, 1); err != nil {
+		if err := measureInterleaved([]*broadcaster{f}, 1); err != nil {
 			return all, err
 		}
 		time.Sleep(500 * time.Millisecond)
@@ -71,61 +70,61 @@ func watch(ctx context.Context, c *crowd, f *fan, every time.Duration) (all []Sa
 			continue
 		}
 		next = next.Add(every)
-		is, err := c.figures(context.WithoutCancel(ctx))
+		is, err := c.fetchMetrics(context.WithoutCancel(ctx))
 		if err != nil {
 			return all, err
 		}
 		all = append(all, Sample{
-			At: time.Since(begin), Memory: is[memory] / 1e6, Heap: is[heap] / 1e6, Goroutines: is[goroutines], Files: is[files],
-			Median: millis(f.took.at(0.5)).Value, Slow: millis(f.took.at(0.99)).Value,
+			At: time.Since(begin), Memory: is[metricMemory] / 1e6, Heap: is[metricHeap] / 1e6, Goroutines: is[metricGoroutines], Files: is[metricOpenFiles],
+			Median: millis(f.latencies.quantile(0.5)).Value, P99: millis(f.latencies.quantile(0.99)).Value,
 		})
-		f.took = nil
+		f.latencies = nil
 	}
 	return all, nil
 }
 
-// life is what goes on beside the turning of pages.
-type life struct {
-	run   *run
+// backgroundLoad is the soak test's activity other than page turns.
+type backgroundLoad struct {
+	run   *benchRun
 	id    string
 	votes int
 }
 
-// live does something each second until the context ends.
-func (l *life) live(ctx context.Context) error {
+// loop calls tick every second until ctx ends.
+func (l *backgroundLoad) loop(ctx context.Context) error {
 	for i := 1; ; i++ {
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-time.After(time.Second):
 		}
-		if err := l.second(context.WithoutCancel(ctx), i); err != nil {
+		if err := l.tick(context.WithoutCancel(ctx), i); err != nil {
 			return err
 		}
 	}
 }
 
-func (l *life) second(ctx context.Context, i int) error {
-	c := l.run.crowd
-	d, err := c.arrive(ctx, c.people[i%len(c.people)], l.id, nil)
+func (l *backgroundLoad) tick(ctx context.Context, i int) error {
+	c := l.run.room
+	d, err := c.join(ctx, c.people[i%len(c.people)], l.id, nil)
 	if err != nil {
 		return err
 	}
 	defer d.close()
-	w, err := word(i)
+	w, err := sampleStroke(i)
 	if err != nil {
 		return err
 	}
-	for _, stream := range []string{protocol.InkStream(l.id, theItem, theDocument), protocol.PrivateStream(l.id)} {
+	for _, stream := range []string{protocol.InkStream(l.id, itemID, documentID), protocol.PrivateStream(l.id)} {
 		if _, err := d.do(stream, w); err != nil {
 			return err
 		}
 	}
-	if _, err := d.do(protocol.PrivateStream(l.id), meeting.ClearLayer{Item: theItem, Document: theDocument}); err != nil {
+	if _, err := d.do(protocol.PrivateStream(l.id), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 		return err
 	}
 	if i%30 == 0 {
-		if err := c.chair(ctx, l.id, meeting.ClearLayer{Item: theItem, Document: theDocument}); err != nil {
+		if err := c.doAsChair(ctx, l.id, meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 			return err
 		}
 	}
@@ -135,31 +134,31 @@ func (l *life) second(ctx context.Context, i int) error {
 	return nil
 }
 
-// vote has everybody vote once.
-func (l *life) vote(ctx context.Context) error {
+// vote runs one vote in which everybody casts a ballot.
+func (l *backgroundLoad) vote(ctx context.Context) error {
 	l.votes++
 	vote := meeting.VoteID(fmt.Sprint("v-", l.votes))
-	c := l.run.crowd
-	if err := c.chair(ctx, l.id, meeting.PrepareVote{Item: theItem, Vote: vote, Plan: plan(false)}, meeting.OpenVote{Item: theItem, Vote: vote}); err != nil {
+	c := l.run.room
+	if err := c.doAsChair(ctx, l.id, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
 		return err
 	}
-	err := together(len(c.people), func(i int) error {
+	err := forEachParallel(len(c.people), func(i int) error {
 		d, err := c.connect(ctx, c.people[i], nil)
 		if err != nil {
 			return err
 		}
 		defer d.close()
-		_, err = d.do(protocol.ItemStream(l.id, theItem), ballot(theItem, vote))
+		_, err = d.do(protocol.ItemStream(l.id, itemID), castFirstOption(itemID, vote))
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	return c.chair(ctx, l.id, meeting.CloseVote{Item: theItem, Vote: vote})
+	return c.doAsChair(ctx, l.id, meeting.CloseVote{Item: itemID, Vote: vote})
 }
 
-func keepCSV(name string, all []Sample) error {
-	f, err := os.Create(name) //nolint:gosec // where it was asked for
+func writeCSV(name string, all []Sample) error {
+	f, err := os.Create(name) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
@@ -172,7 +171,7 @@ func keepCSV(name string, all []Sample) error {
 	for _, s := range all {
 		var line []string
 		for _, c := range columns {
-			line = append(line, strconv.FormatFloat(c.of(s), 'f', 1, 64))
+			line = append(line, strconv.FormatFloat(c.value(s), 'f', 1, 64))
 		}
 		err = errors.Join(err, w.Write(line))
 	}

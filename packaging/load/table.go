@@ -9,16 +9,18 @@ import (
 	"time"
 )
 
-// Figure is something measured.
-type Figure struct {
+// Measurement is a value with its unit.
+type Measurement struct {
 	Value float64 `json:"value"`
 	Unit  string  `json:"unit"` // ms, KB, MB, or none
 }
 
-func millis(d time.Duration) Figure { return Figure{float64(d) / float64(time.Millisecond), "ms"} }
+func millis(d time.Duration) Measurement {
+	return Measurement{float64(d) / float64(time.Millisecond), "ms"}
+}
 
-// String gives three digits, or all before the comma.
-func (f Figure) String() string {
+// String formats the value with three significant digits, or with all integer digits.
+func (f Measurement) String() string {
 	digits := 0
 	if f.Value != 0 {
 		digits = max(0, 2-int(math.Floor(math.Log10(math.Abs(f.Value)))))
@@ -26,27 +28,26 @@ func (f Figure) String() string {
 	return strings.TrimSpace(fmt.Sprintf("%.*f %s", min(digits, 3), f.Value, f.Unit))
 }
 
-// Row is one work, beside a limit or another program that was measured in the
-// same run.
+// Row is one result, next to a target or to another program measured in the same run.
 type Row struct {
-	Work   string  `json:"work"`
-	Ours   Figure  `json:"ours"`
-	Beside string  `json:"beside"` // what the other figure is of
-	Other  Figure  `json:"other"`
-	Ratio  float64 `json:"ratio"`
-	Most   float64 `json:"most,omitempty"` // what the ratio is to be at most; 0: nothing is asked
+	Benchmark    string      `json:"work"`
+	Ours         Measurement `json:"ours"`
+	ComparedWith string      `json:"beside"` // describes Other
+	Other        Measurement `json:"other"`
+	Ratio        float64     `json:"ratio"`
+	MaxRatio     float64     `json:"most,omitempty"` // 0 means no target
 }
 
-// row compares two figures of one unit.
-func row(work string, ours Figure, beside string, other Figure, most float64) Row {
-	r := Row{Work: work, Ours: ours, Beside: beside, Other: other, Most: most}
+// newRow compares two measurements in the same unit.
+func newRow(work string, ours Measurement, beside string, other Measurement, limit float64) Row {
+	r := Row{Benchmark: work, Ours: ours, ComparedWith: beside, Other: other, MaxRatio: limit}
 	if other.Value > 0 {
 		r.Ratio = ours.Value / other.Value
 	}
 	return r
 }
 
-// Table is a whole run.
+// Table holds the results of a run.
 type Table struct {
 	At       time.Time         `json:"at"`
 	Commit   string            `json:"commit"`
@@ -56,15 +57,15 @@ type Table struct {
 	Missing  []string          `json:"missing,omitempty"` // what was not measured, and why
 }
 
-// Machine is where it was measured.
+// Machine describes the benchmark host.
 type Machine struct {
 	Processor string  `json:"processor"`
 	Cores     int     `json:"cores"`
 	System    string  `json:"system"`
-	Busy      float64 `json:"busy"` // cores that other programs took as the run began; below 0: not known
+	Busy      float64 `json:"busy"` // cores used by other programs at the start; negative if unknown
 }
 
-// writeJSON writes the table for programs.
+// writeJSON writes the table as indented JSON.
 func (t *Table) writeJSON(w io.Writer) error {
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
@@ -72,20 +73,20 @@ func (t *Table) writeJSON(w io.Writer) error {
 	return e.Encode(t)
 }
 
-// writeMarkdown writes it for people.
+// writeMarkdown writes the table as Markdown.
 func (t *Table) writeMarkdown(w io.Writer) error {
 	var b strings.Builder
 	b.WriteString("| Work | Ours | Beside it, in the same run | Ratio | Target |\n|---|---|---|---|---|\n")
 	for _, r := range t.Rows {
 		target := "–"
-		if r.Most > 0 {
-			target = fmt.Sprintf("at most %v: ", r.Most) + map[bool]string{true: "yes", false: "**no**"}[r.Ratio <= r.Most]
+		if r.MaxRatio > 0 {
+			target = fmt.Sprintf("at most %v: ", r.MaxRatio) + map[bool]string{true: "yes", false: "**no**"}[r.Ratio <= r.MaxRatio]
 		}
 		beside, ratio := "–", "–"
 		if r.Other.Value > 0 {
-			beside, ratio = fmt.Sprintf("%s: %v", r.Beside, r.Other), fmt.Sprintf("%.2f", r.Ratio)
+			beside, ratio = fmt.Sprintf("%s: %v", r.ComparedWith, r.Other), fmt.Sprintf("%.2f", r.Ratio)
 		}
-		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Work, r.Ours, beside, ratio, target)
+		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.Ours, beside, ratio, target)
 	}
 	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s", t.At.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
 	for _, name := range sortedKeys(t.Versions) {

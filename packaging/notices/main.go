@@ -1,11 +1,10 @@
-// Command notices writes the notices and licences of everything that the
-// handed out programs contain into one file, and fails where one is missing:
+// Command notices writes the copyright notices and licences of everything in the released programs to one file, and
+// fails if a licence is missing:
 //
 //	notices FILE
 //
-// It asks go list what is linked, for every system, and takes the texts from
-// the modules themselves. Fonts tell their own. What a module embeds without a
-// word on whose it is has its text in the folder texts.
+// It asks go list what is linked on each platform and reads the texts from the modules. Fonts provide their own.
+// Embedded binaries without a notice have one in the texts directory.
 package main
 
 import (
@@ -27,48 +26,48 @@ func main() {
 		fmt.Fprintln(os.Stderr, "notices FILE")
 		os.Exit(2)
 	}
-	if err := write(os.Args[1]); err != nil {
+	if err := writeFile(os.Args[1]); err != nil {
 		fmt.Fprintln(os.Stderr, "notices:", err)
 		os.Exit(1)
 	}
 }
 
-func write(file string) error {
-	linked, err := everything()
+func writeFile(file string) error {
+	linked, err := allLinkedPackages()
 	if err != nil {
 		return err
 	}
 	var out bytes.Buffer
-	if err := tell(&out, linked); err != nil {
+	if err := writeNotices(&out, linked); err != nil {
 		return err
 	}
-	return os.WriteFile(file, out.Bytes(), 0o644) //nolint:gosec // everybody may read it
+	return os.WriteFile(file, out.Bytes(), 0o644) //nolint:gosec // the file is public
 }
 
-// pkg is what go list tells of a package.
-type pkg struct {
+// listedPackage is a package as reported by go list.
+type listedPackage struct {
 	ImportPath string
 	Dir        string
 	Standard   bool
 	CgoFiles   []string
 	EmbedFiles []string
-	Module     *mod
+	Module     *listedModule
 }
 
-type mod struct {
+type listedModule struct {
 	Path, Version, Dir string
 	Main               bool
 }
 
-// everything is what the programs are made of, on every system they are built for.
-func everything() ([]pkg, error) {
+// allLinkedPackages returns the non-standard packages of all programs on all platforms.
+func allLinkedPackages() ([]listedPackage, error) {
 	seen := map[string]bool{}
-	var all []pkg
+	var all []listedPackage
 	for _, program := range []struct{ system, folder string }{
 		{"linux/amd64", "server"}, {"linux/arm64", "server"}, {"windows/amd64", "server"}, {"darwin/arm64", "server"},
 		{"js/wasm", "client"}, {runtime.GOOS + "/" + runtime.GOARCH, "client"},
 	} {
-		packages, err := linked(program.system, "phonghop/"+program.folder)
+		packages, err := listDeps(program.system, "phonghop/"+program.folder)
 		if err != nil {
 			return nil, err
 		}
@@ -79,14 +78,14 @@ func everything() ([]pkg, error) {
 			seen[p.ImportPath] = true
 		}
 	}
-	slices.SortFunc(all, func(a, b pkg) int { return strings.Compare(a.ImportPath, b.ImportPath) })
+	slices.SortFunc(all, func(a, b listedPackage) int { return strings.Compare(a.ImportPath, b.ImportPath) })
 	return all, nil
 }
 
-// linked lists what a program is made of on a system.
-func linked(system, program string) (all []pkg, err error) {
+// listDeps returns a program's dependencies for a GOOS/GOARCH pair.
+func listDeps(system, program string) (all []listedPackage, err error) {
 	goos, goarch, _ := strings.Cut(system, "/")
-	cmd := exec.CommandContext(context.Background(), "go", "list", "-deps", "-json=ImportPath,Dir,Standard,CgoFiles,EmbedFiles,Module", program) //nolint:gosec // ours
+	cmd := exec.CommandContext(context.Background(), "go", "list", "-deps", "-json=ImportPath,Dir,Standard,CgoFiles,EmbedFiles,Module", program) //nolint:gosec // fixed arguments
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1")
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
@@ -95,7 +94,7 @@ func linked(system, program string) (all []pkg, err error) {
 		return nil, fmt.Errorf("list %s for %s: %w\n%s", program, system, err, stderr.String())
 	}
 	for d := json.NewDecoder(bytes.NewReader(out)); ; {
-		var p pkg
+		var p listedPackage
 		if err := d.Decode(&p); errors.Is(err, io.EOF) {
 			return all, nil
 		} else if err != nil {

@@ -8,14 +8,14 @@ import (
 	"testing"
 )
 
-// What the programs contain is in the notices, down to what others have in theirs.
-func TestEveryPartHasItsNotice(t *testing.T) {
-	linked, err := everything()
+// The notices also cover code bundled inside dependencies.
+func TestEveryComponentHasNotice(t *testing.T) {
+	linked, err := allLinkedPackages()
 	if err != nil {
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	if err := tell(&out, linked); err != nil {
+	if err := writeNotices(&out, linked); err != nil {
 		t.Fatal(err)
 	}
 	for _, part := range []string{
@@ -39,12 +39,12 @@ func TestAMissingNoticeFails(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	p := pkg{ImportPath: "example.org/part", Dir: module}
-	p.Module = &mod{Path: "example.org/part", Version: "v1.2.3", Dir: module}
+	p := listedPackage{ImportPath: "example.org/part", Dir: module}
+	p.Module = &listedModule{Path: "example.org/part", Version: "v1.2.3", Dir: module}
 	check := func(want string) {
 		t.Helper()
 		var out bytes.Buffer
-		err := tell(&out, []pkg{p})
+		err := writeNotices(&out, []listedPackage{p})
 		if want == "" {
 			if err != nil || !strings.Contains(out.String(), "example.org/part v1.2.3\n\nAs you like.") {
 				t.Errorf("error %v, %s", err, out.String())

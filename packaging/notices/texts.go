@@ -18,77 +18,75 @@ import (
 	"golang.org/x/image/font/sfnt"
 )
 
-// texts are those of what comes without any, by the name of the embedded file.
+// texts holds the notices of embedded binaries that have none, by file name.
 //
 //go:embed texts
 var texts embed.FS
 
-// notice is a file that says whose something is, and what one may do with it;
-// licence is one that has to be there.
+// File names to collect (noticePattern), and those of which each component needs at least one (licencePattern).
 var (
-	notice  = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|copyright|patents|ofl)([-_.].*)?$`)
-	licence = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|ofl)([-_.].*)?$`)
+	noticePattern  = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|copyright|patents|ofl)([-_.].*)?$`)
+	licencePattern = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|ofl)([-_.].*)?$`)
 )
 
-// part is a piece of others' work and the texts that go with it.
-type part struct {
+// component is a third-party work with its notices.
+type component struct {
 	name  string
 	texts []string
 }
 
-// tell writes the texts of all that is linked, or says what has none.
-func tell(out io.Writer, linked []pkg) error {
-	own, err := golang()
-	parts, missing := []part{own}, []error{err}
-	folders, names := map[string][]string{}, []string{} // what of a module is used
+// writeNotices writes the notices of all linked packages, or returns an error that lists those without one.
+func writeNotices(out io.Writer, linked []listedPackage) error {
+	own, err := goComponent()
+	parts, missing := []component{own}, []error{err}
+	folders, names := map[string][]string{}, []string{} // by module: the directories in use
 	for _, p := range linked {
 		if p.Module == nil {
 			missing = append(missing, fmt.Errorf("%s belongs to no module", p.ImportPath))
 			continue
 		}
 		name := p.Module.Path + " " + p.Module.Version
-		if p.Module.Main { // what lies in a folder of ours by others has its licence there
+		if p.Module.Main { // third-party code in our module has its licence in its own directory
 			name = p.ImportPath
 		}
-		if own := within(p); len(own) > 0 {
+		if own := licenceDirs(p); len(own) > 0 {
 			if _, ok := folders[name]; !ok {
 				names = append(names, name)
 			}
 			folders[name] = append(folders[name], own...)
 		}
 		for _, file := range p.EmbedFiles {
-			more, err := embedded(filepath.Join(p.Dir, file))
+			more, err := embeddedComponents(filepath.Join(p.Dir, file))
 			missing = append(missing, err)
 			parts = append(parts, more...)
 		}
 	}
 	for _, name := range names {
-		p, err := read(name, folders[name])
+		p, err := readComponent(name, folders[name])
 		missing = append(missing, err)
 		parts = append(parts, p)
 	}
 	if err := errors.Join(missing...); err != nil {
 		return err
 	}
-	return list(out, parts)
+	return writeGrouped(out, parts)
 }
 
-// golang is the language's own library, which is in every program.
-func golang() (part, error) {
+// goComponent returns the Go standard library, which every program contains.
+func goComponent() (component, error) {
 	out, err := exec.CommandContext(context.Background(), "go", "env", "GOROOT", "GOVERSION").Output()
 	if err != nil {
-		return part{}, err
+		return component{}, err
 	}
 	root, version, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
-	return read("Go "+version, []string{root})
+	return readComponent("Go "+version, []string{root})
 }
 
-// within are the folders from a module's own down to one of its packages, and
-// those below it that have the C sources. Of our own there are only those that
-// have a licence of their own.
-func within(p pkg) []string {
+// licenceDirs returns the directories from the module root down to p, and the subdirectories with licensed C sources.
+// For our own module it returns p's directory only if that has its own licence.
+func licenceDirs(p listedPackage) []string {
 	if p.Module.Main {
-		if _, err := read("", []string{p.Dir}); err != nil || p.Dir == p.Module.Dir {
+		if _, err := readComponent("", []string{p.Dir}); err != nil || p.Dir == p.Module.Dir {
 			return nil
 		}
 		return []string{p.Dir}
@@ -98,7 +96,7 @@ func within(p pkg) []string {
 		out = append(out, at)
 	}
 	if len(p.CgoFiles) > 0 {
-		below, _ := filepath.Glob(filepath.Join(p.Dir, "*", "LICEN*")) // the pattern is right
+		below, _ := filepath.Glob(filepath.Join(p.Dir, "*", "LICEN*")) // the pattern is valid
 		for _, file := range below {
 			out = append(out, filepath.Dir(file))
 		}
@@ -106,9 +104,9 @@ func within(p pkg) []string {
 	return out
 }
 
-// read reads what the folders have to say of the whole.
-func read(name string, folders []string) (part, error) {
-	p, ok := part{name: name}, false
+// readComponent collects the notice files in the directories. It fails if none is a licence.
+func readComponent(name string, folders []string) (component, error) {
+	p, ok := component{name: name}, false
 	slices.Sort(folders)
 	for _, folder := range slices.Compact(folders) {
 		files, err := os.ReadDir(folder)
@@ -116,43 +114,42 @@ func read(name string, folders []string) (part, error) {
 			return p, err
 		}
 		for _, f := range files {
-			if f.IsDir() || !notice.MatchString(f.Name()) || filepath.Ext(f.Name()) == ".go" {
+			if f.IsDir() || !noticePattern.MatchString(f.Name()) || filepath.Ext(f.Name()) == ".go" {
 				continue
 			}
-			text, err := os.ReadFile(filepath.Join(folder, f.Name())) //nolint:gosec // of a module that is linked
+			text, err := os.ReadFile(filepath.Join(folder, f.Name())) //nolint:gosec // a file of a linked module
 			if err != nil {
 				return p, err
 			}
 			p.texts = append(p.texts, string(text))
-			ok = ok || licence.MatchString(f.Name())
+			ok = ok || licencePattern.MatchString(f.Name())
 		}
 	}
 	if !ok {
-		return p, fmt.Errorf("%s has no licence: look for its text, or do without it", name)
+		return p, fmt.Errorf("%s has no licence: add its text or remove the dependency", name)
 	}
 	return p, nil
 }
 
-// embedded is what a file that is put into the program as it is says of itself,
-// or what texts has of it.
-func embedded(file string) ([]part, error) {
+// embeddedComponents returns the notices of an embedded font or binary.
+func embeddedComponents(file string) ([]component, error) {
 	name := filepath.Base(file)
 	switch strings.ToLower(filepath.Ext(name)) {
 	case ".ttf", ".otf":
-		return font(file)
+		return fontComponents(file)
 	case ".wasm", ".so", ".dll", ".dylib", ".a", ".exe":
 		text, err := texts.ReadFile(path.Join("texts", strings.TrimSuffix(name, filepath.Ext(name))+".txt"))
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("%s has no notice: packaging/notices/texts is to have one", file)
+			return nil, fmt.Errorf("%s has no notice: add one to packaging/notices/texts", file)
 		}
-		return []part{{name: name, texts: []string{string(text)}}}, err
+		return []component{{name: name, texts: []string{string(text)}}}, err
 	}
-	return nil, nil // text and pictures are under the module's own
+	return nil, nil // text and images fall under the module's licence
 }
 
-// font is what a font tells of itself, with the licence that lies beside it.
-func font(file string) ([]part, error) {
-	data, err := os.ReadFile(file) //nolint:gosec // of a module that is linked
+// fontComponents returns the notices in a font's name table and the licence files next to it.
+func fontComponents(file string) ([]component, error) {
+	data, err := os.ReadFile(file) //nolint:gosec // a file of a linked module
 	if err != nil {
 		return nil, err
 	}
@@ -166,15 +163,15 @@ func font(file string) ([]part, error) {
 			words = append(words, s)
 		}
 	}
-	beside, err := read(filepath.Base(file), []string{filepath.Dir(file)})
+	beside, err := readComponent(filepath.Base(file), []string{filepath.Dir(file)})
 	if own, _ := f.Name(nil, sfnt.NameIDLicense); err != nil && own == "" {
 		return nil, err
 	}
-	return []part{{name: "The font " + filepath.Base(file), texts: append([]string{strings.Join(words, "\n")}, beside.texts...)}}, nil
+	return []component{{name: "The font " + filepath.Base(file), texts: append([]string{strings.Join(words, "\n")}, beside.texts...)}}, nil
 }
 
-// list writes every text once, below the names of all that it goes with.
-func list(out io.Writer, parts []part) error {
+// writeGrouped writes each distinct text once, under the names of all components that use it.
+func writeGrouped(out io.Writer, parts []component) error {
 	var order []string
 	of := map[string][]string{}
 	for _, p := range parts {

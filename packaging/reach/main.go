@@ -1,5 +1,5 @@
-// Command reach asks for a web address and says by its exit code whether it
-// answers within a few seconds: not every machine has curl or wget.
+// Command httpprobe requests a URL and exits with 0 if it answers 200 OK within a few seconds. It exists because not
+// every machine has curl or wget.
 package main
 
 import (
@@ -10,22 +10,21 @@ import (
 	"time"
 )
 
-// within is how long an answer may take.
-const within = 4 * time.Second
+const requestTimeout = 4 * time.Second
 
 func main() {
 	if len(os.Args) != 2 {
 		fmt.Fprintln(os.Stderr, "usage: reach URL")
 		os.Exit(2)
 	}
-	if err := reach(os.Args[1]); err != nil {
+	if err := probe(os.Args[1]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func reach(url string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), within)
+func probe(url string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
@@ -37,7 +36,7 @@ func reach(url string) error {
 	}
 	defer func() { _ = res.Body.Close() }()
 	if res.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s answers %s", url, res.Status)
+		return fmt.Errorf("%s returned %s", url, res.Status)
 	}
 	return nil
 }

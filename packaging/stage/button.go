@@ -2,34 +2,31 @@ package stage
 
 import "image"
 
-// A button that is the next thing to do is a filled area in a strong colour,
-// whatever the theme: at least so wide and so high, in pixels.
+// A primary button is a filled area in a saturated colour, in every theme. These are its minimum dimensions in pixels.
 const (
-	buttonWidth  = 150
-	buttonHeight = 12 // rows without a letter in them
-	strong       = 60 // least distance of the colour's parts, of 255
+	minButtonWidth  = 150
+	minButtonHeight = 12 // rows that contain no text
+	minSaturation   = 60 // minimum spread between the RGB channels, out of 255
 )
 
-// stretch is pixels of one colour side by side in a row.
-type stretch struct {
+// pixelRun is a horizontal run of pixels of one colour.
+type pixelRun struct {
 	colour   [3]byte
 	from, to int
 }
 
-// area is rows of the same stretch, not all of them side by side: a button's
-// label lies between.
+// area counts the rows with the same run. They need not be adjacent, because a button's label interrupts them.
 type area struct {
 	rows        int
 	first, last int
 }
 
-// BigButton finds the largest filled area in a strong colour, and the middle
-// of it.
-func BigButton(img *image.RGBA) (at image.Point, ok bool) {
-	areas := map[stretch]*area{}
+// FindPrimaryButton returns the centre of the largest filled area in a saturated colour.
+func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
+	areas := map[pixelRun]*area{}
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
-		for _, r := range runs(img, y) {
+		for _, r := range saturatedRuns(img, y) {
 			a := areas[r]
 			if a == nil || y-a.last > 80 {
 				a = &area{first: y}
@@ -39,7 +36,7 @@ func BigButton(img *image.RGBA) (at image.Point, ok bool) {
 			a.last = y
 		}
 	}
-	most := buttonHeight - 1
+	most := minButtonHeight - 1
 	for r, a := range areas {
 		if a.rows > most {
 			most, ok = a.rows, true
@@ -49,17 +46,17 @@ func BigButton(img *image.RGBA) (at image.Point, ok bool) {
 	return at, ok
 }
 
-// runs lists the wide stretches of a strong colour in a row.
-func runs(img *image.RGBA, y int) []stretch {
-	var all []stretch
+// saturatedRuns returns the runs of a saturated colour in row y that are wide enough for a button.
+func saturatedRuns(img *image.RGBA, y int) []pixelRun {
+	var all []pixelRun
 	b := img.Bounds()
 	for x := b.Min.X; x < b.Max.X; {
-		r := stretch{colour: colourAt(img, x, y), from: x}
+		r := pixelRun{colour: colourAt(img, x, y), from: x}
 		for x < b.Max.X && colourAt(img, x, y) == r.colour {
 			x++
 		}
 		r.to = x
-		if r.to-r.from >= buttonWidth && isStrong(r.colour) {
+		if r.to-r.from >= minButtonWidth && isSaturated(r.colour) {
 			all = append(all, r)
 		}
 	}
@@ -71,6 +68,6 @@ func colourAt(img *image.RGBA, x, y int) [3]byte {
 	return [3]byte{img.Pix[p], img.Pix[p+1], img.Pix[p+2]}
 }
 
-func isStrong(c [3]byte) bool {
-	return int(max(c[0], c[1], c[2]))-int(min(c[0], c[1], c[2])) >= strong
+func isSaturated(c [3]byte) bool {
+	return int(max(c[0], c[1], c[2]))-int(min(c[0], c[1], c[2])) >= minSaturation
 }

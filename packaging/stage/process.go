@@ -14,33 +14,33 @@ import (
 	"time"
 )
 
-// endWithin is how long a process may take to end by itself.
-const endWithin = 20 * time.Second
+// stopTimeout is how long a process may take to exit after an interrupt.
+const stopTimeout = 20 * time.Second
 
-// Process is a program that was started, and its end.
+// Process is a child process.
 type Process struct {
 	Name string
-	Log  string        // file of all it printed
-	Done chan struct{} // closed when it has ended
-	Err  error         // how; to be read after Done
+	Log  string        // path of the file with its output
+	Done chan struct{} // closed when it has exited
+	Err  error         // exit error; read it only after Done
 
 	cmd    *exec.Cmd
 	killed bool // by Kill
 }
 
-// command runs one of the programs, or of the tools of the screen.
+// command returns a command for a project binary or an X11 tool.
 func command(ctx context.Context, path string, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, path, args...) //nolint:gosec // a fixed set of programs
 }
 
-// Start starts a program whose output goes to a file.
-func (h *House) Start(name, path string, args, env []string) (*Process, error) {
+// Start starts a program and writes its output to a log file.
+func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
 	p := &Process{Name: name, Log: filepath.Join(h.Dir, name+".log"), Done: make(chan struct{})}
 	out, err := os.Create(p.Log)
 	if err != nil {
 		return nil, err
 	}
-	// It is ended by end, in its turn, not by a context.
+	// StopAll stops processes in order, so no context may cancel this one.
 	p.cmd = command(context.Background(), path, args...)
 	p.cmd.Env, p.cmd.Stdout, p.cmd.Stderr = env, out, out
 	err = p.cmd.Start()
@@ -55,8 +55,8 @@ func (h *House) Start(name, path string, args, env []string) (*Process, error) {
 	return p, nil
 }
 
-// Ended finds a process that is no longer there, and was not killed on purpose.
-func (h *House) Ended() *Process {
+// FirstExited returns a process that exited without being killed on purpose, or nil.
+func (h *Env) FirstExited() *Process {
 	for _, p := range h.started {
 		if p.killed {
 			continue
@@ -73,14 +73,14 @@ func (h *House) Ended() *Process {
 	return nil
 }
 
-// stuck asks every program for where it stands, and gives the ends of what
-// they printed.
-func (h *House) stuck() string {
-	if !h.Trace {
+// dumpGoroutines sends SIGQUIT to all processes and returns the ends of their logs. It does nothing unless
+// DumpOnTimeout is set.
+func (h *Env) dumpGoroutines() string {
+	if !h.DumpOnTimeout {
 		return ""
 	}
 	for _, p := range h.started {
-		_ = p.cmd.Process.Signal(syscall.SIGQUIT) // a Go program prints its goroutines, and ends
+		_ = p.cmd.Process.Signal(syscall.SIGQUIT) // a Go program prints its goroutines and exits
 	}
 	var b strings.Builder
 	b.WriteByte('\n')
@@ -89,47 +89,47 @@ func (h *House) stuck() string {
 		case <-p.Done:
 		case <-time.After(2 * time.Second):
 		}
-		fmt.Fprintf(&b, "  %s:\n%s\n", p.Name, p.Tail())
+		fmt.Fprintf(&b, "  %s:\n%s\n", p.Name, p.LogTail())
 	}
 	return b.String()
 }
 
-// Crashed lists the programs that broke down, also while they were ending.
-func (h *House) Crashed() (out []*Process) {
-	const broken = 2 // the status of a Go program that panics
+// Crashed returns the processes that panicked, including during shutdown.
+func (h *Env) Crashed() (out []*Process) {
+	const panicStatus = 2 // exit status of a Go panic
 	for _, p := range h.started {
 		var exit *exec.ExitError
-		if !p.killed && errors.As(p.Err, &exit) && exit.ExitCode() == broken {
+		if !p.killed && errors.As(p.Err, &exit) && exit.ExitCode() == panicStatus {
 			out = append(out, p)
 		}
 	}
 	return out
 }
 
-// End ends what was started, the last one first.
-func (h *House) End() {
+// StopAll stops all processes, in reverse order of starting.
+func (h *Env) StopAll() {
 	for _, p := range slices.Backward(h.started) {
-		p.End()
+		p.Stop()
 	}
 }
 
-// ID is the system's number of the process.
-func (p *Process) ID() int { return p.cmd.Process.Pid }
+// PID returns the process ID.
+func (p *Process) PID() int { return p.cmd.Process.Pid }
 
-// End asks the process to end, and insists where it does not.
-func (p *Process) End() {
+// Stop interrupts the process, and kills it if it has not exited after stopTimeout.
+func (p *Process) Stop() {
 	_ = p.cmd.Process.Signal(os.Interrupt)
 	select {
 	case <-p.Done:
 		return
-	case <-time.After(endWithin):
+	case <-time.After(stopTimeout):
 	}
 	_ = p.cmd.Process.Kill()
 	<-p.Done
 }
 
-// Tail is the end of what the process printed.
-func (p *Process) Tail() string {
+// LogTail returns the last 16 KiB of the process's output, indented.
+func (p *Process) LogTail() string {
 	const most = 16 << 10
 	f, err := os.Open(p.Log)
 	if err != nil {
@@ -143,7 +143,7 @@ func (p *Process) Tail() string {
 	return "    " + strings.ReplaceAll(strings.TrimSpace(string(text)), "\n", "\n    ")
 }
 
-// Kill ends the process as a power cut does, and waits until it is gone.
+// Kill kills the process, as a power cut would, and waits for the exit.
 func (p *Process) Kill() {
 	p.killed = true
 	_ = p.cmd.Process.Kill()

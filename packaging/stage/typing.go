@@ -12,17 +12,17 @@ import (
 	"strings"
 )
 
-// Keyboard is an input method in which Vietnamese is typed by the rules of Telex.
-type Keyboard string
+// InputMethod is an input method for typing Vietnamese with Telex.
+type InputMethod string
 
 // The input methods of Linux desktops.
 const (
-	IBus  Keyboard = "ibus"
-	Fcitx Keyboard = "fcitx"
+	IBus  InputMethod = "ibus"
+	Fcitx InputMethod = "fcitx"
 )
 
-// Keyboards fails where this machine lacks what input methods need.
-func Keyboards() error {
+// CheckInputMethodTools returns an error that names a missing program needed for input methods.
+func CheckInputMethodTools() error {
 	for _, tool := range []string{"dbus-daemon", "xprop", "ibus-daemon", "fcitx5"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			return fmt.Errorf("%s is missing: packaging/debian-packages.sh typing installs it", tool)
@@ -31,8 +31,8 @@ func Keyboards() error {
 	return nil
 }
 
-// ownBus is a session of its own on which nothing is started by itself.
-const ownBus = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN" "http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
+// dbusConfig configures a private session bus without service activation.
+const dbusConfig = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN" "http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
 <busconfig>
   <type>session</type>
   <listen>unix:path=%s</listen>
@@ -41,8 +41,8 @@ const ownBus = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Config
 </busconfig>
 `
 
-// unikeyAlone has fcitx5 begin with UniKey.
-const unikeyAlone = `[Groups/0]
+// fcitxProfile makes UniKey the default of fcitx5.
+const fcitxProfile = `[Groups/0]
 Name=Default
 Default Layout=us
 DefaultIM=unikey
@@ -54,11 +54,11 @@ Name=unikey
 0=Default
 `
 
-// typeWith starts an input method on a screen, with settings of its own, and returns the environment of programs that use it. It
-// must be there before them.
-func (h *House) typeWith(ctx context.Context, sc *Screen, k Keyboard) ([]string, error) {
+// startInputMethod starts an input method with private settings on a screen, and returns the environment for programs
+// that use it. Call it before starting them.
+func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) ([]string, error) {
 	client := append(sc.Env(), "XMODIFIERS=@im="+string(k), "LC_ALL=C.UTF-8")
-	env, err := h.desktop(ctx, sc.Seat.Name, client)
+	env, err := h.startSessionBus(ctx, sc.Spec.Name, client)
 	if err != nil {
 		return nil, err
 	}
@@ -66,32 +66,33 @@ func (h *House) typeWith(ctx context.Context, sc *Screen, k Keyboard) ([]string,
 	if k == Fcitx {
 		program, args = "fcitx5", []string{"--disable=wayland,waylandim,notifications,notificationitem,kimpanel"}
 	}
-	if _, err := h.Start("keyboard of "+sc.Seat.Name, program, args, env); err != nil {
+	if _, err := h.Start("keyboard of "+sc.Spec.Name, program, args, env); err != nil {
 		return nil, err
 	}
-	said := func(ctx context.Context, program string, args ...string) string {
+	output := func(ctx context.Context, program string, args ...string) string {
 		cmd := command(ctx, program, args...)
 		cmd.Env = env
-		out, _ := cmd.Output() // it is asked again
+		out, _ := cmd.Output() // the caller polls
 		return strings.TrimSpace(string(out))
 	}
-	return client, h.Until(ctx, string(k)+" takes keys", func(ctx context.Context) (bool, error) {
-		if !strings.Contains(said(ctx, "xprop", "-root", "XIM_SERVERS"), "@server="+string(k)) {
+	return client, h.WaitFor(ctx, string(k)+" takes keys", func(ctx context.Context) (bool, error) {
+		if !strings.Contains(output(ctx, "xprop", "-root", "XIM_SERVERS"), "@server="+string(k)) {
 			return false, nil
 		}
 		if k == Fcitx {
 			return true, nil
 		}
-		said(ctx, "ibus", "engine", "Unikey")
-		return said(ctx, "ibus", "engine") == "Unikey", nil
+		output(ctx, "ibus", "engine", "Unikey")
+		return output(ctx, "ibus", "engine") == "Unikey", nil
 	})
 }
 
-// desktop starts the bus on which the parts of an input method meet, with a home of their own, and adds both to an environment.
-func (h *House) desktop(ctx context.Context, seat string, env []string) ([]string, error) {
+// startSessionBus creates a private home directory and starts a D-Bus session for the input method. It returns env
+// with both added.
+func (h *Env) startSessionBus(ctx context.Context, seat string, env []string) ([]string, error) {
 	home := filepath.Join(h.Dir, seat+".home")
 	bus := filepath.Join(home, "bus")
-	for name, text := range map[string]string{"bus.conf": fmt.Sprintf(ownBus, bus), "fcitx5/profile": unikeyAlone} {
+	for name, text := range map[string]string{"bus.conf": fmt.Sprintf(dbusConfig, bus), "fcitx5/profile": fcitxProfile} {
 		file := filepath.Join(home, name)
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(text), 0o600)); err != nil {
 			return nil, err
@@ -102,7 +103,7 @@ func (h *House) desktop(ctx context.Context, seat string, env []string) ([]strin
 	if _, err := h.Start("bus of "+seat, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env); err != nil {
 		return nil, err
 	}
-	return env, h.Until(ctx, "the bus is there", func(context.Context) (bool, error) {
+	return env, h.WaitFor(ctx, "the bus is there", func(context.Context) (bool, error) {
 		_, err := os.Stat(bus)
 		if errors.Is(err, fs.ErrNotExist) {
 			return false, nil

@@ -17,74 +17,73 @@ import (
 	"time"
 )
 
-// Window is a client on a screen of its own, which tells what is to be seen in
-// it (a client built with the tag "sight"), and is driven by real keys and a
-// real pointer.
+// Window is a client on its own virtual screen, driven by real key and pointer events. The client must be built with
+// the tag "sight", so that it reports its visible elements.
 type Window struct {
 	*Screen
 	Client *Process
 
-	house *House
-	sight string
-	env   []string
+	testEnv       *Env
+	inspectSocket string
+	env           []string
 }
 
-// Thing is something that can be seen in a window. Places are in pixels.
-type Thing struct {
-	Kind       string // the widget's type; "line" for a line of words
-	Text       string // its words
+// Element is a visible widget or line of text. Coordinates are in pixels.
+type Element struct {
+	Kind       string // the widget's type, or "line" for a line of text
+	Text       string // its visible text
 	X, Y, W, H int
-	Held       bool // it, or something in it, has the keyboard
+	Held       bool // it or a descendant has the keyboard focus
 }
 
-// Middle is where a finger would press it.
-func (t Thing) Middle() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
+// Centre returns the point to click.
+func (t Element) Centre() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
 
-// OpenWindow starts a client on a new screen. Without args it is signed in as
-// the person of the seat; with args it is started with these alone.
-func (h *House) OpenWindow(ctx context.Context, s Seat, args ...string) (*Window, error) {
+// OpenWindow starts a client on a new screen and waits until it shows something. Without args it is signed in as the
+// user of s; otherwise it gets only args.
+func (h *Env) OpenWindow(ctx context.Context, s WindowSpec, args ...string) (*Window, error) {
 	sc, err := h.NewScreen(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	w := &Window{Screen: sc, house: h, sight: filepath.Join(h.Dir, s.Name+".sight")}
-	// Each device has settings of its own.
+	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, s.Name+".sight")}
+	// Each client has its own settings.
 	env := sc.Env()
-	if s.Keyboard != "" {
-		if env, err = h.typeWith(ctx, sc, s.Keyboard); err != nil {
+	if s.InputMethod != "" {
+		if env, err = h.startInputMethod(ctx, sc, s.InputMethod); err != nil {
 			return nil, err
 		}
 	}
-	w.env = append(env, "PHONGHOP_SIGHT="+w.sight, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, s.Name+".config"))
+	w.env = append(env, "PHONGHOP_SIGHT="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, s.Name+".config"))
 	if args == nil {
-		w.Client, err = h.Open(s, w.env)
+		w.Client, err = h.StartClient(s, w.env)
 	} else {
-		w.Client, err = h.Start(s.Name, filepath.Join(h.Programs, "phonghop"), args, w.env)
+		w.Client, err = h.Start(s.Name, filepath.Join(h.BinDir, "phonghop"), args, w.env)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return w, h.Until(ctx, s.Name+" shows something", func(ctx context.Context) (bool, error) {
-		things, err := w.See(ctx)
-		return err == nil && len(things) > 0, nil
+	return w, h.WaitFor(ctx, s.Name+" shows something", func(ctx context.Context) (bool, error) {
+		elements, err := w.Elements(ctx)
+		return err == nil && len(elements) > 0, nil
 	})
 }
 
-// Restart starts a client that has ended once more on the same screen, with
-// these arguments alone, and does not wait for it.
+// Restart starts an exited client again on the same screen, with only these arguments. It does not wait until the
+// client is ready.
 func (w *Window) Restart(args ...string) (err error) {
-	// Who was killed has left its socket behind.
-	if err := os.Remove(w.sight); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	// A killed client leaves its socket behind.
+	if err := os.Remove(w.inspectSocket); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	w.Client, err = w.house.Start(w.Seat.Name, filepath.Join(w.house.Programs, "phonghop"), args, w.env)
+	w.Client, err = w.testEnv.Start(w.Spec.Name, filepath.Join(w.testEnv.BinDir, "phonghop"), args, w.env)
 	return err
 }
 
-// See lists what is to be seen now.
-func (w *Window) See(ctx context.Context) ([]Thing, error) {
+// Elements returns the elements that are visible now.
+func (w *Window) Elements(ctx context.Context) ([]Element, error) {
 	var d net.Dialer
-	c, err := d.DialContext(ctx, "unix", w.sight)
+	c, err := d.DialContext(ctx, "unix", w.inspectSocket)
 	if err != nil {
 		return nil, err
 	}
@@ -94,64 +93,63 @@ func (w *Window) See(ctx context.Context) ([]Thing, error) {
 	if err != nil {
 		return nil, err
 	}
-	var things []Thing
-	if err := json.Unmarshal(text, &things); err != nil {
+	var elements []Element
+	if err := json.Unmarshal(text, &elements); err != nil {
 		return nil, err
 	}
-	return things, nil
+	return elements, nil
 }
 
-// Find waits until something with the words has come to rest, and returns it.
-// Something with just these words goes before something with more; of several
-// the smallest. A kind, if it is given, must be the thing's.
-func (w *Window) Find(ctx context.Context, words string, kind ...string) (Thing, error) {
-	var last Thing
-	err := w.house.Until(ctx, fmt.Sprintf("%s shows %q", w.Seat.Name, words), func(ctx context.Context) (bool, error) {
-		things, err := w.See(ctx)
+// Find waits until an element that contains the text has stopped moving, and returns it. It prefers the shortest text,
+// then the smallest element. If kinds are given, the element must be of one of them.
+func (w *Window) Find(ctx context.Context, words string, kind ...string) (Element, error) {
+	var last Element
+	err := w.testEnv.WaitFor(ctx, fmt.Sprintf("%s shows %q", w.Spec.Name, words), func(ctx context.Context) (bool, error) {
+		elements, err := w.Elements(ctx)
 		if err != nil {
-			return false, nil //nolint:nilerr // a busy window is asked again
+			return false, nil //nolint:nilerr // the window is busy: poll again
 		}
-		t, ok := best(things, words, kind)
-		rest := ok && t == last
+		t, ok := bestMatch(elements, words, kind)
+		stable := ok && t == last
 		last = t
-		return rest, nil
+		return stable, nil
 	})
 	if err != nil {
-		return last, errors.Join(err, w.Tell(ctx))
+		return last, errors.Join(err, w.VisibleTextError(ctx))
 	}
 	return last, nil
 }
 
-// Shows reports whether something with the words can be seen now.
+// Shows reports whether an element that contains the text is visible now.
 func (w *Window) Shows(ctx context.Context, words string) bool {
-	things, err := w.See(ctx)
-	_, ok := best(things, words, nil)
+	elements, err := w.Elements(ctx)
+	_, ok := bestMatch(elements, words, nil)
 	return err == nil && ok
 }
 
-// Gone waits until nothing with the words can be seen.
-func (w *Window) Gone(ctx context.Context, words string) error {
-	return w.house.Until(ctx, fmt.Sprintf("%s no longer shows %q", w.Seat.Name, words), func(ctx context.Context) (bool, error) {
-		things, err := w.See(ctx)
+// WaitGone waits until no visible element contains the text.
+func (w *Window) WaitGone(ctx context.Context, words string) error {
+	return w.testEnv.WaitFor(ctx, fmt.Sprintf("%s no longer shows %q", w.Spec.Name, words), func(ctx context.Context) (bool, error) {
+		elements, err := w.Elements(ctx)
 		if err != nil {
-			return false, nil //nolint:nilerr // a busy window is asked again
+			return false, nil //nolint:nilerr // the window is busy: poll again
 		}
-		_, ok := best(things, words, nil)
+		_, ok := bestMatch(elements, words, nil)
 		return !ok, nil
 	})
 }
 
-func best(things []Thing, words string, kind []string) (Thing, bool) {
-	var found []Thing
-	for _, t := range things {
+func bestMatch(elements []Element, words string, kind []string) (Element, bool) {
+	var found []Element
+	for _, t := range elements {
 		if strings.Contains(t.Text, words) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
 			found = append(found, t)
 		}
 	}
 	if len(found) == 0 {
-		return Thing{}, false
+		return Element{}, false
 	}
-	return slices.MinFunc(found, func(a, b Thing) int {
+	return slices.MinFunc(found, func(a, b Element) int {
 		if n := len(a.Text) - len(b.Text); n != 0 {
 			return n
 		}
@@ -159,15 +157,15 @@ func best(things []Thing, words string, kind []string) (Thing, bool) {
 	}), true
 }
 
-// Tell is an error that says what can be seen, for whoever looks for what is not there.
-func (w *Window) Tell(ctx context.Context) error {
-	things, err := w.See(context.WithoutCancel(ctx))
+// VisibleTextError returns an error that lists the visible text, to explain a failed search.
+func (w *Window) VisibleTextError(ctx context.Context) error {
+	elements, err := w.Elements(context.WithoutCancel(ctx))
 	if err != nil {
 		return err
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s shows:", w.Seat.Name)
-	for _, t := range things {
+	fmt.Fprintf(&b, "%s shows:", w.Spec.Name)
+	for _, t := range elements {
 		if t.Kind == "line" {
 			fmt.Fprintf(&b, "\n  %s", t.Text)
 		}
@@ -175,51 +173,51 @@ func (w *Window) Tell(ctx context.Context) error {
 	return errors.New(b.String())
 }
 
-// Tap presses something with the words.
+// Tap finds an element by its text, like Find, and clicks it.
 func (w *Window) Tap(ctx context.Context, words string, kind ...string) error {
 	t, err := w.Find(ctx, words, kind...)
 	if err != nil {
 		return err
 	}
-	return w.Press(ctx, t.Middle())
+	return w.Click(ctx, t.Centre())
 }
 
-// Key presses keys by their X11 names, e.g. "Right" or "ctrl+z".
-func (w *Window) Key(ctx context.Context, names ...string) error {
-	return w.do(ctx, append([]string{"key", "--delay", "60"}, names...)...)
+// PressKeys presses keys by their X11 names, e.g. "Right" or "ctrl+z".
+func (w *Window) PressKeys(ctx context.Context, names ...string) error {
+	return w.xdotool(ctx, append([]string{"key", "--delay", "60"}, names...)...)
 }
 
-// Reach leads the keyboard by the Tab key to something with the words, and returns how many presses that took. There is a bound:
-// what so many stops away cannot be reached by hand is not reached by the keyboard.
-func (w *Window) Reach(ctx context.Context, words string) (presses int, err error) {
+// TabTo presses Tab until an element that contains the text has the focus, and returns the number of presses. It gives
+// up after 80, more than a user would try.
+func (w *Window) TabTo(ctx context.Context, words string) (presses int, err error) {
 	const most = 80
 	for ; presses <= most; presses++ {
-		before, err := w.keyboard(ctx)
+		before, err := w.focused(ctx)
 		if err != nil {
 			return presses, err
 		}
 		if strings.Contains(before.Text, words) {
 			return presses, nil
 		}
-		if err := w.Key(ctx, "Tab"); err != nil {
+		if err := w.PressKeys(ctx, "Tab"); err != nil {
 			return presses, err
 		}
-		for range 40 { // until it is somewhere else
-			now, err := w.keyboard(ctx)
+		for range 40 { // wait for the focus to move
+			now, err := w.focused(ctx)
 			if err == nil && now != before {
 				break
 			}
 			time.Sleep(25 * time.Millisecond)
 		}
 	}
-	return presses, errors.Join(fmt.Errorf("%s: the keyboard does not come to %q", w.Seat.Name, words), w.Tell(ctx))
+	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, words), w.VisibleTextError(ctx))
 }
 
-// keyboard is the smallest thing with words that has the keyboard, nothing where nothing has it.
-func (w *Window) keyboard(ctx context.Context) (Thing, error) {
-	things, err := w.See(ctx)
-	var at Thing
-	for _, t := range things {
+// focused returns the smallest focused element with text, or the zero value.
+func (w *Window) focused(ctx context.Context) (Element, error) {
+	elements, err := w.Elements(ctx)
+	var at Element
+	for _, t := range elements {
 		if t.Held && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
 			at = t
 		}
@@ -227,8 +225,8 @@ func (w *Window) keyboard(ctx context.Context) (Thing, error) {
 	return at, err
 }
 
-// Type types a text of letters that every keyboard has: others would need a
-// key of their own for a moment, and a busy window misses the moment.
+// Type types text, which must use only characters of the basic keyboard layout. Others need a temporary key mapping,
+// which a busy window can miss.
 func (w *Window) Type(ctx context.Context, text string) error {
 	for text != "" {
 		plain := strings.IndexFunc(text, isCapital)
@@ -236,7 +234,7 @@ func (w *Window) Type(ctx context.Context, text string) error {
 			plain = len(text)
 		}
 		if plain > 0 {
-			if err := w.do(ctx, "type", "--delay", "60", text[:plain]); err != nil {
+			if err := w.xdotool(ctx, "type", "--delay", "60", text[:plain]); err != nil {
 				return err
 			}
 		}
@@ -244,7 +242,7 @@ func (w *Window) Type(ctx context.Context, text string) error {
 			break
 		}
 		letter := strings.ToLower(text[:1])
-		if err := w.do(ctx, "keydown", "Shift_L", "sleep", "0.06", "key", letter, "sleep", "0.06", "keyup", "Shift_L", "sleep", "0.06"); err != nil {
+		if err := w.xdotool(ctx, "keydown", "Shift_L", "sleep", "0.06", "key", letter, "sleep", "0.06", "keyup", "Shift_L", "sleep", "0.06"); err != nil {
 			return err
 		}
 		text = text[1:]
@@ -252,11 +250,11 @@ func (w *Window) Type(ctx context.Context, text string) error {
 	return nil
 }
 
-// isCapital tells which letters are typed with Shift held for a while, as a hand does: fcitx5 looks whether it is held when a window
-// hands the key on, which may be busy drawing, and not when it was pressed.
+// isCapital reports whether r is typed with Shift held down for a while. fcitx5 checks Shift when the window forwards
+// the key, which may be long after the press.
 func isCapital(r rune) bool { return r >= 'A' && r <= 'Z' }
 
-// Drag moves the pressed pointer along a line, in steps as a hand does.
+// Drag drags the pointer through the points in small steps.
 func (w *Window) Drag(ctx context.Context, along ...image.Point) error {
 	args := []string{"mousemove", strconv.Itoa(along[0].X), strconv.Itoa(along[0].Y), "mousedown", "1"}
 	for i := 1; i < len(along); i++ {
@@ -267,5 +265,5 @@ func (w *Window) Drag(ctx context.Context, along ...image.Point) error {
 			args = append(args, "mousemove", strconv.Itoa(p.X), strconv.Itoa(p.Y), "sleep", "0.02")
 		}
 	}
-	return w.do(ctx, append(args, "mouseup", "1")...)
+	return w.xdotool(ctx, append(args, "mouseup", "1")...)
 }

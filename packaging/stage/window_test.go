@@ -2,10 +2,8 @@ package stage
 
 import "testing"
 
-// Who looks for words means the thing that says just these, the smallest of
-// several, and of the kind that was asked for.
-func TestBest(t *testing.T) {
-	things := []Thing{
+func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
+	elements := []Element{
 		{Kind: "widget.Card", Text: "Close the meeting now", W: 400, H: 80},
 		{Kind: "widget.Button", Text: "Close the meeting", W: 200, H: 48},
 		{Kind: "line", Text: "Close the meeting", W: 120, H: 20},
@@ -23,12 +21,12 @@ func TestBest(t *testing.T) {
 		{"Cancel", []string{"widget.Button"}, -1},
 		{"Open", nil, -1},
 	} {
-		got, ok := best(things, c.words, c.kind)
-		if ok != (c.want >= 0) || ok && got != things[c.want] {
+		got, ok := bestMatch(elements, c.words, c.kind)
+		if ok != (c.want >= 0) || ok && got != elements[c.want] {
 			t.Errorf("%q %q: %+v, %t", c.words, c.kind, got, ok)
 		}
 	}
-	if at := things[1].Middle(); at.X != 100 || at.Y != 24 {
+	if at := elements[1].Centre(); at.X != 100 || at.Y != 24 {
 		t.Errorf("the middle is %v", at)
 	}
 }

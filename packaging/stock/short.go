@@ -14,36 +14,37 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// firstPages is how many pages are left of the first paper; of the others it is one.
-const firstPages = 14
+// firstDocumentPages is the number of pages kept of the first document. The others keep one.
+const firstDocumentPages = 14
 
-// shorten has the secretary take all documents out of the meeting that waits, and put back the beginnings of the first item's.
-func shorten(ctx context.Context, h *stage.House) error {
-	secretary, err := h.Who(stage.Seat{Role: "secretary"})
+// shortenDocuments removes all documents from the published meeting, as the secretary, and attaches shortened copies
+// of the first item's documents.
+func shortenDocuments(ctx context.Context, h *stage.Env) error {
+	secretary, err := h.PersonFor(stage.WindowSpec{Role: "secretary"})
 	if err != nil {
 		return err
 	}
-	r := h.Room
+	r := h.API
 	if err := r.SignIn(ctx, secretary); err != nil {
 		return err
 	}
-	id, err := r.Ready(ctx)
+	id, err := r.PublishedMeeting(ctx)
 	if err != nil {
 		return err
 	}
-	s, err := r.State(ctx, id)
+	s, err := r.MeetingState(ctx, id)
 	if err != nil {
 		return err
 	}
 	var out, back []meeting.Command
-	pages := firstPages
+	pages := firstDocumentPages
 	for _, item := range s.Agenda {
 		for _, d := range s.Contents[item].Documents {
 			out = append(out, meeting.RemoveDocument{Item: item, Document: d.ID})
 			if item != s.Agenda[0] {
 				continue
 			}
-			c, err := beginning(ctx, r, id, item, d, pages)
+			c, err := uploadFirstPages(ctx, r, id, item, d, pages)
 			if err != nil {
 				return err
 			}
@@ -56,14 +57,14 @@ func shorten(ctx context.Context, h *stage.House) error {
 	return r.Call(ctx, http.MethodDelete, "/v1/sessions/current", nil, nil)
 }
 
-// beginning uploads the first pages of a document, and says how they are attached in its place.
-func beginning(ctx context.Context, r *stage.Room, id string, item meeting.ItemID, d meeting.Document, pages int) (c meeting.AttachDocument, err error) {
-	var whole []byte
-	if err := r.Call(ctx, http.MethodGet, fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s", id, item, d.Latest().Hash), nil, &whole); err != nil {
+// uploadFirstPages uploads the first pages of a document and returns the command that attaches them in its place.
+func uploadFirstPages(ctx context.Context, r *stage.Client, id string, item meeting.ItemID, d meeting.Document, pages int) (c meeting.AttachDocument, err error) {
+	var original []byte
+	if err := r.Call(ctx, http.MethodGet, fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s", id, item, d.Latest().Hash), nil, &original); err != nil {
 		return c, err
 	}
 	var short bytes.Buffer
-	if err := api.Trim(ctx, bytes.NewReader(whole), &short, []string{fmt.Sprintf("1-%d", pages)}, model.NewStatelessConfiguration()); err != nil {
+	if err := api.Trim(ctx, bytes.NewReader(original), &short, []string{fmt.Sprintf("1-%d", pages)}, model.NewStatelessConfiguration()); err != nil {
 		return c, err
 	}
 	var file protocol.UploadResponse

@@ -1,4 +1,3 @@
-// Package windowtest drives whole windows of the client as people do: on a
-// screen, with real keys and a real pointer, against a whole server. Its tests
-// are the tasks that are done in every meeting.
+// Package window tests the desktop client end to end: on a virtual screen, with real key and pointer events, against a
+// real server. Its tests cover what users do in every meeting.
 package windowtest

@@ -9,74 +9,73 @@ import (
 	"phonghop/packaging/stage"
 )
 
-// added is an item that the secretary adds when the agenda was sent already.
-const added = "Phuong an 2027"
+// addedItemTitle is an item that the secretary adds after publishing.
+const addedItemTitle = "Phuong an 2027"
 
-// prepare adds an item at the desk.
-func (c *course) prepare() (err error) {
-	c.secretary, err = c.OpenWindow(c.ctx, stage.Seat{Name: "secretary", Role: "secretary", Width: 1440, Height: 900})
+// addItem adds an agenda item as the secretary.
+func (c *scenario) addItem() (err error) {
+	c.secretary, err = c.OpenWindow(c.ctx, stage.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900})
 	if err != nil {
 		return err
 	}
 	s := c.secretary
-	return each(
+	return runAll(
 		c.tap(s, c.meeting),
-		c.tap(s, c.word("desk.title")),
-		c.tap(s, c.word("desk.add_item")),
-		c.sees(s, c.word("desk.item_title")),
-		c.types(s, added),
-		func() error { return s.Tap(c.ctx, c.word("common.add"), "widget.Button") },
-		c.sees(s, added),
-		c.sees(c.delegate, "6/14"), // whoever reads is not disturbed
+		c.tap(s, c.label("desk.title")),
+		c.tap(s, c.label("desk.add_item")),
+		c.waitForText(s, c.label("desk.item_title")),
+		c.typeText(s, addedItemTitle),
+		func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") },
+		c.waitForText(s, addedItemTitle),
+		c.waitForText(c.delegate, "6/14"), // readers are not interrupted
 	)
 }
 
-// openMeeting starts the sitting and the first item at the chair's screen, and
-// shows the item's document to all.
-func (c *course) openMeeting() (err error) {
-	c.chair, err = c.OpenWindow(c.ctx, stage.Seat{Name: "chair", Role: "chair", Width: 1280, Height: 800})
+// openMeeting opens the sitting and the first item in the chair's window, and presents the item's document.
+func (c *scenario) openMeeting() (err error) {
+	c.chair, err = c.OpenWindow(c.ctx, stage.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800})
 	if err != nil {
 		return err
 	}
 	w := c.chair
-	return each(
+	return runAll(
 		c.tap(w, c.meeting),
-		c.tap(w, c.word("chair.title")),
-		c.insist(w, c.word("chair.open_meeting")),
-		c.insist(w, c.word("attendance.open_anyway")),
-		c.insist(w, c.word("chair.start_item", "1")),
-		c.sees(w, c.word("chair.screen_shows")),
+		c.tap(w, c.label("chair.title")),
+		c.tapUntilGone(w, c.label("chair.open_meeting")),
+		c.tapUntilGone(w, c.label("attendance.open_anyway")),
+		c.tapUntilGone(w, c.label("chair.start_item", "1")),
+		c.waitForText(w, c.label("chair.screen_shows")),
 	)
 }
 
-// follow reads with the presenter, then apart, then again with him.
-func (c *course) follow() error {
+// followPresenter follows the presenter, reads alone, and follows again.
+func (c *scenario) followPresenter() error {
 	d, w := c.delegate, c.chair
-	back := c.word("reader.back_to_presenter", "3")
-	return each(
-		c.tap(d, c.word("reader.back_to_presenter", "1")),
-		c.sees(d, c.word("state.following_short")),
-		c.tap(w, c.word("reader.next")),
-		c.sees(d, "2/14"),
-		c.tap(w, c.word("reader.next")),
-		c.sees(d, "3/14"),
-		c.key(d, "Right", "Right"),
-		c.sees(d, "5/14"),
-		c.sees(d, c.word("state.reading_alone")),
+	back := c.label("reader.back_to_presenter", "3")
+	return runAll(
+		c.tap(d, c.label("reader.back_to_presenter", "1")),
+		c.waitForText(d, c.label("state.following_short")),
+		c.tap(w, c.label("reader.next")),
+		c.waitForText(d, "2/14"),
+		c.tap(w, c.label("reader.next")),
+		c.waitForText(d, "3/14"),
+		c.pressKeys(d, "Right", "Right"),
+		c.waitForText(d, "5/14"),
+		c.waitForText(d, c.label("state.reading_alone")),
 		c.tap(d, back),
-		c.sees(d, "3/14"),
-		c.gone(d, back),
+		c.waitForText(d, "3/14"),
+		c.waitGone(d, back),
 	)
 }
 
-// Where the tests write: two lines of a hand on the page, apart.
+// Two separate lines that the tests draw on the page.
 var (
-	first  = []image.Point{{250, 300}, {450, 320}, {600, 290}}
-	second = []image.Point{{250, 420}, {450, 440}, {600, 410}}
+	firstLine  = []image.Point{{250, 300}, {450, 320}, {600, 290}}
+	secondLine = []image.Point{{250, 420}, {450, 440}, {600, 410}}
 )
 
-// inked counts the pixels that have the pen's blue.
-func inked(img *image.RGBA, around []image.Point) int {
+// countInkPixels counts the blue pixels around a line.
+func countInkPixels(img *image.RGBA, around []image.Point) int {
 	n := 0
 	for x := around[0].X; x < around[len(around)-1].X; x++ {
 		for y := around[0].Y - 40; y < around[0].Y+40; y++ {
@@ -89,101 +88,102 @@ func inked(img *image.RGBA, around []image.Point) int {
 	return n
 }
 
-// written waits until a line is on the screen.
-func (c *course) written(w *stage.Window, along []image.Point) func() error {
+// waitForLine waits until a drawn line is on screen.
+func (c *scenario) waitForLine(w *stage.Window, along []image.Point) func() error {
 	return func() error {
-		return c.Until(c.ctx, w.Seat.Name+" shows the line", func(ctx context.Context) (found bool, err error) {
-			if w.Last, err = w.Look(ctx); err != nil {
+		return c.WaitFor(c.ctx, w.Spec.Name+" shows the line", func(ctx context.Context) (found bool, err error) {
+			if w.Last, err = w.Screenshot(ctx); err != nil {
 				return false, err
 			}
-			return inked(w.Last, along) > 300, nil
+			return countInkPixels(w.Last, along) > 300, nil
 		})
 	}
 }
 
-// write draws a line for oneself, takes it back, and draws it again.
-func (c *course) write() error {
+// annotate draws a private line, undoes it, and draws it again.
+func (c *scenario) annotate() error {
 	d := c.delegate
-	return each(
-		c.tap(d, c.word("ink.write")),
-		c.sees(d, c.word("ink.private_note")),
+	return runAll(
+		c.tap(d, c.label("ink.write")),
+		c.waitForText(d, c.label("ink.private_note")),
 		func() (err error) {
-			if d.Last, err = d.Look(c.ctx); err == nil && inked(d.Last, first) > 50 {
+			if d.Last, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.Last, firstLine) > 50 {
 				err = errors.New("the page is blue before anybody wrote on it")
 			}
 			return err
 		},
-		func() error { return d.Drag(c.ctx, first...) },
-		c.written(d, first),
-		c.tap(d, c.word("ink.undo")),
+		func() error { return d.Drag(c.ctx, firstLine...) },
+		c.waitForLine(d, firstLine),
+		c.tap(d, c.label("ink.undo")),
 		func() error {
-			return c.Until(c.ctx, "the line is gone", func(ctx context.Context) (gone bool, err error) {
-				if d.Last, err = d.Look(ctx); err != nil {
+			return c.WaitFor(c.ctx, "the line is gone", func(ctx context.Context) (gone bool, err error) {
+				if d.Last, err = d.Screenshot(ctx); err != nil {
 					return false, err
 				}
-				return inked(d.Last, first) < 50, nil
+				return countInkPixels(d.Last, firstLine) < 50, nil
 			})
 		},
-		func() error { return d.Drag(c.ctx, first...) },
-		c.written(d, first),
+		func() error { return d.Drag(c.ctx, firstLine...) },
+		c.waitForLine(d, firstLine),
 	)
 }
 
-// note places a text by a click, and writes it without another: no letter is a key of the page below. A click beside it ends it.
-func (c *course) note() error {
+// addTextNote places a text note with one click and types at once; no key may trigger a reader shortcut. A click
+// outside ends it.
+func (c *scenario) addTextNote() error {
 	d, text := c.delegate, "p? ghi chu"
-	return each(
-		c.tap(d, c.word("ink.note")),
-		func() error { return d.Press(c.ctx, image.Pt(300, 560)) },
-		c.sees(d, c.word("ink.note_text")),
-		c.types(d, text),
-		c.sees(d, text),
-		func() error { return d.Press(c.ctx, image.Pt(60, 400)) },
-		c.gone(d, c.word("ink.note_text")),
-		c.tap(d, c.word("ink.undo")),
-		c.tap(d, c.word("reader.pen")),
+	return runAll(
+		c.tap(d, c.label("ink.note")),
+		func() error { return d.Click(c.ctx, image.Pt(300, 560)) },
+		c.waitForText(d, c.label("ink.note_text")),
+		c.typeText(d, text),
+		c.waitForText(d, text),
+		func() error { return d.Click(c.ctx, image.Pt(60, 400)) },
+		c.waitGone(d, c.label("ink.note_text")),
+		c.tap(d, c.label("ink.undo")),
+		c.tap(d, c.label("reader.pen")),
 	)
 }
 
-// kill ends the server as a power cut does while a delegate writes. What he
-// wrote is on his other device when the server is back.
-func (c *course) kill() error {
+// killServerWhileDrawing kills the server while a delegate draws. After the restart, the stroke must reach the
+// delegate's other device.
+func (c *scenario) killServerWhileDrawing() error {
 	d := c.delegate
-	who, err := c.Who(d.Seat)
+	who, err := c.PersonFor(d.Spec)
 	if err != nil {
 		return err
 	}
-	seat := d.Seat
+	seat := d.Spec
 	seat.Name = "second-device"
 	var other *stage.Window
-	return each(
+	return runAll(
 		func() error { c.Server.Kill(); return nil },
-		func() error { return d.Drag(c.ctx, second...) },
-		c.written(d, second),
-		c.sees(d, c.word("state.offline_short")),
-		func() error { return c.ServeAgain(c.ctx) },
-		c.gone(d, c.word("state.offline_short")),
+		func() error { return d.Drag(c.ctx, secondLine...) },
+		c.waitForLine(d, secondLine),
+		c.waitForText(d, c.label("state.offline_short")),
+		func() error { return c.RestartServer(c.ctx) },
+		c.waitGone(d, c.label("state.offline_short")),
 		func() (err error) {
-			at := c.Room.At.URL()
+			at := c.API.Address.URL()
 			other, err = c.OpenWindow(c.ctx, seat, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, seat.Name))
 			return err
 		},
 		func() error { return c.tap(other, c.meeting)() },
-		func() error { return c.tap(other, c.word("agenda.enter_presented"))() },
-		func() error { return c.tap(other, c.word("ink.write"))() },
-		func() error { return c.written(other, first)() },
-		func() error { return c.written(other, second)() },
+		func() error { return c.tap(other, c.label("agenda.enter_presented"))() },
+		func() error { return c.tap(other, c.label("ink.write"))() },
+		func() error { return c.waitForLine(other, firstLine)() },
+		func() error { return c.waitForLine(other, secondLine)() },
 	)
 }
 
-// close ends what is running.
-func (c *course) close() error {
+// closeMeeting closes the meeting as the chair.
+func (c *scenario) closeMeeting() error {
 	w := c.chair
-	return each(
-		c.tap(w, c.word("common.more")),
-		c.tap(w, c.word("chair.close_meeting")),
-		c.sees(w, c.word("chair.close_ask")),
-		c.insist(w, c.word("chair.close_meeting")),
-		c.gone(w, c.word("chair.close_ask")),
+	return runAll(
+		c.tap(w, c.label("common.more")),
+		c.tap(w, c.label("chair.close_meeting")),
+		c.waitForText(w, c.label("chair.close_ask")),
+		c.tapUntilGone(w, c.label("chair.close_meeting")),
+		c.waitGone(w, c.label("chair.close_ask")),
 	)
 }

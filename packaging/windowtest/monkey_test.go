@@ -20,21 +20,20 @@ var (
 	monkeySeed = flag.Uint64("monkey-seed", 1, "the first seed of what is pressed")
 )
 
-// monkey presses what it sees in a window, without any sense.
+// monkey sends random input to a window.
 type monkey struct {
 	*stage.Window
-	rand   *rand.Rand
-	cancel string   // what leaves a dialog
-	did    []string // the last things, for whoever looks for the cause
+	rand    *rand.Rand
+	cancel  string   // label of the button that closes a dialog
+	history []string // recent actions, for debugging a failure
 }
 
-// TestMonkey lets three people press, write and type without any sense in one
-// meeting: nothing ends, nothing hangs.
+// TestMonkey has three users click, draw and type at random in one meeting. Nothing may crash or hang.
 func TestMonkey(t *testing.T) {
 	t.Parallel()
-	h := openFull(t)
+	h := startServerWithAllDocuments(t)
 	var monkeys []*monkey
-	for i, s := range []stage.Seat{
+	for i, s := range []stage.WindowSpec{
 		{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		{Name: "delegate", Role: "delegate", Width: 800, Height: 1180},
 		{Name: "secretary", Role: "secretary", Width: 1280, Height: 800},
@@ -44,7 +43,7 @@ func TestMonkey(t *testing.T) {
 			t.Fatal(err)
 		}
 		seed := *monkeySeed + uint64(i) //nolint:gosec // three of them
-		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancel: words(t)("toolkit.Cancel")})
+		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancel: labelLookup(t)("toolkit.Cancel")})
 	}
 	until := time.Now().Add(*monkeyFor)
 	var wg sync.WaitGroup
@@ -52,35 +51,35 @@ func TestMonkey(t *testing.T) {
 		wg.Go(func() {
 			for time.Now().Before(until) {
 				if err := m.act(t.Context()); err != nil {
-					t.Errorf("%s: %v; before:\n  %s\n%s", m.Seat.Name, err, strings.Join(m.did, "\n  "), m.Client.Tail())
+					t.Errorf("%s: %v; before:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.history, "\n  "), m.Client.LogTail())
 					return
 				}
 			}
 		})
 	}
 	wg.Wait()
-	if p := h.Ended(); p != nil {
-		t.Errorf("%s has ended: %v\n%s", p.Name, p.Err, p.Tail())
+	if p := h.FirstExited(); p != nil {
+		t.Errorf("%s has ended: %v\n%s", p.Name, p.Err, p.LogTail())
 	}
 	for _, m := range monkeys {
-		if strings.Contains(m.Client.Tail(), "panic") {
-			t.Errorf("%s:\n%s", m.Seat.Name, m.Client.Tail())
+		if strings.Contains(m.Client.LogTail(), "panic") {
+			t.Errorf("%s:\n%s", m.Spec.Name, m.Client.LogTail())
 		}
 	}
 }
 
-// act does one thing. The window must tell within a moment what it shows.
+// act performs one random action. It fails if the window does not report its elements in time.
 func (m *monkey) act(ctx context.Context) error {
-	things, err := m.See(ctx)
+	things, err := m.Elements(ctx)
 	if err != nil {
 		return fmt.Errorf("the window does not answer: %w", err)
 	}
-	// The toolkit's own dialog of files is not ours to try: it hangs in /dev.
-	_, files := shown(things, "widget.GridWrap", "")
-	if cancel, ok := shown(things, "widget.Button", m.cancel); ok && files {
-		return m.Press(ctx, cancel.Middle())
+	// Skip Fyne's own file dialog, which hangs in /dev.
+	_, files := findElement(things, "widget.GridWrap", "")
+	if cancel, ok := findElement(things, "widget.Button", m.cancel); ok && files {
+		return m.Click(ctx, cancel.Centre())
 	}
-	area := image.Rect(0, 0, m.Seat.Width, m.Seat.Height)
+	area := image.Rect(0, 0, m.Spec.Width, m.Spec.Height)
 	point := func() image.Point { return image.Pt(m.rand.IntN(area.Dx()), m.rand.IntN(area.Dy())) }
 	var did string
 	switch n := m.rand.IntN(20); {
@@ -91,7 +90,7 @@ func (m *monkey) act(ctx context.Context) error {
 		}
 		at := image.Pt(t.X+m.rand.IntN(t.W), t.Y+m.rand.IntN(t.H))
 		did = fmt.Sprintf("pressed %s %.60q at %v", t.Kind, t.Text, at)
-		err = m.Press(ctx, at)
+		err = m.Click(ctx, at)
 	case n < 15:
 		line := []image.Point{point(), point(), point()}
 		did = fmt.Sprint("dragged ", line)
@@ -103,25 +102,25 @@ func (m *monkey) act(ctx context.Context) error {
 		}
 		key := keys[m.rand.IntN(len(keys))]
 		did = "key " + key
-		err = m.Key(ctx, key)
+		err = m.PressKeys(ctx, key)
 	default:
 		texts := []string{"dau tu", "an", "25/11/2026", "08:00", "9999999999", "<b>", strings.Repeat("x", 60)}
 		text := texts[m.rand.IntN(len(texts))]
 		did = "typed " + text
 		err = m.Type(ctx, text)
 	}
-	m.did = append(m.did, did)
-	if len(m.did) > 12 {
-		m.did = m.did[1:]
+	m.history = append(m.history, did)
+	if len(m.history) > 12 {
+		m.history = m.history[1:]
 	}
 	return err
 }
 
-// shown finds a thing of a kind with just these words, or any.
-func shown(things []stage.Thing, kind, words string) (stage.Thing, bool) {
-	i := slices.IndexFunc(things, func(t stage.Thing) bool { return t.Kind == kind && (words == "" || t.Text == words) })
+// findElement finds an element of a kind with exactly this text, or with any text if it is empty.
+func findElement(things []stage.Element, kind, text string) (stage.Element, bool) {
+	i := slices.IndexFunc(things, func(t stage.Element) bool { return t.Kind == kind && (text == "" || t.Text == text) })
 	if i < 0 {
-		return stage.Thing{}, false
+		return stage.Element{}, false
 	}
 	return things[i], true
 }

@@ -13,42 +13,38 @@ import (
 	"phonghop/shared/meeting"
 )
 
-// startLimit is how long a reader who is signed in already may wait for a page
-// after the program was started, on a machine with two cores.
+// startLimit is the longest that a signed-in user should wait for a page after starting the client, on two cores.
 const startLimit = 2 * time.Second
 
-// BenchmarkStart is from the start of the client's process to the presented
-// page on the screen: a device that was signed in before, a meeting under way.
-// The window is photographed until the page is painted in it. The one tap in
-// between, on the button that leads to the presented page, is made as soon as
-// the button can be seen, and what the tools take for it is in the time, as is
-// what else the machine does.
+// BenchmarkStart measures from the start of the client process until screenshots show the presented page, for a
+// signed-in device and a running meeting. The one tap needed is made as soon as its button appears. The time includes
+// the tools' overhead and other load on the machine.
 func BenchmarkStart(b *testing.B) {
-	h := openFull(b)
+	h := startServerWithAllDocuments(b)
 	if err := present(b.Context(), h); err != nil {
 		b.Fatal(err)
 	}
-	c := &course{House: h, ctx: b.Context(), word: words(b), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
-	c.ownDevice = true // a shared one forgets who was signed in
+	c := &scenario{Env: h, ctx: b.Context(), label: labelLookup(b), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c.ownDevice = true // a shared device forgets its user
 	if err := c.join(); err != nil {
 		b.Fatal(err)
 	}
-	w, enter := c.delegate, c.word("agenda.enter_presented")
-	if _, err := firstPage(b.Context(), w, enter); err != nil {
+	w, enter := c.delegate, c.label("agenda.enter_presented")
+	if _, err := waitForFirstPage(b.Context(), w, enter); err != nil {
 		b.Fatal(err)
 	}
 	var all, agendas []time.Duration
 	for b.Loop() {
 		b.StopTimer()
-		w.Client.Kill() // without a goodbye, as a tablet's system ends programs
+		w.Client.Kill() // without warning, as a tablet's OS does
 		b.StartTimer()
 		from := time.Now()
-		if err := w.Restart("--data", filepath.Join(h.Dir, w.Seat.Name)); err != nil {
+		if err := w.Restart("--data", filepath.Join(h.Dir, w.Spec.Name)); err != nil {
 			b.Fatal(err)
 		}
-		agenda, err := firstPage(b.Context(), w, enter)
+		agenda, err := waitForFirstPage(b.Context(), w, enter)
 		if err != nil {
-			b.Fatal(err, "\n", w.Client.Tail())
+			b.Fatal(err, "\n", w.Client.LogTail())
 		}
 		all, agendas = append(all, time.Since(from)), append(agendas, agenda.Sub(from))
 	}
@@ -61,20 +57,20 @@ func BenchmarkStart(b *testing.B) {
 	b.ReportMetric(middle.Seconds()/startLimit.Seconds(), "page/limit")
 }
 
-// present has the chair open the sample's meeting and show a page to all.
-func present(ctx context.Context, h *stage.House) error {
-	chair, err := h.Who(stage.Seat{Role: "chair"})
+// present has the chair open the sample meeting and present a page.
+func present(ctx context.Context, h *stage.Env) error {
+	chair, err := h.PersonFor(stage.WindowSpec{Role: "chair"})
 	if err != nil {
 		return err
 	}
-	if err := h.Room.SignIn(ctx, chair); err != nil {
+	if err := h.API.SignIn(ctx, chair); err != nil {
 		return err
 	}
-	id, err := h.Room.Ready(ctx)
+	id, err := h.API.PublishedMeeting(ctx)
 	if err != nil {
 		return err
 	}
-	m, err := h.Room.State(ctx, id)
+	m, err := h.API.MeetingState(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -82,7 +78,7 @@ func present(ctx context.Context, h *stage.House) error {
 	if !ok {
 		return errors.New("the sample's agenda has no document")
 	}
-	return h.Room.Present(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1})
+	return h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1})
 }
 
 func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
@@ -94,46 +90,45 @@ func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
 	return "", meeting.Document{}, false
 }
 
-// firstPage goes from a window that is just starting to the presented page, and
-// tells when the agenda was there. It returns when the page is painted.
-func firstPage(ctx context.Context, w *stage.Window, enter string) (agenda time.Time, err error) {
-	ctx, cancel := context.WithTimeout(ctx, within)
+// waitForFirstPage drives a starting window to the presented page and returns once it is drawn. agenda is when the
+// agenda appeared.
+func waitForFirstPage(ctx context.Context, w *stage.Window, enter string) (agenda time.Time, err error) {
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	for {
 		if ctx.Err() != nil {
-			return agenda, w.Tell(context.WithoutCancel(ctx))
+			return agenda, w.VisibleTextError(context.WithoutCancel(ctx))
 		}
-		things, err := w.See(ctx)
-		if err != nil { // it has no window yet
+		things, err := w.Elements(ctx)
+		if err != nil { // no window yet
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
-		if b, ok := shown(things, "widget.Button", enter); ok {
+		if b, ok := findElement(things, "widget.Button", enter); ok {
 			if agenda.IsZero() {
 				agenda = time.Now()
 			}
-			if err := w.Press(ctx, b.Middle()); err != nil {
+			if err := w.Click(ctx, b.Centre()); err != nil {
 				return agenda, err
 			}
 			continue
 		}
-		page, ok := shown(things, "widget.PageView", "")
+		page, ok := findElement(things, "widget.PageView", "")
 		if !ok {
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
-		if w.Last, err = w.Look(ctx); err != nil {
+		if w.Last, err = w.Screenshot(ctx); err != nil {
 			return agenda, err
 		}
-		if printed(w.Last, image.Rect(page.X, page.Y, page.X+page.W, page.Y+page.H)) {
+		if hasPrintedPage(w.Last, image.Rect(page.X, page.Y, page.X+page.W, page.Y+page.H)) {
 			return agenda, nil
 		}
 	}
 }
 
-// printed reports whether a printed page is on a picture: white paper, and on
-// it letters.
-func printed(img *image.RGBA, in image.Rectangle) bool {
+// hasPrintedPage reports whether an area of the image shows dark text on white paper.
+func hasPrintedPage(img *image.RGBA, in image.Rectangle) bool {
 	in = in.Intersect(img.Bounds())
 	white, black := 0, 0
 	for y := in.Min.Y; y < in.Max.Y; y++ {

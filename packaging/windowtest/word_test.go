@@ -11,13 +11,13 @@ import (
 	"phonghop/packaging/stage"
 )
 
-// TestAWordFileIsTakenIn has a secretary add a file of Word, as it came, while
-// the server is killed; a delegate reads it.
-func TestAWordFileIsTakenIn(t *testing.T) {
+// TestWordUploadSurvivesServerKill has a secretary add an unconverted Word file while the server is killed. A delegate
+// then reads it.
+func TestWordUploadSurvivesServerKill(t *testing.T) {
 	if _, err := exec.LookPath("soffice"); err != nil {
 		t.Skip("LibreOffice is not installed: packaging/debian-packages.sh office")
 	}
-	c := &course{House: open(t), ctx: t.Context(), t: t, word: words(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	home := filepath.Join(c.Dir, "home")
 	if err := os.MkdirAll(filepath.Join(home, "Downloads"), 0o750); err != nil {
 		t.Fatal(err)
@@ -25,39 +25,39 @@ func TestAWordFileIsTakenIn(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(home, "Downloads", "1. To trinh bo sung.docx"), wordFile(t), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("HOME", home) // the client begins there to look for files
-	w := &walk{course: c}
-	send := w.word("desk.files_send.other", "1")
+	t.Setenv("HOME", home) // the file dialog starts there
+	w := &keyboardSession{scenario: c}
+	send := w.label("desk.files_send.other", "1")
 	c.run(
 		step{"the desk opens", w.open},
 		step{"the server is killed while it reads the file", func() error {
-			return each(
-				w.press(w.word("desk.add_folder"), send),
-				w.press(send, w.word("desk.files_sort")),
-				w.guarded,
-				w.press(send, w.word("desk.reading_file")),
+			return runAll(
+				w.activate(w.label("desk.add_folder"), send),
+				w.activate(send, w.label("desk.files_sort")),
+				w.waitForButtonGuard,
+				w.activate(send, w.label("desk.reading_file")),
 				func() error { c.Server.Kill(); return nil },
-				func() error { return c.ServeAgain(c.ctx) },
-				w.sees(w.at, "To trinh bo sung"),
-				w.gone(w.at, w.word("desk.reading_file")),
-				w.gone(w.at, w.word("desk.upload_waits")),
+				func() error { return c.RestartServer(c.ctx) },
+				w.waitForText(w.window, "To trinh bo sung"),
+				w.waitGone(w.window, w.label("desk.reading_file")),
+				w.waitGone(w.window, w.label("desk.upload_waits")),
 			)
 		}},
 		step{"a delegate reads it", func() (err error) {
-			c.delegate, err = c.OpenWindow(c.ctx, stage.Seat{Name: "delegate", Role: "delegate", Width: 1180, Height: 820})
+			c.delegate, err = c.OpenWindow(c.ctx, stage.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820})
 			if err != nil {
 				return err
 			}
-			return each(
+			return runAll(
 				c.tap(c.delegate, "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an"),
 				c.tap(c.delegate, "To trinh bo sung"),
-				c.sees(c.delegate, "1/1"),
+				c.waitForText(c.delegate, "1/1"),
 			)
 		}},
 	)
 }
 
-// wordFile is a letter of three lines.
+// wordFile returns a DOCX file with three lines.
 func wordFile(t *testing.T) []byte {
 	t.Helper()
 	const header, main = `<?xml version="1.0" encoding="UTF-8"?>`, `application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml`

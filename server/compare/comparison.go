@@ -18,19 +18,19 @@ import (
 	"phonghop/server/internal/pdf"
 )
 
-// How much may differ without a word.
+// Tolerances and output settings.
 const (
-	sameWords  = 0.97 // of a page's words
-	samePlaces = 0.01 // of a page's parts may look another way
-	width      = 768  // px of the pictures
-	fewWords   = 6    // are shown of those that differ
+	minWordSimilarity = 0.97 // share of a page's words
+	maxTileDiffRatio  = 0.01 // share of a page's tiles
+	renderWidth       = 768  // in pixels
+	maxWordsShown     = 6    // of the words that differ
 )
 
 //go:embed explained.txt
 var explained string
 
-// reasons are those of explained.txt, by the file's name.
-func reasons() map[string]string {
+// knownDifferences returns the reasons in explained.txt, by file name.
+func knownDifferences() map[string]string {
 	out := map[string]string{}
 	for line := range strings.Lines(explained) {
 		name, reason, ok := strings.Cut(strings.TrimSpace(line), "\t")
@@ -45,35 +45,35 @@ type comparison struct {
 	ours                        *pdf.Pool
 	theirs                      poppler
 	pages                       int
-	pictures                    string
+	imageDir                    string
 	out                         io.Writer
 	reasons                     map[string]string
 	compared, differ, explained int
 }
 
-// file compares the first pages of a file.
-func (c *comparison) file(ctx context.Context, path string) error {
+// compareFile compares the first pages of a file.
+func (c *comparison) compareFile(ctx context.Context, path string) error {
 	info, err := c.ours.Inspect(ctx, path)
 	var refusal *document.Refusal
 	if errors.As(err, &refusal) {
 		c.compared++
-		_, err := c.theirs.picture(ctx, path, 1, width)
-		if errors.Is(err, errUnread) {
-			return nil // nobody opens it
+		_, err := c.theirs.render(ctx, path, 1, renderWidth)
+		if errors.Is(err, errUnreadable) {
+			return nil // neither program can open it
 		}
 		if err != nil {
 			return err
 		}
-		return c.tell(path, 1, "refused: "+string(refusal.Code))
+		return c.report(path, 1, "refused: "+string(refusal.Code))
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	for page := 1; page <= min(info.Pages(), c.pages); page++ {
 		c.compared++
-		what, err := c.page(ctx, path, page)
+		what, err := c.comparePage(ctx, path, page)
 		if err == nil && what != "" {
-			err = c.tell(path, page, what)
+			err = c.report(path, page, what)
 		}
 		if err != nil {
 			return fmt.Errorf("%s, page %d: %w", path, page, err)
@@ -82,45 +82,45 @@ func (c *comparison) file(ctx context.Context, path string) error {
 	return nil
 }
 
-// page says what differs on a page.
-func (c *comparison) page(ctx context.Context, path string, page int) (string, error) {
+// comparePage describes the differences on a page, or returns "".
+func (c *comparison) comparePage(ctx context.Context, path string, page int) (string, error) {
 	var out []string
 	read, err := c.ours.Text(ctx, path, page)
 	if err != nil {
-		return refused(err)
+		return describeRefusal(err)
 	}
-	theirs, err := c.theirs.words(ctx, path, page)
-	if err != nil && !errors.Is(err, errUnread) {
+	theirs, err := c.theirs.extractText(ctx, path, page)
+	if err != nil && !errors.Is(err, errUnreadable) {
 		return "", err
 	}
-	if alike, a, b := words(read.String(), theirs); err == nil && alike < sameWords {
-		out = append(out, fmt.Sprintf("words %.0f%% alike (only here: %s; only there: %s)", 100*alike, some(a), some(b)))
+	if alike, a, b := compareWords(read.String(), theirs); err == nil && alike < minWordSimilarity {
+		out = append(out, fmt.Sprintf("words %.0f%% alike (only here: %s; only there: %s)", 100*alike, abbreviate(a), abbreviate(b)))
 	}
-	drawn, err := c.ours.Draw(ctx, path, page, width, document.Rect{})
+	drawn, err := c.ours.Draw(ctx, path, page, renderWidth, document.Rect{})
 	if err != nil {
-		return refused(err)
+		return describeRefusal(err)
 	}
 	a, _, err := image.Decode(bytes.NewReader(drawn.Data))
 	if err != nil {
 		return "", err
 	}
-	b, err := c.theirs.picture(ctx, path, page, width)
-	if errors.Is(err, errUnread) {
+	b, err := c.theirs.render(ctx, path, page, renderWidth)
+	if errors.Is(err, errUnreadable) {
 		return strings.Join(out, "; "), nil
 	}
 	if err != nil {
 		return "", err
 	}
-	if part := shown(a, b); part > samePlaces {
+	if part := imageDiffRatio(a, b); part > maxTileDiffRatio {
 		out = append(out, fmt.Sprintf("%.1f%% of the picture", 100*part))
-		if err := c.keep(path, page, beside(a, b)); err != nil {
+		if err := c.saveImage(path, page, sideBySide(a, b)); err != nil {
 			return "", err
 		}
 	}
 	return strings.Join(out, "; "), nil
 }
 
-func refused(err error) (string, error) {
+func describeRefusal(err error) (string, error) {
 	var refusal *document.Refusal
 	if errors.As(err, &refusal) {
 		return "refused: " + string(refusal.Code), nil
@@ -128,17 +128,17 @@ func refused(err error) (string, error) {
 	return "", err
 }
 
-func some(words []string) string {
+func abbreviate(words []string) string {
 	if len(words) == 0 {
 		return "-"
 	}
-	if len(words) > fewWords {
-		return strings.Join(words[:fewWords], " ") + fmt.Sprintf(" and %d more", len(words)-fewWords)
+	if len(words) > maxWordsShown {
+		return strings.Join(words[:maxWordsShown], " ") + fmt.Sprintf(" and %d more", len(words)-maxWordsShown)
 	}
 	return strings.Join(words, " ")
 }
 
-func (c *comparison) tell(path string, page int, what string) error {
+func (c *comparison) report(path string, page int, what string) error {
 	c.differ++
 	name := filepath.Base(path)
 	if reason := c.reasons[name]; reason != "" {
@@ -149,12 +149,12 @@ func (c *comparison) tell(path string, page int, what string) error {
 	return err
 }
 
-func (c *comparison) keep(path string, page int, img image.Image) error {
-	if c.pictures == "" {
+func (c *comparison) saveImage(path string, page int, img image.Image) error {
+	if c.imageDir == "" {
 		return nil
 	}
 	name := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
-	f, err := os.Create(filepath.Join(c.pictures, fmt.Sprintf("%s-%d.png", name, page))) //nolint:gosec // where the caller wants it
+	f, err := os.Create(filepath.Join(c.imageDir, fmt.Sprintf("%s-%d.png", name, page))) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/text"
 )
 
-// words compares what two programs read, whatever the order: a page's columns
-// and tables have many. alike is 1 where all words are the same.
-func words(ours, theirs string) (alike float64, onlyOurs, onlyTheirs []string) {
+// compareWords compares two texts regardless of word order, which is ambiguous for columns and tables. alike is 1 if
+// all words match.
+func compareWords(ours, theirs string) (alike float64, onlyOurs, onlyTheirs []string) {
 	a, b := tokens(ours), tokens(theirs)
 	counts := map[string]int{}
 	for _, w := range b {
@@ -37,30 +37,28 @@ func words(ours, theirs string) (alike float64, onlyOurs, onlyTheirs []string) {
 	return 1 - float64(len(onlyOurs)+len(onlyTheirs))/float64(len(a)+len(b)), onlyOurs, onlyTheirs
 }
 
-// whole puts words together that a hyphen divides at the end of a line, as
-// Poppler does.
-var whole = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
+// dehyphenate joins words that are hyphenated at the end of a line, as Poppler does.
+var dehyphenate = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
 
-// tokens are the words as search has them.
+// tokens splits a page into words the way search does.
 func tokens(page string) []string {
-	return text.Tokens(text.Canonical(norm.NFKC.String(whole.Replace(page))))
+	return text.Tokens(text.Canonical(norm.NFKC.String(dehyphenate.Replace(page))))
 }
 
-// part is the side, in pixels, of the parts that a picture is cut into: two
-// programs never draw the same pixels, but the same amount of ink in each part.
-const part = 16
+// tileSize is the side of the compared tiles, in pixels. Two renderers never produce the same pixels, but they do
+// produce the same mean colour per tile.
+const tileSize = 16
 
-// shown compares two pictures of a page: the share of their parts that have
-// another colour.
-func shown(ours, theirs image.Image) float64 {
-	const apart = 0x2000 // of 0xffff
-	columns, rows := max(ours.Bounds().Dx()/part, 1), max(ours.Bounds().Dy()/part, 1)
+// imageDiffRatio returns the share of tiles whose colour differs between two renderings of a page.
+func imageDiffRatio(ours, theirs image.Image) float64 {
+	const threshold = 0x2000 // out of 0xffff
+	columns, rows := max(ours.Bounds().Dx()/tileSize, 1), max(ours.Bounds().Dy()/tileSize, 1)
 	differ := 0
 	for y := range rows {
 		for x := range columns {
-			a, b := mean(ours, x, y, columns, rows), mean(theirs, x, y, columns, rows)
+			a, b := tileMean(ours, x, y, columns, rows), tileMean(theirs, x, y, columns, rows)
 			for i := range a {
-				if max(a[i], b[i])-min(a[i], b[i]) > apart {
+				if max(a[i], b[i])-min(a[i], b[i]) > threshold {
 					differ++
 					break
 				}
@@ -70,8 +68,8 @@ func shown(ours, theirs image.Image) float64 {
 	return float64(differ) / float64(columns*rows)
 }
 
-// mean is the colour of one of the picture's parts.
-func mean(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
+// tileMean returns the mean colour of a tile.
+func tileMean(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	b := img.Bounds()
 	x0, x1 := b.Min.X+x*b.Dx()/columns, b.Min.X+(x+1)*b.Dx()/columns
 	y0, y1 := b.Min.Y+y*b.Dy()/rows, b.Min.Y+(y+1)*b.Dy()/rows
@@ -89,8 +87,8 @@ func mean(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	return sum
 }
 
-// beside puts two pictures into one.
-func beside(a, b image.Image) image.Image {
+// sideBySide joins two images horizontally.
+func sideBySide(a, b image.Image) image.Image {
 	const gap = 8
 	w, h := a.Bounds().Dx(), max(a.Bounds().Dy(), b.Bounds().Dy())
 	out := image.NewRGBA(image.Rect(0, 0, w+gap+b.Bounds().Dx(), h))

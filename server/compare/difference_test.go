@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-func TestWords(t *testing.T) {
+func TestCompareWords(t *testing.T) {
 	for _, c := range []struct {
 		name, ours, theirs   string
 		alike                float64
@@ -25,14 +25,14 @@ func TestWords(t *testing.T) {
 		{"one more", "một một", "một", 1 - 1.0/3, "một", ""},
 		{"one side has none", "", "dự thảo", 0, "", "dự thảo"},
 	} {
-		alike, a, b := words(c.ours, c.theirs)
+		alike, a, b := compareWords(c.ours, c.theirs)
 		if math.Abs(alike-c.alike) > 1e-9 || strings.Join(a, " ") != c.onlyOurs || strings.Join(b, " ") != c.onlyTheirs {
 			t.Errorf("%s: %v, %q, %q", c.name, alike, a, b)
 		}
 	}
 }
 
-func TestShown(t *testing.T) {
+func TestImageDiffRatio(t *testing.T) {
 	page := func(side int, seal bool) image.Image {
 		img := image.NewRGBA(image.Rect(0, 0, side, side))
 		for y := range side {
@@ -55,21 +55,21 @@ func TestShown(t *testing.T) {
 		{"a seal is missing", page(128, false), page(128, true), 1.0 / 16},
 		{"smaller than a part", page(1, false), page(128, false), 0},
 	} {
-		if got := shown(c.a, c.b); got != c.want {
+		if got := imageDiffRatio(c.a, c.b); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}
 }
 
-// Each known difference has a reason of its own line.
-func TestReasons(t *testing.T) {
+// Each line of explained.txt names a distinct file and gives a reason.
+func TestKnownDifferences(t *testing.T) {
 	lines := 0
 	for line := range strings.Lines(explained) {
 		if !strings.HasPrefix(line, "#") {
 			lines++
 		}
 	}
-	all := reasons()
+	all := knownDifferences()
 	for name, reason := range all {
 		if reason == "" || !strings.HasSuffix(name, ".pdf") {
 			t.Errorf("%q: %q", name, reason)
@@ -80,19 +80,19 @@ func TestReasons(t *testing.T) {
 	}
 }
 
-func TestList(t *testing.T) {
+func TestFindPDFs(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"b.pdf", "a.PDF", "notes.txt"} {
 		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	got, err := list([]string{dir, filepath.Join(dir, "notes.txt")})
+	got, err := findPDFs([]string{dir, filepath.Join(dir, "notes.txt")})
 	want := []string{filepath.Join(dir, "a.PDF"), filepath.Join(dir, "b.pdf"), filepath.Join(dir, "notes.txt")}
 	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("%q, %v", got, err)
 	}
-	if _, err := list([]string{t.TempDir()}); err == nil {
+	if _, err := findPDFs([]string{t.TempDir()}); err == nil {
 		t.Error("an empty folder is compared")
 	}
 }

@@ -1,12 +1,10 @@
-// Command compare reads and draws PDF files as the server does and as Poppler
-// does (pdftotext, pdftoppm), and tells where a page says or shows something
-// else. README.md explains the differences that are known.
+// Command compare extracts text from PDF files and renders them, both with the server's code and with Poppler
+// (pdftotext, pdftoppm), and reports the pages that differ. README.md explains the known differences.
 //
 //	compare [-pages N] [-pictures FOLDER] [FILE or FOLDER ...]
 //
-// Without files it takes the documents of the sample meeting and the folder
-// papers. It ends with 1 when a page differs that explained.txt has no reason
-// for.
+// Without arguments it uses the sample meeting's documents and the papers directory. It exits with 1 if a page differs
+// and explained.txt gives no reason.
 package main
 
 import (
@@ -51,11 +49,11 @@ func run(ctx context.Context, out io.Writer, pages int, pictures string, args []
 	}
 	defer os.RemoveAll(dir)
 	if len(args) == 0 {
-		if args, err = sample(dir); err != nil {
+		if args, err = writeSamples(dir); err != nil {
 			return 0, err
 		}
 	}
-	files, err := list(args)
+	files, err := findPDFs(args)
 	if err != nil {
 		return 0, err
 	}
@@ -65,14 +63,14 @@ func run(ctx context.Context, out io.Writer, pages int, pictures string, args []
 		}
 	}
 	// The first start compiles pdfium, which takes minutes on a busy machine.
-	pool, err := pdf.NewPool(pdf.Config{CacheDir: compiled(dir), StartTimeout: 15 * time.Minute, Timeout: patience})
+	pool, err := pdf.NewPool(pdf.Config{CacheDir: codeCacheDir(dir), StartTimeout: 15 * time.Minute, Timeout: pageTimeout})
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
-	c := comparison{ours: pool, theirs: poppler{dir: dir}, pages: pages, pictures: pictures, out: out, reasons: reasons()}
+	c := comparison{ours: pool, theirs: poppler{dir: dir}, pages: pages, imageDir: pictures, out: out, reasons: knownDifferences()}
 	for _, f := range files {
-		if err := c.file(ctx, f); err != nil {
+		if err := c.compareFile(ctx, f); err != nil {
 			return 0, err
 		}
 	}
@@ -80,8 +78,8 @@ func run(ctx context.Context, out io.Writer, pages int, pictures string, args []
 	return c.differ - c.explained, err
 }
 
-// compiled is where pdfium's compiled code is kept from one run to the next.
-func compiled(otherwise string) string {
+// codeCacheDir returns the directory that caches pdfium's compiled code between runs.
+func codeCacheDir(otherwise string) string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
 		dir = otherwise
@@ -89,17 +87,16 @@ func compiled(otherwise string) string {
 	return filepath.Join(dir, "phonghop", "wasm")
 }
 
-// papers are made-up letters as office programs, signing programs and copiers
-// leave them.
+// samplePDFs are fictional documents as produced by office software, signing software and copiers.
 //
 //go:embed papers
-var papers embed.FS
+var samplePDFs embed.FS
 
-// sample writes the papers and the documents of the sample meeting.
-func sample(dir string) (files []string, err error) {
+// writeSamples writes samplePDFs and the sample meeting's documents to dir.
+func writeSamples(dir string) (files []string, err error) {
 	for _, d := range demo.Documents() {
 		path := filepath.Join(dir, d.Key+".pdf")
-		f, err := os.Create(path) //nolint:gosec // in the folder made for it
+		f, err := os.Create(path) //nolint:gosec // in a temporary directory
 		if err != nil {
 			return nil, err
 		}
@@ -108,11 +105,11 @@ func sample(dir string) (files []string, err error) {
 		}
 		files = append(files, path)
 	}
-	return append(files, filepath.Join(dir, "papers")), os.CopyFS(dir, papers)
+	return append(files, filepath.Join(dir, "papers")), os.CopyFS(dir, samplePDFs)
 }
 
-// list finds the PDF files in folders, in their order.
-func list(args []string) (files []string, err error) {
+// findPDFs returns the named files and the PDF files in the named directories, in order.
+func findPDFs(args []string) (files []string, err error) {
 	for _, a := range args {
 		err := filepath.WalkDir(a, func(path string, d fs.DirEntry, err error) error {
 			if err == nil && !d.IsDir() && (path == a || strings.EqualFold(filepath.Ext(path), ".pdf")) {
@@ -125,7 +122,7 @@ func list(args []string) (files []string, err error) {
 		}
 	}
 	if len(files) == 0 {
-		return nil, errors.New("there is no PDF file")
+		return nil, errors.New("no PDF files found")
 	}
 	return files, nil
 }

@@ -14,22 +14,21 @@ import (
 	"time"
 )
 
-// poppler is the other viewer, by its programs.
+// poppler runs Poppler's command-line tools, the reference implementation.
 type poppler struct{ dir string }
 
-// patience is how long it may take for a page.
-const patience = 30 * time.Second
+const pageTimeout = 30 * time.Second
 
-// errUnread says that the other viewer cannot open the page either.
-var errUnread = errors.New("not opened")
+// errUnreadable means that Poppler cannot open the page.
+var errUnreadable = errors.New("not opened")
 
-func (p poppler) words(ctx context.Context, file string, page int) (string, error) {
+func (p poppler) extractText(ctx context.Context, file string, page int) (string, error) {
 	n := strconv.Itoa(page)
 	out, err := p.call(ctx, "pdftotext", "-q", "-enc", "UTF-8", "-f", n, "-l", n, file, "-")
 	return string(out), err
 }
 
-func (p poppler) picture(ctx context.Context, file string, page, width int) (image.Image, error) {
+func (p poppler) render(ctx context.Context, file string, page, width int) (image.Image, error) {
 	n, to := strconv.Itoa(page), filepath.Join(p.dir, "page")
 	_, err := p.call(ctx, "pdftoppm", "-q", "-png", "-cropbox", "-singlefile", "-f", n, "-l", n,
 		"-scale-to-x", strconv.Itoa(width), "-scale-to-y", "-1", file, to)
@@ -37,29 +36,29 @@ func (p poppler) picture(ctx context.Context, file string, page, width int) (ima
 		return nil, err
 	}
 	defer os.Remove(to + ".png")
-	data, err := os.ReadFile(to + ".png") //nolint:gosec // written just now
+	data, err := os.ReadFile(to + ".png") //nolint:gosec // just written by pdftoppm
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, errUnread
+		return nil, errUnreadable
 	}
 	if err != nil {
 		return nil, err
 	}
 	img, err := png.Decode(bytes.NewReader(data))
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", errUnread, err)
+		return nil, fmt.Errorf("%w: %w", errUnreadable, err)
 	}
 	return img, nil
 }
 
 func (p poppler) call(ctx context.Context, program string, args ...string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, program, args...).Output() //nolint:gosec // a tool for developers
 	if errors.Is(err, exec.ErrNotFound) {
 		return nil, fmt.Errorf("%w (Debian: poppler-utils)", err)
 	}
 	if err != nil {
-		return nil, errUnread
+		return nil, errUnreadable
 	}
 	return out, nil
 }

@@ -9,21 +9,21 @@ import (
 	"time"
 )
 
-// Audit compares what was answered with what happened, and gives the faults
-// with the shortest stories first. State is what the streams are now.
-func (l *Ledger) Audit(now *State) []Fault {
+// Audit compares the answers with the observed events and with now, the current state of the streams. It returns the
+// violations, those with the shortest history first.
+func (l *Ledger) Audit(now *State) []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.history()
-	l.effects(now)
-	slices.SortStableFunc(l.faults, func(a, b Fault) int { return cmp.Compare(a.length(), b.length()) })
-	l.audited = len(l.faults)
-	return l.faults
+	l.checkEvents()
+	l.checkEffects(now)
+	slices.SortStableFunc(l.violations, func(a, b Violation) int { return cmp.Compare(a.historyLength(), b.historyLength()) })
+	l.audited = len(l.violations)
+	return l.violations
 }
 
-// Counted compares the secret ballots that were answered, by option, with the
-// result of their vote, as JSON.
-func (l *Ledger) Counted(answered []int, result []byte) error {
+// CheckTally compares the accepted secret ballots, by option, with the vote's JSON result, and records any difference
+// as a violation.
+func (l *Ledger) CheckTally(answered []int, result []byte) error {
 	var is struct {
 		Options []struct {
 			Count int `json:"count"`
@@ -39,46 +39,48 @@ func (l *Ledger) Counted(answered []int, result []byte) error {
 		if i < len(is.Options) && is.Options[i].Count == n {
 			continue
 		} else if i < len(is.Options) && is.Options[i].Count > n {
-			kind = Doubled
+			kind = Duplicated
 		}
-		l.faults = append(l.faults, Fault{Kind: kind, What: fmt.Sprintf("%v secret ballots were answered, and this is their result: %s", answered, result)})
+		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("%v secret ballots were answered, and this is their result: %s", answered, result)})
 	}
 	return nil
 }
 
-func (f Fault) length() int {
-	if f.wish == nil {
+func (f Violation) historyLength() int {
+	if f.command == nil {
 		return 0
 	}
-	return f.wish.turn - f.since
+	return f.command.order - f.fromOrder
 }
 
-// place is where an event of a wish is.
-type place struct {
+// eventPosition locates an event that a command caused.
+type eventPosition struct {
 	stream string
 	seq    uint64
 }
 
-// history looks at every event whose command is known.
-func (l *Ledger) history() {
-	places := map[*wish][]place{}
-	for stream, all := range l.told {
+// checkEvents checks that each known command was executed once and in its client's order.
+func (l *Ledger) checkEvents() {
+	places := map[*command][]eventPosition{}
+	for stream, all := range l.events {
 		for seq, e := range all {
-			if w := l.wishes[e.Command]; w != nil {
-				places[w] = append(places[w], place{stream, seq})
+			if w := l.commands[e.Command]; w != nil {
+				places[w] = append(places[w], eventPosition{stream, seq})
 			}
 		}
 	}
 	for _, all := range l.clients {
-		latest := map[string]*wish{} // by stream: whose event is the last so far
+		latest := map[string]*command{} // by stream: the command with the latest event so far
 		reached := map[string]uint64{}
 		for _, w := range all {
 			at := places[w]
-			slices.SortFunc(at, func(a, b place) int { return cmp.Or(strings.Compare(a.stream, b.stream), cmp.Compare(a.seq, b.seq)) })
-			l.once(w, at)
+			slices.SortFunc(at, func(a, b eventPosition) int {
+				return cmp.Or(strings.Compare(a.stream, b.stream), cmp.Compare(a.seq, b.seq))
+			})
+			l.checkExactlyOnce(w, at)
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
-					l.faults = append(l.faults, Fault{Overtaken, "carried out after " + w.id + ", which was wished later", before, before.turn})
+					l.violations = append(l.violations, Violation{Reordered, "carried out after " + w.id + ", which was wished later", before, before.order})
 				}
 				if p.seq > reached[p.stream] {
 					latest[p.stream], reached[p.stream] = w, p.seq
@@ -88,121 +90,120 @@ func (l *Ledger) history() {
 	}
 }
 
-// once looks at where the events of one wish are: where its answer says.
-func (l *Ledger) once(w *wish, at []place) {
+// checkExactlyOnce checks that a command's events are exactly where its answer placed them.
+func (l *Ledger) checkExactlyOnce(w *command, at []eventPosition) {
 	add := func(kind Kind, format string, a ...any) {
-		l.faults = append(l.faults, Fault{kind, fmt.Sprintf(format, a...), w, w.turn})
+		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), w, w.order})
 	}
 	if !w.answered {
 		return
 	}
 	if len(w.positions) == 0 {
 		if len(at) > 0 {
-			add(Overtaken, "answered without a change, and carried out later as %s %d", at[0].stream, at[0].seq)
+			add(Reordered, "answered without a change, and carried out later as %s %d", at[0].stream, at[0].seq)
 		}
 		return
 	}
 	for i, p := range at {
-		told := slices.IndexFunc(w.positions, func(o Position) bool { return own(o.Stream, w.person) == p.stream })
-		// An answer names only streams that its person may read, and few may read the reasons for absence.
+		told := slices.IndexFunc(w.positions, func(o Position) bool { return qualifyStream(o.Stream, w.person) == p.stream })
+		// An answer lists only streams that its person may read, and few people may read the reasons for absence.
 		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > w.positions[told].Seq
 		if unexpected || i > 0 && at[i-1].stream == p.stream && at[i-1].seq+1 != p.seq {
-			add(Doubled, "happened at %s %d as well", p.stream, p.seq)
+			add(Duplicated, "happened at %s %d as well", p.stream, p.seq)
 			return
 		}
 	}
 	for _, p := range w.positions {
-		if e, known := l.told[own(p.Stream, w.person)][p.Seq]; known && e.Command != w.id {
+		if e, known := l.events[qualifyStream(p.Stream, w.person)][p.Seq]; known && e.Command != w.id {
 			add(Lost, "at %s %d is something else: %s", p.Stream, p.Seq, e.Body)
 			return
 		}
 	}
 }
 
-// effects compares what each wish was to bring about with what there is.
-func (l *Ledger) effects(now *State) {
+// checkEffects compares the expected effect of each accepted command with the final state.
+func (l *Ledger) checkEffects(now *State) {
 	want := map[string]string{}
-	by := map[string]*wish{}
-	all := make([]*wish, 0, len(l.wishes))
-	for _, w := range l.wishes {
+	by := map[string]*command{}
+	all := make([]*command, 0, len(l.commands))
+	for _, w := range l.commands {
 		all = append(all, w)
 	}
-	slices.SortFunc(all, func(a, b *wish) int { return cmp.Compare(a.turn, b.turn) })
+	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.order, b.order) })
 	for _, w := range all {
 		if w.answered && w.code == "" {
-			for key, value := range w.effect(want) {
+			for key, value := range w.expectedEffect(want) {
 				want[key], by[key] = value, w
 			}
 		}
 	}
 	for key, value := range want {
 		is := now.values[key]
-		if is == value || l.known(by[key]) || !now.has(key) {
+		if is == value || l.alreadyReported(by[key]) || !now.has(key) {
 			continue
 		}
-		f := Fault{Lost, fmt.Sprintf("%s is %q, and was last wished to be %q", key, is, value), by[key], by[key].turn}
+		f := Violation{Lost, fmt.Sprintf("%s is %q, and was last wished to be %q", key, is, value), by[key], by[key].order}
 		for _, w := range all {
-			if w.client == f.wish.client && w.turn < f.wish.turn && w.effect(want)[key] == is && is != "" {
-				f.since = w.turn
+			if w.client == f.command.client && w.order < f.command.order && w.expectedEffect(want)[key] == is && is != "" {
+				f.fromOrder = w.order
 			}
 		}
-		l.faults = append(l.faults, f)
+		l.violations = append(l.violations, f)
 	}
 }
 
-// known says that a fault of a wish, or of the one before it, is told already.
-func (l *Ledger) known(w *wish) bool {
-	return slices.ContainsFunc(l.faults, func(f Fault) bool { return f.wish != nil && f.wish.client == w.client })
+// alreadyReported reports whether a violation was already recorded for the command's client.
+func (l *Ledger) alreadyReported(w *command) bool {
+	return slices.ContainsFunc(l.violations, func(f Violation) bool { return f.command != nil && f.command.client == w.client })
 }
 
-// Unanswered makes a fault of a command that nobody answers.
-func (l *Ledger) Unanswered(id string) Fault {
+// Unanswered returns a violation for a command that was never answered.
+func (l *Ledger) Unanswered(id string) Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	f := Fault{Kind: Lost, What: "waits in vain", wish: l.wishes[id]}
-	if f.wish != nil {
-		f.since = f.wish.turn
+	f := Violation{Kind: Lost, Description: "waits in vain", command: l.commands[id]}
+	if f.command != nil {
+		f.fromOrder = f.command.order
 	}
 	return f
 }
 
-// Story tells what led to a fault: what the client wished around it, and what
-// happened to the room meanwhile.
-func (l *Ledger) Story(f Fault) string {
-	const around = 3 // wishes more, after it
+// Explain formats a violation with its timeline: the client's nearby commands and the faults injected meanwhile.
+func (l *Ledger) Explain(f Violation) string {
+	const around = 3 // later commands to include
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	out := fmt.Sprintf("%s: %s", f.Kind, f.What)
-	if f.wish == nil {
+	out := fmt.Sprintf("%s: %s", f.Kind, f.Description)
+	if f.command == nil {
 		return out
 	}
-	all := l.clients[f.wish.client]
-	i := slices.Index(all, f.wish)
+	all := l.clients[f.command.client]
+	i := slices.Index(all, f.command)
 	from := i
-	for from > 0 && all[from-1].turn >= f.since {
+	for from > 0 && all[from-1].order >= f.fromOrder {
 		from--
 	}
-	var lines []mark
+	var lines []timelineEntry
 	for _, w := range all[from:min(len(all), i+1+around)] {
-		for _, m := range w.lines {
-			lines = append(lines, mark{m.at, fmt.Sprintf("%s %s %s: %s", w.client, w.id, w.body, m.what)})
+		for _, m := range w.timeline {
+			lines = append(lines, timelineEntry{m.at, fmt.Sprintf("%s %s %s: %s", w.client, w.id, w.body, m.text)})
 		}
 	}
 	first, last := lines[0].at, lines[0].at
 	for _, m := range lines {
 		first, last = min(first, m.at), max(last, m.at)
 	}
-	for _, m := range l.marks {
+	for _, m := range l.timeline {
 		if m.at >= first-time.Second && m.at <= last {
-			lines = append(lines, mark{m.at, "* " + m.what})
+			lines = append(lines, timelineEntry{m.at, "* " + m.text})
 		}
 	}
-	slices.SortStableFunc(lines, func(a, b mark) int { return cmp.Compare(a.at, b.at) })
-	if most := 40; len(lines) > most {
-		lines = append(lines[:most/2], lines[len(lines)-most/2:]...)
+	slices.SortStableFunc(lines, func(a, b timelineEntry) int { return cmp.Compare(a.at, b.at) })
+	if limit := 40; len(lines) > limit {
+		lines = append(lines[:limit/2], lines[len(lines)-limit/2:]...)
 	}
 	for _, m := range lines {
-		out += fmt.Sprintf("\n    %9.3fs  %s", m.at.Seconds(), m.what)
+		out += fmt.Sprintf("\n    %9.3fs  %s", m.at.Seconds(), m.text)
 	}
 	return out
 }

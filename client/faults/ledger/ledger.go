@@ -1,6 +1,6 @@
-// Package ledger keeps a book of what people asked a room's server, what it
-// answered, and what it told of that, apart from the programs that it judges:
-// it reads the wire forms of SPEC.md by itself and knows nothing of the project.
+// Package ledger records the commands that clients sent to a server, the answers and the events, and checks them for
+// lost, duplicated and reordered commands. To stay independent of the code under test, it parses the wire format of
+// SPEC.md itself and imports nothing from the project.
 package ledger
 
 import (
@@ -15,110 +15,109 @@ import (
 	"time"
 )
 
-// Ledger is safe for concurrent use.
+// Ledger records the traffic of one test run. It is safe for concurrent use.
 type Ledger struct {
-	began time.Time
+	start time.Time
 
-	mu      sync.Mutex
-	wishes  map[string]*wish
-	clients map[string][]*wish // in the order in which each gave them
-	turn    int
-	told    map[string]map[uint64]event // by stream and number
-	newest  map[string]uint64           // the last number of each stream that anybody was told of
-	marks   []mark
-	kills   []time.Duration
-	faults  []Fault
-	audited int // how many of them the audit has told
+	mu         sync.Mutex
+	commands   map[string]*command
+	clients    map[string][]*command // each client's commands, in the order sent
+	lastOrder  int
+	events     map[string]map[uint64]event // by stream and sequence number
+	newest     map[string]uint64           // by stream: the highest sequence number that any client has seen
+	timeline   []timelineEntry
+	kills      []time.Duration
+	violations []Violation
+	audited    int // number of violations that Audit has returned
 
 	restarts bool // see ExpectRestarts
 }
 
-// wish is a command and all that is known of it.
-type wish struct {
+// command is a sent command and everything known about it.
+type command struct {
 	client, person, id string
 	stream, kind       string
 	body               json.RawMessage
-	turn               int // its place among all wishes
+	order              int // its position among all commands
 	answered           bool
-	heard              time.Duration // when the answer came first
+	answeredAt         time.Duration // when the answer first arrived
 	code               string
 	positions          []Position
-	lines              []mark // what happened to it, and when
+	timeline           []timelineEntry // its sends and answers
 }
 
-// mark is a moment of the story.
-type mark struct {
+// timelineEntry is one line of a timeline.
+type timelineEntry struct {
 	at   time.Duration
-	what string
+	text string
 }
 
-// Kind is what is wrong with a server that has such a fault.
+// Kind classifies a violation.
 type Kind string
 
-// The kinds of faults.
+// Kinds of violation.
 const (
-	Lost      Kind = "lost"      // acknowledged, and not there
-	Doubled   Kind = "doubled"   // carried out again
-	Overtaken Kind = "overtaken" // carried out after what was wished later
-	Differ    Kind = "differ"    // two were told different things
+	Lost       Kind = "lost"      // acknowledged but missing
+	Duplicated Kind = "doubled"   // executed more than once
+	Reordered  Kind = "overtaken" // executed after a later command
+	Diverged   Kind = "differ"    // two clients saw different data
 )
 
-// Fault is a promise that was not kept.
-type Fault struct {
-	Kind  Kind
-	What  string
-	wish  *wish
-	since int // turn of the wish before which the story begins
+// Violation is a broken guarantee.
+type Violation struct {
+	Kind        Kind
+	Description string
+	command     *command
+	fromOrder   int // order of the first command that Explain shows
 }
 
-// New begins a ledger.
+// New returns an empty ledger.
 func New() *Ledger {
-	return &Ledger{began: time.Now(), wishes: map[string]*wish{}, clients: map[string][]*wish{}, told: map[string]map[uint64]event{}, newest: map[string]uint64{}}
+	return &Ledger{start: time.Now(), commands: map[string]*command{}, clients: map[string][]*command{}, events: map[string]map[uint64]event{}, newest: map[string]uint64{}}
 }
 
-// Mark notes what happened to the whole room.
-func (l *Ledger) Mark(format string, a ...any) {
+// Note adds an entry that concerns the whole room to the timeline.
+func (l *Ledger) Note(format string, a ...any) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.marks = append(l.marks, l.now(format, a...))
+	l.timeline = append(l.timeline, l.newEntry(format, a...))
 }
 
-// Killed notes that the server was killed, and that all it had said is heard.
-func (l *Ledger) Killed() {
-	l.Mark("the server was killed")
+// RecordKill records that the server was killed. Call it after all of that server's messages were received.
+func (l *Ledger) RecordKill() {
+	l.Note("the server was killed")
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.kills = append(l.kills, time.Since(l.began))
+	l.kills = append(l.kills, time.Since(l.start))
 }
 
-func (l *Ledger) now(format string, a ...any) mark {
-	return mark{time.Since(l.began), fmt.Sprintf(format, a...)}
+func (l *Ledger) newEntry(format string, a ...any) timelineEntry {
+	return timelineEntry{time.Since(l.start), fmt.Sprintf(format, a...)}
 }
 
-// Sent notes a message that a client is about to send.
-func (l *Ledger) Sent(client, person string, data []byte) {
+// RecordSent records a message that a client is about to send.
+func (l *Ledger) RecordSent(client, person string, data []byte) {
 	var m message
 	if json.Unmarshal(data, &m) != nil || m.Type != "command" {
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	w := l.wishes[m.Command]
+	w := l.commands[m.Command]
 	if w == nil {
-		var body wished
-		_ = json.Unmarshal(m.Body, &body) // what is no command is refused
-		w = &wish{client: client, person: person, id: m.Command, stream: own(m.Stream, person), kind: body.Kind, body: m.Body}
-		l.wishes[m.Command] = w
-		l.turn++
-		w.turn = l.turn
+		var body commandBody
+		_ = json.Unmarshal(m.Body, &body) // the server refuses a malformed body
+		w = &command{client: client, person: person, id: m.Command, stream: qualifyStream(m.Stream, person), kind: body.Kind, body: m.Body}
+		l.commands[m.Command] = w
+		l.lastOrder++
+		w.order = l.lastOrder
 		l.clients[client] = append(l.clients[client], w)
 	}
-	w.lines = append(w.lines, l.now("sent"))
+	w.timeline = append(w.timeline, l.newEntry("sent"))
 }
 
-// Got notes a message that reached a client's end of the line, whether or not
-// the client still heard it.
-func (l *Ledger) Got(person string, data []byte) {
+// RecordReceived records a message that reached a client's socket, even if the client ignored it.
+func (l *Ledger) RecordReceived(person string, data []byte) {
 	if bytes.Contains(data[:min(len(data), 40)], []byte(`"presence"`)) {
 		return
 	}
@@ -130,49 +129,49 @@ func (l *Ledger) Got(person string, data []byte) {
 	defer l.mu.Unlock()
 	switch m.Type {
 	case "done", "refused":
-		l.answer(m)
+		l.recordAnswer(m)
 	case "event":
-		l.tell(own(m.Stream, person), event{m.Seq, m.Command, m.Body})
+		l.recordEvent(qualifyStream(m.Stream, person), event{m.Seq, m.Command, m.Body})
 	case "stream", "events":
 		for _, e := range m.Events {
-			l.tell(own(m.Stream, person), e)
+			l.recordEvent(qualifyStream(m.Stream, person), e)
 		}
-		l.reach(own(m.Stream, person), m.Seq)
+		l.advance(qualifyStream(m.Stream, person), m.Seq)
 	}
 }
 
-func (l *Ledger) answer(m message) {
-	w := l.wishes[m.Command]
+func (l *Ledger) recordAnswer(m message) {
+	w := l.commands[m.Command]
 	if w == nil {
 		return
 	}
-	said := "done, nothing to do"
+	summary := "done, nothing to do"
 	if m.Type == "refused" {
-		said = "refused: " + m.Code
+		summary = "refused: " + m.Code
 	} else if len(m.Positions) > 0 {
-		said = fmt.Sprintf("done at %s %d", m.Positions[0].Stream, m.Positions[0].Seq)
+		summary = fmt.Sprintf("done at %s %d", m.Positions[0].Stream, m.Positions[0].Seq)
 	}
-	w.lines = append(w.lines, l.now("%s", said))
-	if w.answered && final(w.code) && l.kept(w, forever) {
-		if final(m.Code) && (w.code != m.Code || !slices.Equal(w.positions, m.Positions)) {
-			kind := Doubled
+	w.timeline = append(w.timeline, l.newEntry("%s", summary))
+	if w.answered && isFinal(w.code) && l.isDurable(w, forever) {
+		if isFinal(m.Code) && (w.code != m.Code || !slices.Equal(w.positions, m.Positions)) {
+			kind := Duplicated
 			if len(m.Positions) == 0 {
 				kind = Lost
 			}
-			l.faults = append(l.faults, Fault{Kind: kind, What: "the same command was answered in two ways", wish: w, since: w.turn})
+			l.violations = append(l.violations, Violation{Kind: kind, Description: "the same command was answered in two ways", command: w, fromOrder: w.order})
 		}
 		return
 	}
-	w.answered, w.heard, w.code, w.positions = true, time.Since(l.began), m.Code, m.Positions
+	w.answered, w.answeredAt, w.code, w.positions = true, time.Since(l.start), m.Code, m.Positions
 }
 
-// tell notes an event: everybody must be told the same.
-func (l *Ledger) tell(stream string, e event) {
-	l.reach(stream, e.Seq)
-	all := l.told[stream]
+// recordEvent records an event and checks that all clients received the same one.
+func (l *Ledger) recordEvent(stream string, e event) {
+	l.advance(stream, e.Seq)
+	all := l.events[stream]
 	if all == nil {
 		all = map[uint64]event{}
-		l.told[stream] = all
+		l.events[stream] = all
 	}
 	was, known := all[e.Seq]
 	if !known {
@@ -180,101 +179,98 @@ func (l *Ledger) tell(stream string, e event) {
 		return
 	}
 	if was.Command != e.Command || !bytes.Equal(was.Body, e.Body) {
-		l.faults = append(l.faults, Fault{Kind: Differ, What: fmt.Sprintf("%s %d was told as %s and as %s", stream, e.Seq, was.Body, e.Body), wish: l.wishes[e.Command]})
+		l.violations = append(l.violations, Violation{Kind: Diverged, Description: fmt.Sprintf("%s %d was told as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commands[e.Command]})
 	}
 }
 
-func (l *Ledger) reach(stream string, seq uint64) { l.newest[stream] = max(l.newest[stream], seq) }
+func (l *Ledger) advance(stream string, seq uint64) { l.newest[stream] = max(l.newest[stream], seq) }
 
-// Newest is how far everybody together knows the streams now.
+// Newest returns, by stream, the highest sequence number that any client has seen.
 func (l *Ledger) Newest() map[string]uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return maps.Clone(l.newest)
 }
 
-// Reread notes what a server answered about streams that were known so far before it
-// was asked: it may not tell anything older.
-func (l *Ledger) Reread(server string, known map[string]uint64, now []Position) {
+// CheckRead records a violation if a server returned a position older than known, the result of Newest from before the
+// request.
+func (l *Ledger) CheckRead(server string, known map[string]uint64, now []Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, p := range now {
-		l.reach(p.Stream, p.Seq)
+		l.advance(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
-			l.marks = append(l.marks, l.now("%s tells %s %d, and %d was known", server, p.Stream, p.Seq, known[p.Stream]))
-			l.faults = append(l.faults, Fault{Kind: Overtaken, What: fmt.Sprintf("%s told %s as of %d when somebody had been told of %d", server, p.Stream, p.Seq, known[p.Stream])})
+			l.timeline = append(l.timeline, l.newEntry("%s tells %s %d, and %d was known", server, p.Stream, p.Seq, known[p.Stream]))
+			l.violations = append(l.violations, Violation{Kind: Reordered, Description: fmt.Sprintf("%s told %s as of %d when somebody had been told of %d", server, p.Stream, p.Seq, known[p.Stream])})
 		}
 	}
 }
 
-// forever is when nothing more happens to a server.
+// forever is a time later than any event.
 const forever = time.Duration(math.MaxInt64)
 
-// Settled lists the ids of a client's commands whose answer is one for ever
-// [C4], in their order. Only those count that a backup has which was begun at
-// some moment, if there is one.
+// Settled returns, in order, the IDs of a client's commands whose answer can never change [C4]. A non-zero backup time
+// limits them to those in a backup begun then.
 func (l *Ledger) Settled(client string, backup time.Time) (out []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	until := forever
 	if !backup.IsZero() {
-		until = backup.Sub(l.began)
+		until = backup.Sub(l.start)
 	}
 	for _, w := range l.clients[client] {
-		if w.answered && final(w.code) && w.heard < until && l.kept(w, until) {
+		if w.answered && isFinal(w.code) && w.answeredAt < until && l.isDurable(w, until) {
 			out = append(out, w.id)
 		}
 	}
 	return out
 }
 
-// kept says that an answer is on the disk: what changed nothing is kept with
-// the next change, and is decided anew if the server was killed before that.
-func (l *Ledger) kept(w *wish, until time.Duration) bool {
+// isDurable reports whether an answer was on disk by the given time. An answer that changed nothing is saved only with
+// the next change, so the command is decided again if the server is killed before that.
+func (l *Ledger) isDurable(w *command, until time.Duration) bool {
 	if l.restarts {
 		return len(w.positions) > 0
 	}
 	for _, kill := range l.kills {
-		if kill > w.heard {
+		if kill > w.answeredAt {
 			until = min(until, kill)
 		}
 	}
 	if len(w.positions) > 0 || until == forever {
 		return true
 	}
-	mine := strings.HasPrefix(w.stream, "person/")
-	return slices.ContainsFunc(l.clients[w.client], func(o *wish) bool {
-		return len(o.positions) > 0 && strings.HasPrefix(o.stream, "person/") == mine && o.heard > w.heard && o.heard < until
+	private := strings.HasPrefix(w.stream, "person/")
+	return slices.ContainsFunc(l.clients[w.client], func(o *command) bool {
+		return len(o.positions) > 0 && strings.HasPrefix(o.stream, "person/") == private && o.answeredAt > w.answeredAt && o.answeredAt < until
 	})
 }
 
-// Message is a command as it was sent, to be sent once more.
+// Message returns the message of a command, for resending.
 func (l *Ledger) Message(id string) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	w := l.wishes[id]
+	w := l.commands[id]
 	stream, _, _ := strings.Cut(w.stream, " of ")
 	data, err := json.Marshal(map[string]any{"type": "command", "command": id, "stream": stream, "body": w.body})
 	if err != nil {
-		panic(err) // what came as JSON goes as JSON
+		panic(err) // the body was parsed as JSON: cannot fail
 	}
 	return data
 }
 
-// Changed gives the faults that were found since the audit: commands that are
-// answered in another way than before.
-func (l *Ledger) Changed() []Fault {
+// ViolationsSinceAudit returns the violations found since Audit: resent commands that got a different answer.
+func (l *Ledger) ViolationsSinceAudit() []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.faults[l.audited:]
+	return l.violations[l.audited:]
 }
 
-// Counts says how many commands were done, how many of them changed something,
-// and how many were refused.
+// Counts returns how many commands succeeded, how many of those changed something, and how many were refused.
 func (l *Ledger) Counts() (done, changing, refused int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, w := range l.wishes {
+	for _, w := range l.commands {
 		switch {
 		case !w.answered:
 		case w.code != "":

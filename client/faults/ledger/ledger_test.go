@@ -7,26 +7,25 @@ import (
 	"time"
 )
 
-const vote = `{"type":"command","command":"%s","stream":"item/m/i","body":{"kind":"vote.cast","data":{"item":"i","vote":"v","ballot":{"marks":[%d]}}}}`
+const voteCommand = `{"type":"command","command":"%s","stream":"item/m/i","body":{"kind":"vote.cast","data":{"item":"i","vote":"v","ballot":{"marks":[%d]}}}}`
 
-// book is a ledger in which one person votes yes, yes and no: the second vote
-// changes nothing.
-func book(t *testing.T) *Ledger {
+// sampleLedger returns a ledger in which one person votes yes, yes and no. The second vote changes nothing.
+func sampleLedger(t *testing.T) *Ledger {
 	t.Helper()
 	l := New()
 	for i, mark := range []int{0, 0, 1} {
-		l.Sent("c", "p", fmt.Appendf(nil, vote, fmt.Sprint("k", i), mark))
+		l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, fmt.Sprint("k", i), mark))
 	}
-	l.Got("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
-	l.Got("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
-	l.Got("p", []byte(`{"type":"done","command":"k1"}`))
-	l.Got("p", []byte(`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":2}}`))
-	l.Got("p", []byte(`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":2}]}`))
+	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k1"}`))
+	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":2}}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":2}]}`))
 	return l
 }
 
-// now is what the server has, with one ballot.
-func now(t *testing.T, mark int) *State {
+// stateWithBallot returns a server state with one ballot.
+func stateWithBallot(t *testing.T, mark int) *State {
 	t.Helper()
 	s := NewState()
 	if err := s.Read("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, mark)); err != nil {
@@ -35,26 +34,26 @@ func now(t *testing.T, mark int) *State {
 	return s
 }
 
-func TestEveryKindOfFaultIsFound(t *testing.T) {
+func TestAuditFindsEveryViolationKind(t *testing.T) {
 	for name, c := range map[string]struct {
-		then string // what the person is told after all that
+		then string // the next message that the person receives
 		mark int
 		want []Kind
 	}{
 		"nothing":                   {`{"type":"done","command":"k1"}`, 1, nil},
 		"another ballot is there":   {`{}`, 0, []Kind{Lost}},
-		"another event is told":     {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{Differ}},
-		"it happens again":          {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{Doubled}},
-		"it happens after all":      {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{Overtaken}},
-		"it is answered again":      {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{Doubled}},
+		"another event is told":     {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{Diverged}},
+		"it happens again":          {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{Duplicated}},
+		"it happens after all":      {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{Reordered}},
+		"it is answered again":      {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{Duplicated}},
 		"it is forgotten":           {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{Lost}},
 		"the disk was full, for it": {`{"type":"refused","command":"k2","code":"storage_full"}`, 1, nil},
 	} {
-		l := book(t)
-		l.Got("p", []byte(c.then))
+		l := sampleLedger(t)
+		l.RecordReceived("p", []byte(c.then))
 		var got []Kind
-		for _, f := range l.Audit(now(t, c.mark)) {
-			if l.Story(f) == "" {
+		for _, f := range l.Audit(stateWithBallot(t, c.mark)) {
+			if l.Explain(f) == "" {
 				t.Errorf("%s: a fault without its story", name)
 			}
 			if !slices.Contains(got, f.Kind) {
@@ -67,35 +66,34 @@ func TestEveryKindOfFaultIsFound(t *testing.T) {
 	}
 }
 
-// What changed nothing may be decided anew after a kill, where no change was
-// kept with it [C4].
-func TestAnswersThatAKillMayTake(t *testing.T) {
+// A command that changed nothing may be decided again after a kill, unless a later change was saved [C4].
+func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
 	l := New()
-	l.Sent("c", "p", fmt.Appendf(nil, vote, "k0", 1))
-	l.Got("p", []byte(`{"type":"done","command":"k0"}`))
+	l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, "k0", 1))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k0"}`))
 	if got := l.Settled("c", time.Time{}); len(got) != 1 {
 		t.Errorf("%v is answered for good while the server runs", got)
 	}
-	l.Killed()
+	l.RecordKill()
 	if got := l.Settled("c", time.Time{}); len(got) != 0 {
 		t.Errorf("%v is asked again of a server that need not know", got)
 	}
-	l.Got("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
-	l.Got("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
-	if got := l.Audit(now(t, 1)); len(got) != 0 {
+	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
+	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
+	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
 		t.Errorf("%+v", got)
 	}
 }
 
-func TestSecretBallotsAreCounted(t *testing.T) {
+func TestCheckTally(t *testing.T) {
 	for counts, want := range map[string][]Kind{
 		`{"options":[{"count":3},{"count":1}]}`: nil,
 		`{"options":[{"count":2},{"count":1}]}`: {Lost},
-		`{"options":[{"count":3},{"count":2}]}`: {Doubled},
+		`{"options":[{"count":3},{"count":2}]}`: {Duplicated},
 		`{}`:                                    {Lost, Lost},
 	} {
 		l := New()
-		if err := l.Counted([]int{3, 1}, []byte(counts)); err != nil {
+		if err := l.CheckTally([]int{3, 1}, []byte(counts)); err != nil {
 			t.Fatal(err)
 		}
 		var got []Kind
@@ -108,15 +106,14 @@ func TestSecretBallotsAreCounted(t *testing.T) {
 	}
 }
 
-// What somebody was told, a server that is asked afterwards knows as well.
-func TestNothingOldIsToldAfterwards(t *testing.T) {
+func TestCheckReadFindsStaleReads(t *testing.T) {
 	for seq, want := range map[uint64]int{6: 1, 7: 0, 8: 0} {
 		l := New()
-		l.Got("p", []byte(`{"type":"events","stream":"item/m/i","events":[{"seq":6,"body":{}},{"seq":7,"body":{}}]}`))
+		l.RecordReceived("p", []byte(`{"type":"events","stream":"item/m/i","events":[{"seq":6,"body":{}},{"seq":7,"body":{}}]}`))
 		known := l.Newest()
-		l.Got("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // after the question
-		l.Reread("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
-		if got := l.Audit(NewState()); len(got) != want || want > 0 && got[0].Kind != Overtaken {
+		l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // arrives after the request
+		l.CheckRead("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
+		if got := l.Audit(NewState()); len(got) != want || want > 0 && got[0].Kind != Reordered {
 			t.Errorf("%d: %+v", seq, got)
 		}
 	}
@@ -124,13 +121,13 @@ func TestNothingOldIsToldAfterwards(t *testing.T) {
 
 func TestReasonForAbsenceIsNotNamedInTheAnswer(t *testing.T) {
 	const event = `{"type":"event","stream":"absence/m","seq":%d,"command":"k2","body":{}}`
-	l := book(t)
-	l.Got("secretary", fmt.Appendf(nil, event, 1))
-	if got := l.Audit(now(t, 1)); len(got) != 0 {
+	l := sampleLedger(t)
+	l.RecordReceived("secretary", fmt.Appendf(nil, event, 1))
+	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
 		t.Errorf("one reason: %v", got)
 	}
-	l.Got("secretary", fmt.Appendf(nil, event, 3))
-	if got := l.Audit(now(t, 1)); len(got) != 1 || got[0].Kind != Doubled {
+	l.RecordReceived("secretary", fmt.Appendf(nil, event, 3))
+	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 1 || got[0].Kind != Duplicated {
 		t.Errorf("the reason twice: %v", got)
 	}
 }

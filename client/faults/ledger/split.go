@@ -20,17 +20,17 @@ func (l *Ledger) Acks() []Ack {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var acks []Ack
-	for _, w := range l.wishes {
+	for _, w := range l.commands {
 		if !w.answered || w.code != "" || len(w.positions) == 0 {
 			continue
 		}
-		a := Ack{Client: w.client, Command: w.id, Sent: l.began.Add(w.lines[0].at), Received: l.began.Add(w.heard)}
+		a := Ack{Client: w.client, Command: w.id, Sent: l.start.Add(w.timeline[0].at), Received: l.start.Add(w.answeredAt)}
 		for _, p := range w.positions {
-			a.Positions = append(a.Positions, Position{own(p.Stream, w.person), p.Seq})
+			a.Positions = append(a.Positions, Position{qualifyStream(p.Stream, w.person), p.Seq})
 		}
 		acks = append(acks, a)
 	}
-	slices.SortFunc(acks, func(a, b Ack) int { return cmp.Compare(a.Received.Sub(l.began), b.Received.Sub(l.began)) })
+	slices.SortFunc(acks, func(a, b Ack) int { return cmp.Compare(a.Received.Sub(l.start), b.Received.Sub(l.start)) })
 	return acks
 }
 

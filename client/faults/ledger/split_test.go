@@ -23,15 +23,15 @@ func TestSplitBrain(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			const done = `{"type":"done","command":"%s","positions":[{"stream":"%s","seq":%d}]}`
 			l := New()
-			l.Sent("c1", "p1", fmt.Appendf(nil, vote, "a", 0))
+			l.RecordSent("c1", "p1", fmt.Appendf(nil, voteCommand, "a", 0))
 			if c.concurrent {
-				l.Sent("c2", "p2", fmt.Appendf(nil, vote, "b", 0))
+				l.RecordSent("c2", "p2", fmt.Appendf(nil, voteCommand, "b", 0))
 			}
 			time.Sleep(time.Second)
-			l.Got("p1", fmt.Appendf(nil, done, "a", "item/m/i", 5))
+			l.RecordReceived("p1", fmt.Appendf(nil, done, "a", "item/m/i", 5))
 			time.Sleep(time.Second)
-			l.Sent("c2", "p2", fmt.Appendf(nil, vote, "b", 0))
-			l.Got("p2", fmt.Appendf(nil, done, "b", c.stream, c.seq))
+			l.RecordSent("c2", "p2", fmt.Appendf(nil, voteCommand, "b", 0))
+			l.RecordReceived("p2", fmt.Appendf(nil, done, "b", c.stream, c.seq))
 			if got := SplitBrain(l.Acks()); len(got) != c.want {
 				t.Errorf("%s: found %q, want %d conflicts", name, got, c.want)
 			}
@@ -40,7 +40,7 @@ func TestSplitBrain(t *testing.T) {
 }
 
 func TestExpectRestartsExcusesOnlyAnswersWithoutChange(t *testing.T) {
-	l := book(t)
+	l := sampleLedger(t)
 	l.ExpectRestarts()
 	if got := fmt.Sprint(l.Settled("c", time.Time{})); got != "[k0 k2]" {
 		t.Errorf("the durable answers are %s, want [k0 k2]", got)

@@ -6,25 +6,25 @@ import (
 	"strings"
 )
 
-// State is what the streams of a meeting hold, as their snapshots say.
+// State is the content of a meeting's streams, read from their snapshots.
 type State struct {
 	read   map[string]bool   // streams
-	values map[string]string // by key: a stream, a bar, and what of it
+	values map[string]string // keys are "stream|property"
 	seqs   map[string]uint64
 }
 
-// NewState makes a state of which nothing is known.
+// NewState returns an empty state.
 func NewState() *State {
 	return &State{read: map[string]bool{}, values: map[string]string{}, seqs: map[string]uint64{}}
 }
 
-// has reports whether the stream of a key was read: not everybody may read all.
+// has reports whether the stream of a key was read; not everybody may read every stream.
 func (s *State) has(key string) bool {
 	stream, _, _ := strings.Cut(key, "|")
 	return s.read[stream]
 }
 
-// snapshot has what the ledger follows of the snapshots of all kinds of stream.
+// snapshot holds the fields that the ledger checks, for all kinds of stream.
 type snapshot struct {
 	Answers map[string]struct {
 		Reply string `json:"reply"`
@@ -58,7 +58,7 @@ type snapshot struct {
 	} `json:"marks"`
 }
 
-// Read takes a stream message with a snapshot, as it came to a person.
+// Read adds a stream message with a snapshot, as received by person.
 func (s *State) Read(person string, data []byte) error {
 	var m message
 	if err := json.Unmarshal(data, &m); err != nil {
@@ -68,7 +68,7 @@ func (s *State) Read(person string, data []byte) error {
 	if err := json.Unmarshal(m.Snapshot, &is); err != nil {
 		return fmt.Errorf("snapshot of %s: %w", m.Stream, err)
 	}
-	stream := own(m.Stream, person)
+	stream := qualifyStream(m.Stream, person)
 	s.read[stream], s.seqs[stream] = true, m.Seq
 	set := func(value, format string, a ...any) { s.values[stream+"|"+fmt.Sprintf(format, a...)] = value }
 	for who, a := range is.Answers {
@@ -100,9 +100,9 @@ func (s *State) Read(person string, data []byte) error {
 	return nil
 }
 
-// effect says what a command is to bring about, over what was wished before.
-func (w *wish) effect(before map[string]string) map[string]string {
-	var b wished
+// expectedEffect returns the state values that the command should set, given the expected values before it.
+func (w *command) expectedEffect(before map[string]string) map[string]string {
+	var b commandBody
 	if json.Unmarshal(w.body, &b) != nil {
 		return nil
 	}
@@ -128,19 +128,19 @@ func (w *wish) effect(before map[string]string) map[string]string {
 	case "stroke.add":
 		return map[string]string{at(layer, "stroke %s", b.Data.Stroke.ID): fmt.Sprint("page ", b.Data.Stroke.Page)}
 	case "strokes.erase":
-		gone := map[string]string{}
+		removed := map[string]string{}
 		for _, id := range b.Data.IDs {
-			gone[at(layer, "stroke %s", id)] = ""
+			removed[at(layer, "stroke %s", id)] = ""
 		}
-		return gone
+		return removed
 	case "layer.clear":
-		gone := map[string]string{}
+		removed := map[string]string{}
 		for key, value := range before {
 			if strings.HasPrefix(key, layer+"|stroke ") && (b.Data.Page == 0 || value == fmt.Sprint("page ", b.Data.Page)) {
-				gone[key] = ""
+				removed[key] = ""
 			}
 		}
-		return gone
+		return removed
 	}
 	return nil
 }

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// message is what SPEC.md says of a socket's messages, as far as the ledger
-// has to know (sections M, S, C).
+// message holds the fields of a socket message that the ledger needs (SPEC.md sections M, S, C).
 type message struct {
 	Type      string          `json:"type"`
 	Command   string          `json:"command"`
@@ -26,20 +25,20 @@ type event struct {
 	Body    json.RawMessage `json:"body"`
 }
 
-// Position is how far a stream is.
+// Position is a sequence number in a stream.
 type Position struct {
 	Stream string `json:"stream"`
 	Seq    uint64 `json:"seq"`
 }
 
-// stroke is one on a page [W3].
+// stroke is an ink stroke on a page [W3].
 type stroke struct {
 	ID   string `json:"id"`
 	Page int    `json:"page"`
 }
 
-// wished is the body of a command that the ledger follows to its effect.
-type wished struct {
+// commandBody holds the fields of the commands whose effect the ledger checks.
+type commandBody struct {
 	Kind string `json:"kind"`
 	Data struct {
 		ID         string   `json:"id"`
@@ -59,13 +58,12 @@ type wished struct {
 	} `json:"data"`
 }
 
-// final says that an answer is one for ever [C4]; after the two others nothing
-// has happened, and the command is given again, still before all later ones [C6].
-func final(code string) bool { return code != "unavailable" && code != "storage_full" }
+// isFinal reports whether an answer code is permanent [C4]. After the two transient codes nothing has happened, and
+// the client resends the command before all later ones [C6].
+func isFinal(code string) bool { return code != "unavailable" && code != "storage_full" }
 
-// own gives a person's private stream a name of its own: on the wire all have
-// the same [W7].
-func own(stream, person string) string {
+// qualifyStream appends the person to the name of a private stream, which on the wire is the same for everybody [W7].
+func qualifyStream(stream, person string) string {
 	if strings.HasPrefix(stream, "person/") {
 		return stream + " of " + person
 	}

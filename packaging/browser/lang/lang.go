@@ -1,8 +1,8 @@
 //go:build go1.22
 
-// Package lang takes the place of the toolkit's package of that name in the client for browsers. The toolkit's own can fill
-// templates, which finds methods by their names while it runs: a linker must then keep every exported method of the whole
-// program. Here a text is looked up and given as it is, which is all that the toolkit's screens and ours ask for.
+// Package lang replaces Fyne's lang package in the web client. Fyne's version uses templates, which look up methods by
+// name at run time and so force the linker to keep every exported method of the program. This version only looks up
+// texts, which is all that Fyne's widgets and ours need.
 package lang
 
 import (
@@ -15,56 +15,57 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// The names that the toolkit's package has.
+// Short aliases, as in Fyne's package.
 var (
 	L = Localize
 	X = LocalizeKey
 )
 
 var (
-	use   sync.RWMutex
-	texts = map[string]string{} // the words put in last
+	mu    sync.RWMutex
+	texts = map[string]string{} // by key; the latest addition wins
 )
 
-// Localize is the text for an English one; that one, where there is none. There are no templates, so nothing is filled in.
+// Localize returns the translation of an English text, or the text itself if there is none. Template data is ignored.
 func Localize(in string, _ ...any) string { return LocalizeKey(in, in) }
 
-// LocalizeKey is the text with a key, or fallback, which may be in English.
+// LocalizeKey returns the text for a key, or fallback if there is none.
 func LocalizeKey(key, fallback string, _ ...any) string {
-	use.RLock()
-	defer use.RUnlock()
+	mu.RLock()
+	defer mu.RUnlock()
 	if text, ok := texts[key]; ok {
 		return text
 	}
 	return fallback
 }
 
-// AddTranslationsForLocale puts texts in, as a JSON object of texts by their keys; of a key that was there the newer one counts.
-// The program has one language at a time, so that whose they are makes no difference. The error is json's.
+// AddTranslationsForLocale adds the texts of a JSON object, replacing those with the same key. The locale is ignored,
+// because the client uses one language at a time. It fails only on invalid JSON.
 func AddTranslationsForLocale(data []byte, _ fyne.Locale) error {
 	more := map[string]string{}
 	if err := json.Unmarshal(data, &more); err != nil {
 		return err
 	}
-	use.Lock()
-	defer use.Unlock()
+	mu.Lock()
+	defer mu.Unlock()
 	for key, text := range more {
 		texts[key] = text
 	}
 	return nil
 }
 
-// SystemLocale is the language that the browser asks pages for: "vi", "en-US", "zh-CN-Hans"; "en" where it does not say.
+// SystemLocale returns the browser's preferred language, such as "vi", "en-US" or "zh-CN-Hans", or "en" if it is
+// unknown.
 func SystemLocale() fyne.Locale {
 	tag, err := locale.GetLocale()
 	if err != nil || len(tag) < 2 {
 		return "en"
 	}
-	return fromTag(tag)
+	return localeFromTag(tag)
 }
 
-// fromTag orders a tag of BCP 47 as the toolkit does: the language, the region, the script.
-func fromTag(tag string) fyne.Locale {
+// localeFromTag converts a BCP 47 tag to Fyne's order: language, region, script.
+func localeFromTag(tag string) fyne.Locale {
 	parts := strings.FieldsFunc(tag, func(r rune) bool { return r == '-' || r == '_' })
 	if len(parts) == 0 {
 		return "en"
@@ -72,7 +73,7 @@ func fromTag(tag string) fyne.Locale {
 	out, script := strings.ToLower(parts[0]), ""
 	for _, p := range parts[1:] {
 		switch {
-		case len(p) == 1: // what follows is no part of the language
+		case len(p) == 1: // the rest is an extension
 			return fyne.Locale(out + script)
 		case len(p) == 4 && script == "" && p[0] > '9':
 			script = "-" + strings.ToUpper(p[:1]) + strings.ToLower(p[1:])
@@ -80,7 +81,7 @@ func fromTag(tag string) fyne.Locale {
 			out += "-" + strings.ToUpper(p)
 		}
 	}
-	if out == strings.ToLower(parts[0]) { // the toolkit names no script without a region
+	if out == strings.ToLower(parts[0]) { // Fyne omits the script if there is no region
 		script = ""
 	}
 	return fyne.Locale(out + script)

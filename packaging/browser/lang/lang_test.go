@@ -33,7 +33,7 @@ func TestTags(t *testing.T) {
 		"vi": "vi", "vi-VN": "vi-VN", "VI_vn": "vi-VN", "en-us": "en-US", "zh-Hans-CN": "zh-CN-Hans", "zh-hant": "zh", "es-419": "es-419",
 		"de-1996": "de", "en-GB-u-hc-h23": "en-GB", "x-klingon": "x", "": "en", "--": "en",
 	} {
-		if got := fromTag(tag); got != want {
+		if got := localeFromTag(tag); got != want {
 			t.Errorf("%q is %q, want %q", tag, got, want)
 		}
 	}

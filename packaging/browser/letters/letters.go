@@ -1,9 +1,9 @@
 //go:build go1.22
 
-// Package letters shapes and draws text in the client for browsers, in the place of what the toolkit uses. That makes a new shaper
-// for each text that it measures or draws, and a shaper takes apart a font's tables, which takes longer than shaping a line; it
-// shapes each text twice, to measure and to draw it; and it draws each letter of each text anew from its outline. A screen of names
-// is the same few letters many times over, and a list that scrolls the same texts: here what was found is kept, within bounds.
+// Package letters shapes and draws text in the web client, in place of Fyne's own code. Fyne creates a new shaper for
+// every text, and parsing the font tables takes longer than shaping a line. It also shapes each text twice (to measure
+// and to draw) and rasterises every glyph from its outline each time. Screens repeat the same glyphs and scrolling
+// repeats the same texts, so this package keeps both in bounded caches.
 package letters
 
 import (
@@ -21,39 +21,39 @@ import (
 	"golang.org/x/image/vector"
 )
 
-// Bounds of what is kept, each for one of two generations.
+// Cache limits. The first two apply to each of the two generations.
 const (
-	maxGlyphs = 20_000  // of shaped runs; about 100 bytes each
-	maxShades = 1 << 20 // bytes of drawn letters
-	maxFaces  = 16      // whose tables a shaper keeps taken apart
-	maxText   = 1000    // runes around a run; a longer text is shaped anew
+	maxGlyphs    = 20_000  // in shaped runs; about 100 bytes each
+	maxMaskBytes = 1 << 20 // of rasterised glyphs
+	maxFaces     = 16      // font faces whose parsed tables the shaper caches
+	maxText      = 1000    // runes in a run and its context; longer texts are not cached
 
-	// steps is to how many places within a pixel a letter is drawn, in each direction.
-	steps = 4
+	// subpixelSteps is the number of glyph positions within a pixel, on each axis.
+	subpixelSteps = 4
 )
 
 // Setter shapes runs and draws them. It is not safe for concurrent use.
 type Setter struct {
-	shaper shaping.HarfbuzzShaper
-	runs   kept[run, shaping.Output]
-	shades kept[letter, *image.Alpha]
-	pen    vector.Rasterizer
+	shaper     shaping.HarfbuzzShaper
+	runs       generationCache[runKey, shaping.Output]
+	masks      generationCache[glyphKey, *image.Alpha]
+	rasterizer vector.Rasterizer
 }
 
-// NewSetter makes a setter that has nothing yet. It keeps a font that it has
-// shaped with for ever: a program parses each of its fonts once.
+// NewSetter returns a Setter with empty caches. It never releases a font that it has used, so parse each font only
+// once.
 func NewSetter() *Setter {
-	s := &Setter{runs: kept[run, shaping.Output]{most: maxGlyphs}, shades: kept[letter, *image.Alpha]{most: maxShades}}
+	s := &Setter{runs: generationCache[runKey, shaping.Output]{maxWeight: maxGlyphs}, masks: generationCache[glyphKey, *image.Alpha]{maxWeight: maxMaskBytes}}
 	s.shaper.SetFontCacheSize(maxFaces)
 	return s
 }
 
-// Split cuts a text into runs of one direction, script and font, as shaping.Segmenter does. What is in Latin letters
-// alone, as Vietnamese and English are, has one direction and one script: finding that out took as long as shaping it.
+// Split splits a text into runs of one direction, script and font, like shaping.Segmenter. It has a fast path for
+// purely Latin text, such as Vietnamese and English, where segmenting took as long as shaping.
 func Split(in shaping.Input, faces shaping.Fontmap) []shaping.Input {
 	script := language.Common
 	for _, r := range in.Text[in.RunStart:in.RunEnd] {
-		if !latin(r) {
+		if !isLatin(r) {
 			return new(shaping.Segmenter).Split(in, faces)
 		}
 		if script == language.Common {
@@ -67,28 +67,29 @@ func Split(in shaping.Input, faces shaping.Fontmap) []shaping.Input {
 	return shaping.SplitByFace(in, faces)
 }
 
-// latin reports whether a character is of the Latin blocks, or a dash, quote or dots; none of them turns a text or ends a paragraph.
-func latin(r rune) bool {
+// isLatin reports whether r is in the Latin blocks or is a dash, quote or ellipsis. None of these changes direction or
+// ends a paragraph.
+func isLatin(r rune) bool {
 	return r >= ' ' && r <= '~' || r >= 0xa0 && r <= 0x24f || r >= 0x1e00 && r <= 0x1eff || r >= 0x2010 && r <= 0x2027
 }
 
-// run is all that a run's shape depends on.
-type run struct {
-	text     string // with what stands around the run
-	from, to int
-	face     *font.Face
-	size     fixed.Int26_6
-	script   language.Script
-	language language.Language
-	way      di.Direction
+// runKey holds everything that the shape of a run depends on.
+type runKey struct {
+	text      string // including the context around the run
+	from, to  int
+	face      *font.Face
+	size      fixed.Int26_6
+	script    language.Script
+	language  language.Language
+	direction di.Direction
 }
 
-// Shape implements shaping.Shaper. The glyphs are not to be changed.
+// Shape implements shaping.Shaper. The returned glyphs are cached and must not be modified.
 func (s *Setter) Shape(in shaping.Input) shaping.Output {
 	if len(in.FontFeatures) > 0 || len(in.Text) > maxText {
 		return s.shaper.Shape(in)
 	}
-	key := run{string(in.Text), in.RunStart, in.RunEnd, in.Face, in.Size, in.Script, in.Language, in.Direction}
+	key := runKey{string(in.Text), in.RunStart, in.RunEnd, in.Face, in.Size, in.Script, in.Language, in.Direction}
 	out, ok := s.runs.get(key, func(o shaping.Output) int { return 1 + len(o.Glyphs) })
 	if !ok {
 		out = s.shaper.Shape(in)
@@ -97,90 +98,90 @@ func (s *Setter) Shape(in shaping.Input) shaping.Output {
 	return out
 }
 
-// letter is all that a drawn letter depends on.
-type letter struct {
+// glyphKey holds everything that a rasterised glyph depends on.
+type glyphKey struct {
 	face *font.Face
 	id   font.GID
-	size float32 // pixels of an em
-	x, y int     // where in its pixel it stands, in steps
+	size float32 // pixels per em
+	x, y int     // subpixel position, in steps
 }
 
-// Draw draws a shaped run in a colour, the pen at x and the base line at y, in pixels; scale is the pixels of a unit of the run's
-// size. Letters that are pictures are not drawn: the program's fonts have none.
+// Draw draws a shaped run in a colour, starting at x with the baseline at y, in pixels. scale is pixels per unit of
+// the run's size. Bitmap and SVG glyphs are skipped; the client's fonts have none.
 func (s *Setter) Draw(dst draw.Image, of shaping.Output, ink color.Color, x, y int, scale float32) {
 	src := image.NewUniform(ink)
 	size := float32(of.Size) / 64 * scale
 	at := float32(x)
 	for _, g := range of.Glyphs {
-		column, left := split(at + float32(g.XOffset)/64*scale)
-		line, down := split(float32(y) - float32(g.YOffset)/64*scale)
+		column, left := splitSubpixel(at + float32(g.XOffset)/64*scale)
+		line, down := splitSubpixel(float32(y) - float32(g.YOffset)/64*scale)
 		at += float32(g.XAdvance) / 64 * scale
-		shade := s.shade(letter{of.Face, g.GlyphID, size, left, down})
-		if shade.Rect.Empty() {
+		mask := s.glyphMask(glyphKey{of.Face, g.GlyphID, size, left, down})
+		if mask.Rect.Empty() {
 			continue
 		}
-		draw.DrawMask(dst, shade.Rect.Add(image.Pt(column, line)), src, image.Point{}, shade, shade.Rect.Min, draw.Over)
+		draw.DrawMask(dst, mask.Rect.Add(image.Pt(column, line)), src, image.Point{}, mask, mask.Rect.Min, draw.Over)
 	}
 }
 
-// split says in which pixel a place lies, and at which of its steps.
-func split(place float32) (pixel, step int) {
-	n := int(math.Round(float64(place) * steps))
-	pixel = int(math.Floor(float64(n) / steps))
-	return pixel, n - pixel*steps
+// splitSubpixel splits a coordinate into a pixel and a subpixel step.
+func splitSubpixel(place float32) (pixel, step int) {
+	n := int(math.Round(float64(place) * subpixelSteps))
+	pixel = int(math.Floor(float64(n) / subpixelSteps))
+	return pixel, n - pixel*subpixelSteps
 }
 
-// shade is a letter drawn around its pen's pixel.
-func (s *Setter) shade(l letter) *image.Alpha {
-	out, ok := s.shades.get(l, weight)
+// glyphMask returns a glyph's alpha mask, relative to the pixel of its origin.
+func (s *Setter) glyphMask(l glyphKey) *image.Alpha {
+	out, ok := s.masks.get(l, maskCost)
 	if ok {
 		return out
 	}
 	out = &image.Alpha{}
 	if outline, ok := l.face.GlyphData(l.id).(font.GlyphOutline); ok {
-		out = s.fill(outline.Segments, l.size/float32(l.face.Upem()), float32(l.x)/steps, float32(l.y)/steps)
+		out = s.rasterize(outline.Segments, l.size/float32(l.face.Upem()), float32(l.x)/subpixelSteps, float32(l.y)/subpixelSteps)
 	}
-	s.shades.put(l, out, weight(out))
+	s.masks.put(l, out, maskCost(out))
 	return out
 }
 
-func weight(shade *image.Alpha) int { return 128 + len(shade.Pix) }
+func maskCost(mask *image.Alpha) int { return 128 + len(mask.Pix) }
 
-// fill fills an outline that is scaled and moved.
-func (s *Setter) fill(outline []opentype.Segment, scale, x, y float32) *image.Alpha {
+// rasterize fills an outline after scaling and translating it.
+func (s *Setter) rasterize(outline []opentype.Segment, scale, x, y float32) *image.Alpha {
 	box := bounds(outline, scale, x, y)
 	if box.Empty() {
 		return &image.Alpha{}
 	}
 	left, top := x-float32(box.Min.X), y-float32(box.Min.Y)
-	s.pen.Reset(box.Dx(), box.Dy())
-	s.pen.DrawOp = draw.Src
+	s.rasterizer.Reset(box.Dx(), box.Dy())
+	s.rasterizer.DrawOp = draw.Src
 	for i := range outline {
 		p := outline[i].ArgsSlice()
 		at := func(i int) (float32, float32) { return p[i].X*scale + left, top - p[i].Y*scale }
 		ax, ay := at(0)
 		switch outline[i].Op {
 		case opentype.SegmentOpMoveTo:
-			s.pen.ClosePath()
-			s.pen.MoveTo(ax, ay)
+			s.rasterizer.ClosePath()
+			s.rasterizer.MoveTo(ax, ay)
 		case opentype.SegmentOpLineTo:
-			s.pen.LineTo(ax, ay)
+			s.rasterizer.LineTo(ax, ay)
 		case opentype.SegmentOpQuadTo:
 			bx, by := at(1)
-			s.pen.QuadTo(ax, ay, bx, by)
+			s.rasterizer.QuadTo(ax, ay, bx, by)
 		case opentype.SegmentOpCubeTo:
 			bx, by := at(1)
 			cx, cy := at(2)
-			s.pen.CubeTo(ax, ay, bx, by, cx, cy)
+			s.rasterizer.CubeTo(ax, ay, bx, by, cx, cy)
 		}
 	}
-	s.pen.ClosePath()
+	s.rasterizer.ClosePath()
 	out := image.NewAlpha(box)
-	s.pen.Draw(out, box, image.Opaque, image.Point{})
+	s.rasterizer.Draw(out, box, image.Opaque, image.Point{})
 	return out
 }
 
-// bounds is a box of whole pixels around an outline: a curve lies within its control points.
+// bounds returns the pixel bounds of an outline. A curve always lies within its control points.
 func bounds(outline []opentype.Segment, scale, x, y float32) image.Rectangle {
 	if len(outline) == 0 {
 		return image.Rectangle{}
@@ -198,14 +199,14 @@ func bounds(outline []opentype.Segment, scale, x, y float32) image.Rectangle {
 	return image.Rect(down(least[0]), down(least[1]), up(most[0]), up(most[1]))
 }
 
-// kept keeps what was of use lately: when the young generation weighs the most it may, it becomes the old one, and what is not
-// asked for until the next time goes.
-type kept[K comparable, V any] struct {
-	young, old   map[K]V
-	weight, most int
+// generationCache approximates an LRU cache with two generations. When the young one is full it becomes the old one,
+// and entries that were not used since the previous rotation are dropped.
+type generationCache[K comparable, V any] struct {
+	young, old        map[K]V
+	weight, maxWeight int
 }
 
-func (k *kept[K, V]) get(key K, weight func(V) int) (V, bool) {
+func (k *generationCache[K, V]) get(key K, weight func(V) int) (V, bool) {
 	if v, ok := k.young[key]; ok {
 		return v, true
 	}
@@ -216,8 +217,8 @@ func (k *kept[K, V]) get(key K, weight func(V) int) (V, bool) {
 	return v, ok
 }
 
-func (k *kept[K, V]) put(key K, v V, weight int) {
-	if k.young == nil || k.weight+weight > k.most {
+func (k *generationCache[K, V]) put(key K, v V, weight int) {
+	if k.young == nil || k.weight+weight > k.maxWeight {
 		k.old, k.young, k.weight = k.young, map[K]V{}, 0
 	}
 	k.young[key] = v

@@ -36,8 +36,7 @@ func input(f *font.Face, text string, size float64) shaping.Input {
 
 var names = []string{"Nguyễn Thị Phượng", "quận Bình Thạnh", "ĐẶNG VĂN ĐỨC", "Ủy ban nhân dân", "1.234,5 %", "", " ", "fi ffl AVAW"}
 
-// What is kept is what a shaper finds that keeps nothing.
-func TestKeptShapes(t *testing.T) {
+func TestCachedShapesMatchFreshShaper(t *testing.T) {
 	f, s := face(t), NewSetter()
 	for range 3 {
 		for _, name := range names {
@@ -58,7 +57,7 @@ func TestKeptShapes(t *testing.T) {
 	}
 }
 
-// twoFonts has one font for capitals, and another for all else.
+// twoFonts uses one font for capital letters and another for the rest.
 type twoFonts [2]*font.Face
 
 func (f twoFonts) ResolveFace(r rune) *font.Face {
@@ -68,25 +67,24 @@ func (f twoFonts) ResolveFace(r rune) *font.Face {
 	return f[1]
 }
 
-// The short way for Latin letters gives the runs of the long one.
-func TestSplitIsTheSegmenters(t *testing.T) {
+func TestSplitMatchesSegmenter(t *testing.T) {
 	faces := twoFonts{face(t), face(t)}
 	texts := append([]string{"(1) «Điều 2» [a]", "12 (", "Hà Nội – Москва", "số 5 שלום 7", "a\tb", "a\nb", "e\u0323\u0302"}, names...)
 	for r := range rune(0x2100) {
-		if latin(r) {
+		if isLatin(r) {
 			texts = append(texts, string(r), "1"+string(r)+" 2", "Ả"+string(r)+"b")
 		}
 	}
 	for _, text := range texts {
 		in := input(faces[1], text, 15)
-		in.Script = 0 // as the toolkit asks
+		in.Script = 0 // as Fyne calls it
 		if got, want := Split(in, faces), new(shaping.Segmenter).Split(in, faces); !reflect.DeepEqual(got, want) {
 			t.Errorf("%q: %+v, want %+v", text, got, want)
 		}
 	}
 }
 
-func TestLongTextsAreNotKept(t *testing.T) {
+func TestLongTextsAreNotCached(t *testing.T) {
 	f, s := face(t), NewSetter()
 	in := input(f, strings.Repeat("Phượng ", 1000), 15)
 	var fresh shaping.HarfbuzzShaper
@@ -95,8 +93,8 @@ func TestLongTextsAreNotKept(t *testing.T) {
 	}
 }
 
-// The letters are those that the toolkit draws, but for the place within a pixel.
-func TestLettersLookAsTheToolkitDrawsThem(t *testing.T) {
+// Only the subpixel position may differ.
+func TestDrawMatchesFyne(t *testing.T) {
 	f, s := face(t), NewSetter()
 	for _, scale := range []float32{1, 2} {
 		for _, name := range names {
@@ -104,7 +102,7 @@ func TestLettersLookAsTheToolkitDrawsThem(t *testing.T) {
 			ink := color.NRGBA{R: 20, G: 40, B: 160, A: 255}
 			r := render.Renderer{FontSize: 20, PixScale: scale, Color: ink}
 			r.DrawShapedRunAt(s.Shape(input(f, name, 20)), theirs, 3, 60)
-			for range 2 { // the second time from what is kept
+			for range 2 { // the second call uses the cache
 				s.Draw(ours, s.Shape(input(f, name, 20)), ink, 3, 60, scale)
 				covered, apart := 0, 0
 				for i := 3; i < len(ours.Pix); i += 4 {
@@ -124,8 +122,7 @@ func TestLettersLookAsTheToolkitDrawsThem(t *testing.T) {
 	}
 }
 
-// A letter that leaves its picture is cut off, and a colour that lets through what is behind it stays one.
-func TestAtTheEdge(t *testing.T) {
+func TestDrawClipsAndKeepsAlpha(t *testing.T) {
 	f, s := face(t), NewSetter()
 	small := image.NewRGBA(image.Rect(0, 0, 10, 10))
 	ink := color.NRGBA{R: 255, A: 128}
@@ -139,8 +136,8 @@ func TestAtTheEdge(t *testing.T) {
 	}
 }
 
-func TestWhatIsKeptIsBounded(t *testing.T) {
-	k := kept[int, string]{most: 10}
+func TestCacheIsBounded(t *testing.T) {
+	k := generationCache[int, string]{maxWeight: 10}
 	size := func(string) int { return 2 }
 	for i := range 100 {
 		k.put(i, fmt.Sprint(i), 2)

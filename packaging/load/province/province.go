@@ -1,6 +1,5 @@
-// Package province computes what a whole province's rooms ask of a few machines on
-// the morning when all of them meet. It is a simulation: its assumptions are data,
-// and are printed with what comes of them.
+// Package province simulates the CPU load on a few machines when all rooms of a province meet on the same morning. Its
+// assumptions are data, and are printed with the results.
 package province
 
 import (
@@ -10,80 +9,80 @@ import (
 	"time"
 )
 
-// Costs are processor times of one core, as they were measured.
+// Costs are measured CPU times on one core.
 type Costs struct {
-	Turn    time.Duration // of a command that changes what all see, as a page turn
-	Device  time.Duration // more of it for each device that is told
-	Arrival time.Duration // of a device that comes and gets the meeting
-	PIN     time.Duration // more of it where somebody enters his PIN
+	Turn    time.Duration // per command that is broadcast, such as a page turn
+	Device  time.Duration // extra per device that receives it
+	Arrival time.Duration // per device that joins and loads the meeting
+	PIN     time.Duration // extra if the user enters a PIN
 }
 
-// Load is what happens in the rooms.
+// Load describes the activity in the rooms.
 type Load struct {
-	Rooms, Devices int           // devices in each room
-	Arrive         time.Duration // all come within it, from the beginning on
-	Enter          float64       // the share of them who enter a PIN
-	Turns          time.Duration // between two page turns of a room, on average
-	Votes          time.Duration // between two votes of a room, on average
-	Vote           time.Duration // within it everybody has voted
-	Long           time.Duration // how long it is looked at
+	Rooms, Devices int           // Devices is per room
+	ArrivalWindow  time.Duration // all devices join within this time from the start
+	PINShare       float64       // share of users who enter a PIN, 0 to 1
+	TurnInterval   time.Duration // mean, per room
+	VoteInterval   time.Duration // mean, per room
+	VoteDuration   time.Duration // everybody votes within this time
+	Duration       time.Duration // simulated time
 }
 
-// Machines are what the rooms are on.
+// Machines describes the hosts of the rooms.
 type Machines struct {
 	Count, Cores int
-	Dies         time.Duration // when the first of them does; 0: none
-	Back         time.Duration // after it, its rooms go on elsewhere
+	FailAt       time.Duration // when the first machine fails; 0 means never
+	FailoverTime time.Duration // until its rooms run on other machines
 }
 
-// Result is how it went.
+// Result is the outcome of a simulation.
 type Result struct {
-	Turns   int           // page turns
-	Late    int           // of those, later than LateAfter
-	Busiest float64       // the share of its processors that the busiest machine used in its busiest minute
-	In      time.Duration // within it 99 of 100 devices that came had the meeting
+	Turns      int           // page turns
+	Late       int           // page turns slower than LateAfter
+	PeakCPU    float64       // utilisation of the busiest machine in its busiest minute, 0 to 1
+	ArrivalP99 time.Duration // time until a joining device has the meeting
 }
 
-// LateAfter is when people notice that a page comes late.
+// LateAfter is the page turn latency that users notice.
 const LateAfter = 200 * time.Millisecond
 
-// kind is what a job is for.
-type kind int
+// jobKind classifies a job.
+type jobKind int
 
 const (
-	other kind = iota
-	turn
-	arrival
+	otherJob jobKind = iota
+	turnJob
+	arrivalJob
 )
 
-// job is processor time that a room asks for.
+// job is a request for CPU time by a room.
 type job struct {
-	kind
-	room  int
-	asked time.Duration // when somebody wanted it
-	at    time.Duration // when a machine has it
-	cost  time.Duration
+	jobKind
+	room        int
+	requestedAt time.Duration
+	queuedAt    time.Duration // when it reaches a machine
+	cost        time.Duration
 }
 
-// Simulate has each machine do what its rooms ask, in the order in which it comes,
-// on all its cores. The same seed gives the same morning, whatever the machines.
+// Simulate runs each machine's jobs first come, first served on all its cores. The same seed gives the same load for
+// any machines.
 func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 	on := make([][]job, m.Count)
 	for room := range l.Rooms {
-		random := rand.New(rand.NewPCG(seed, uint64(room))) //nolint:gosec // the same each time; not a secret
-		for _, j := range l.morning(random, room, c) {
+		random := rand.New(rand.NewPCG(seed, uint64(room))) //nolint:gosec // must be reproducible; not a secret
+		for _, j := range l.jobs(random, room, c) {
 			machine := room % m.Count
-			if m.Dies > 0 && j.at >= m.Dies && machine == 0 {
-				machine = m.heir(room)
-				j.at = max(j.at, m.Dies+m.Back)
+			if m.FailAt > 0 && j.queuedAt >= m.FailAt && machine == 0 {
+				machine = m.successor(room)
+				j.queuedAt = max(j.queuedAt, m.FailAt+m.FailoverTime)
 			}
 			on[machine] = append(on[machine], j)
 		}
-		if m.Dies > 0 {
-			for _, j := range m.again(random, room, l, c) {
+		if m.FailAt > 0 {
+			for _, j := range m.reconnectJobs(random, room, l, c) {
 				machine := room % m.Count
 				if machine == 0 {
-					machine = m.heir(room)
+					machine = m.successor(room)
 				}
 				on[machine] = append(on[machine], j)
 			}
@@ -91,81 +90,81 @@ func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 	}
 	var waits []time.Duration
 	for _, jobs := range on {
-		r.Busiest = max(r.Busiest, m.work(jobs, func(j job, done time.Duration) {
-			switch took := done - j.asked; j.kind {
-			case turn:
+		r.PeakCPU = max(r.PeakCPU, m.runJobs(jobs, func(j job, done time.Duration) {
+			switch took := done - j.requestedAt; j.jobKind {
+			case turnJob:
 				r.Turns++
 				if took > LateAfter {
 					r.Late++
 				}
-			case arrival:
+			case arrivalJob:
 				waits = append(waits, took)
 			}
 		}))
 	}
 	slices.Sort(waits)
-	r.In = waits[len(waits)*99/100]
+	r.ArrivalP99 = waits[len(waits)*99/100]
 	return r
 }
 
-// morning is all that a room asks for, if no machine dies.
-func (l Load) morning(random *rand.Rand, room int, c Costs) (all []job) {
-	add := func(k kind, at, cost time.Duration) {
-		all = append(all, job{kind: k, room: room, asked: at, at: at, cost: cost})
+// jobs returns a room's jobs if no machine fails.
+func (l Load) jobs(random *rand.Rand, room int, c Costs) (all []job) {
+	add := func(k jobKind, at, cost time.Duration) {
+		all = append(all, job{jobKind: k, room: room, requestedAt: at, queuedAt: at, cost: cost})
 	}
 	within := func(d time.Duration) time.Duration { return time.Duration(random.Float64() * float64(d)) }
 	for range l.Devices {
 		cost := c.Arrival
-		if random.Float64() < l.Enter {
+		if random.Float64() < l.PINShare {
 			cost += c.PIN
 		}
-		add(arrival, within(l.Arrive), cost)
+		add(arrivalJob, within(l.ArrivalWindow), cost)
 	}
-	told := c.Turn + time.Duration(l.Devices)*c.Device
+	broadcastCost := c.Turn + time.Duration(l.Devices)*c.Device
 	every := func(mean time.Duration, do func(at time.Duration)) {
 		for at := time.Duration(0); ; {
 			at += time.Duration(random.ExpFloat64() * float64(mean))
-			if at >= l.Long {
+			if at >= l.Duration {
 				return
 			}
 			do(at)
 		}
 	}
-	every(l.Turns, func(at time.Duration) { add(turn, at, told) })
-	every(l.Votes, func(at time.Duration) {
-		add(other, at, told) // it opens
+	every(l.TurnInterval, func(at time.Duration) { add(turnJob, at, broadcastCost) })
+	every(l.VoteInterval, func(at time.Duration) {
+		add(otherJob, at, broadcastCost) // opening the vote
 		for range l.Devices {
-			add(other, at+within(l.Vote), c.Turn)
+			add(otherJob, at+within(l.VoteDuration), c.Turn)
 		}
 	})
 	return all
 }
 
-// heir is who gets a room of the machine that dies.
-func (m Machines) heir(room int) int { return 1 + room/m.Count%(m.Count-1) }
+// successor returns the machine that takes over a room of the failed one.
+func (m Machines) successor(room int) int { return 1 + room/m.Count%(m.Count-1) }
 
-// again are the devices that come once more because a machine dies: all of its rooms,
-// and those of others that had come through it.
-func (m Machines) again(random *rand.Rand, room int, l Load, c Costs) (all []job) {
+// reconnectJobs returns the arrivals that a failure causes in a room: all devices if the failed machine owned it,
+// otherwise those that were connected through that machine.
+func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c Costs) (all []job) {
 	const within = float64(time.Second)
-	count, at := l.Devices/m.Count, m.Dies
+	count, at := l.Devices/m.Count, m.FailAt
 	if room%m.Count == 0 {
-		count, at = l.Devices, m.Dies+m.Back
+		count, at = l.Devices, m.FailAt+m.FailoverTime
 	}
 	for range count {
 		at := at + time.Duration(random.Float64()*within)
-		all = append(all, job{kind: arrival, room: room, asked: m.Dies, at: at, cost: c.Arrival})
+		all = append(all, job{jobKind: arrivalJob, room: room, requestedAt: m.FailAt, queuedAt: at, cost: c.Arrival})
 	}
 	return all
 }
 
-// work has one machine do its jobs, tells when each was done, and returns how busy it
-// was in its busiest minute.
-func (m Machines) work(jobs []job, done func(job, time.Duration)) (busiest float64) {
+// runJobs runs one machine's jobs, calls done with the finish time of each, and returns the utilisation in its busiest
+// minute.
+func (m Machines) runJobs(jobs []job, done func(job, time.Duration)) (busiest float64) {
 	slices.SortFunc(jobs, func(a, b job) int {
-		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.room, b.room))
+		return cmp.Or(cmp.Compare(a.queuedAt, b.queuedAt), cmp.Compare(a.room, b.room))
 	})
-	free := make([]time.Duration, m.Cores) // when each core is
+	free := make([]time.Duration, m.Cores) // when each core becomes free
 	minutes := map[time.Duration]time.Duration{}
 	for _, j := range jobs {
 		core := 0
@@ -174,7 +173,7 @@ func (m Machines) work(jobs []job, done func(job, time.Duration)) (busiest float
 				core = i
 			}
 		}
-		begin := max(j.at, free[core])
+		begin := max(j.queuedAt, free[core])
 		free[core] = begin + j.cost
 		minutes[begin/time.Minute] += j.cost
 		done(j, free[core])

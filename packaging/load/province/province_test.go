@@ -7,54 +7,54 @@ import (
 	"phonghop/packaging/load/province"
 )
 
-// mornings are several, at rest and with more to do than the machines can.
-func mornings(t *testing.T, check func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines)) {
+// forEachScenario calls check with light and overloaded scenarios.
+func forEachScenario(t *testing.T, check func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines)) {
 	t.Helper()
 	for seed := range uint64(5) {
 		for _, arrive := range []time.Duration{10 * time.Second, 2 * time.Minute} {
 			for _, dies := range []time.Duration{0, 30 * time.Second} {
-				l := province.Usual
-				l.Arrive, l.Rooms, l.Long = arrive, 64, 3*time.Minute
-				check(t, seed, l, province.Measured, province.Machines{Count: 2, Cores: 2, Dies: dies, Back: 3 * time.Second})
+				l := province.DefaultLoad
+				l.ArrivalWindow, l.Rooms, l.Duration = arrive, 64, 3*time.Minute
+				check(t, seed, l, province.DefaultCosts, province.Machines{Count: 2, Cores: 2, FailAt: dies, FailoverTime: 3 * time.Second})
 			}
 		}
 	}
 }
 
-func neverBetter(t *testing.T, what string, less, more province.Result) {
+func assertNotBetter(t *testing.T, what string, less, more province.Result) {
 	t.Helper()
-	if more.Late < less.Late || more.Busiest < less.Busiest || more.In < less.In {
+	if more.Late < less.Late || more.PeakCPU < less.PeakCPU || more.ArrivalP99 < less.ArrivalP99 {
 		t.Errorf("%s is better: %+v, and before %+v", what, more, less)
 	}
 }
 
 func TestMoreMachinesAreNeverWorse(t *testing.T) {
-	mornings(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
+	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
 		few := province.Simulate(seed, l, c, m)
 		for range 2 {
 			m.Count *= 2
 			more := province.Simulate(seed, l, c, m)
-			neverBetter(t, "half of the machines", more, few)
+			assertNotBetter(t, "half of the machines", more, few)
 			few = more
 		}
 	})
 }
 
 func TestTwiceTheLoadIsNeverBetter(t *testing.T) {
-	mornings(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
+	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
 		once := province.Simulate(seed, l, c, m)
 		slow := c
 		slow.Turn, slow.Device, slow.Arrival, slow.PIN = 2*c.Turn, 2*c.Device, 2*c.Arrival, 2*c.PIN
-		neverBetter(t, "twice the work of everything", once, province.Simulate(seed, l, slow, m))
+		assertNotBetter(t, "twice the work of everything", once, province.Simulate(seed, l, slow, m))
 		l.Rooms *= 2
-		neverBetter(t, "twice as many rooms", once, province.Simulate(seed, l, c, m))
+		assertNotBetter(t, "twice as many rooms", once, province.Simulate(seed, l, c, m))
 	})
 }
 
-func TestTheSameMorning(t *testing.T) {
-	m := province.Machines{Count: 2, Cores: 2, Dies: time.Minute, Back: 3 * time.Second}
+func TestSimulateIsDeterministic(t *testing.T) {
+	m := province.Machines{Count: 2, Cores: 2, FailAt: time.Minute, FailoverTime: 3 * time.Second}
 	run := func(seed uint64) province.Result {
-		return province.Simulate(seed, province.Usual, province.Measured, m)
+		return province.Simulate(seed, province.DefaultLoad, province.DefaultCosts, m)
 	}
 	if run(1) != run(1) {
 		t.Error("the same seed gives another morning")
@@ -64,12 +64,12 @@ func TestTheSameMorning(t *testing.T) {
 	}
 }
 
-// What can be told without a simulation.
+// These results can be computed by hand.
 func TestOneRoom(t *testing.T) {
-	l := province.Load{Rooms: 1, Devices: 10, Arrive: time.Second, Turns: 10 * time.Second, Votes: time.Hour * 1e4, Vote: time.Second, Long: time.Hour}
+	l := province.Load{Rooms: 1, Devices: 10, ArrivalWindow: time.Second, TurnInterval: 10 * time.Second, VoteInterval: time.Hour * 1e4, VoteDuration: time.Second, Duration: time.Hour}
 	c := province.Costs{Turn: 150 * time.Millisecond, Device: 4 * time.Millisecond, Arrival: time.Millisecond}
 	got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64})
-	if got.Turns < 300 || got.Turns > 420 || got.Late != 0 || got.In != time.Millisecond {
+	if got.Turns < 300 || got.Turns > 420 || got.Late != 0 || got.ArrivalP99 != time.Millisecond {
 		t.Errorf("%+v", got)
 	}
 	c.Device *= 2 // 230 ms
@@ -79,7 +79,7 @@ func TestOneRoom(t *testing.T) {
 }
 
 func TestParseCosts(t *testing.T) {
-	want := province.Measured
+	want := province.DefaultCosts
 	want.PIN, want.Device = 25*time.Millisecond, 20*time.Microsecond
 	if got, err := province.ParseCosts("pin=25ms,device=0.02ms"); got != want || err != nil {
 		t.Error(got, err)

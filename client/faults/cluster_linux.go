@@ -1,0 +1,236 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strconv"
+	"sync"
+	"time"
+)
+
+// cluster is several servers that host one room and share a database and a document directory. Each server has its own
+// loopback address.
+type cluster struct {
+	database *postgres
+	dir      string
+	port     int // the room's port, the same on every server
+	servers  []*server
+
+	mu   sync.Mutex
+	up   []bool // by server: running and not paused
+	next int
+}
+
+// newCluster starts a database and count servers.
+func newCluster(ctx context.Context, program, dir string, count int) (c *cluster, err error) {
+	c = &cluster{dir: dir, up: make([]bool, count)}
+	var wrong bool
+	if program == "" {
+		if program, _, err = buildServer(ctx, dir); err != nil {
+			return nil, err
+		}
+		wrong = true
+	}
+	if c.database, err = newPostgres(ctx); err != nil {
+		return nil, err
+	}
+	if err := c.setUp(ctx, program, wrong); err != nil {
+		return nil, errors.Join(err, c.close(true))
+	}
+	return c, nil
+}
+
+// setUp creates the room and starts the servers.
+func (c *cluster) setUp(ctx context.Context, program string, wrong bool) error {
+	var inner int
+	var err error
+	if c.port, err = freePort(ctx, len(c.up)); err == nil {
+		inner, err = freePort(ctx, len(c.up))
+	}
+	files := filepath.Join(c.dir, "documents")
+	if err = errors.Join(err, os.Mkdir(files, 0o700)); err != nil {
+		return err
+	}
+	env := []string{"PHONGHOP_DATABASE=" + c.database.url(), "PHONGHOP_FILES=" + files}
+	for i := range c.up {
+		host, name := hostOf(i), fmt.Sprint("server", i+1)
+		s := &server{program: program, dir: c.dir, name: name, data: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
+		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(inner)), "--listen", net.JoinHostPort(host, "0")}
+		if wrong {
+			s.clock = &skewedClock{filepath.Join(c.dir, name+"-clock")}
+		}
+		c.servers = append(c.servers, s)
+	}
+	if err := c.servers[0].run("add-room", "xa_1", "--port", strconv.Itoa(c.port), "--name", hostOf(0)); err != nil {
+		return err
+	}
+	for i := range c.servers {
+		if err := c.start(i); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *cluster) addresses() (all []string) {
+	for _, s := range c.servers {
+		all = append(all, s.address)
+	}
+	return all
+}
+
+func hostOf(server int) string { return fmt.Sprintf("127.0.0.%d", server+1) }
+
+// freePort returns a port that is free on the addresses of all servers.
+func freePort(ctx context.Context, servers int) (int, error) {
+	var lc net.ListenConfig
+	for range 100 {
+		port, free := 0, true
+		for i := range servers {
+			l, err := lc.Listen(ctx, "tcp", net.JoinHostPort(hostOf(i), strconv.Itoa(port)))
+			if err != nil {
+				free = false
+				break
+			}
+			port = l.Addr().(*net.TCPAddr).Port //nolint:forcetypeassert // a TCP listener
+			defer func() { _ = l.Close() }()
+		}
+		if free {
+			return port, nil
+		}
+	}
+	return 0, errors.New("no port is free on all server addresses")
+}
+
+// start starts a server and waits until it accepts connections.
+func (c *cluster) start(server int) error {
+	s := c.servers[server]
+	if err := s.start(); err != nil {
+		return err
+	}
+	d := net.Dialer{Timeout: time.Second}
+	for range 1200 {
+		if there, err := d.DialContext(context.Background(), "tcp", s.address); err == nil {
+			c.markUp(server, true)
+			return there.Close()
+		}
+		if err := s.checkExited(); err != nil {
+			return err
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+	return fmt.Errorf("nobody can come to the %s:\n%s", s.name, s.logTail())
+}
+
+func (c *cluster) markUp(server int, up bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.up[server] = up
+}
+
+func (c *cluster) isUp(server int) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.up[server]
+}
+
+// upCount returns the number of running servers.
+func (c *cluster) upCount() (n int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, up := range c.up {
+		if up {
+			n++
+		}
+	}
+	return n
+}
+
+// nextAddress implements backend. It returns the running servers in round-robin order.
+func (c *cluster) nextAddress() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for range c.up {
+		if c.next = (c.next + 1) % len(c.up); c.up[c.next] {
+			break
+		}
+	}
+	return c.servers[c.next].address
+}
+
+// checkExited implements backend.
+func (c *cluster) checkExited() error {
+	for _, s := range c.servers {
+		if err := s.checkExited(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// logTail implements backend.
+func (c *cluster) logTail() (out string) {
+	for _, s := range c.servers {
+		out += s.logTail() + "\n"
+	}
+	return out
+}
+
+// owner returns the index of the server that owns the room according to the registry (-1 if unknown), and the term,
+// which counts changes of owner.
+func (c *cluster) owner(ctx context.Context) (server int, term string) {
+	output, err := c.database.query(ctx, "city", "SELECT term || ' ' || owner FROM phonghop.room")
+	if err != nil {
+		return -1, ""
+	}
+	var address string
+	_, _ = fmt.Sscan(output, &term, &address) // a room may have no owner
+	host, _, _ := net.SplitHostPort(address)
+	for i := range c.servers {
+		if hostOf(i) == host {
+			return i, term
+		}
+	}
+	return -1, term
+}
+
+func (c *cluster) close(keep bool) error {
+	for _, s := range c.servers {
+		s.kill()
+	}
+	err := c.database.close()
+	if keep {
+		return err
+	}
+	return errors.Join(err, os.RemoveAll(c.dir))
+}
+
+// runCluster runs the test on a cluster and reports whether it passed.
+func (p config) runCluster(ctx context.Context, dir string) (passed bool, err error) {
+	c, err := newCluster(ctx, p.program, dir, p.servers)
+	if err != nil {
+		return false, errors.Join(err, os.RemoveAll(dir))
+	}
+	defer func() { err = errors.Join(err, c.close(p.keepFiles)) }()
+	fmt.Printf("%d servers keep the room, with PostgreSQL\n", p.servers)
+	n, err := newProxy(c.addresses()...)
+	if err != nil {
+		return false, err
+	}
+	defer n.close()
+	h := newTestRoom(c, n)
+	if err := h.setUp(ctx, p.clients); err != nil {
+		return false, err
+	}
+	s := &clusterFaults{faultSchedule: newFaultSchedule(h, p.newRandom(0)), cluster: c}
+	r := &testRun{config: p, room: h, schedule: &s.faultSchedule}
+	if err := r.runWithFaults(ctx, s.inject); err != nil {
+		return false, err
+	}
+	fmt.Println(s.failoverSummary())
+	return r.verify(ctx)
+}

@@ -1,0 +1,258 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"image"
+
+	"phonghop/packaging/stage"
+	"phonghop/shared/attendance"
+	"phonghop/shared/floor"
+	"phonghop/shared/meeting"
+)
+
+// Thresholds as shares of a screen's pixels. A running clock changes a few digits; a page turn changes much of the
+// screen.
+const (
+	minChangedRatio = 0.005
+	maxStableRatio  = 0.002
+)
+
+// scenario is the state of the scripted meeting.
+type scenario struct {
+	*stage.Env
+	chair         stage.Person
+	meeting       string
+	item          meeting.ItemID
+	position      meeting.PageRef
+	screenshotDir string
+	screens       []*stage.Screen
+	followers     *stage.FollowerWatcher
+}
+
+// runScenario runs the scripted meeting. A step is complete when every window shows it.
+func runScenario(ctx context.Context, h *stage.Env, screenshotDir string) (err error) {
+	s := &scenario{Env: h, screenshotDir: screenshotDir}
+	defer func() {
+		if s.followers != nil {
+			s.followers.Close()
+		}
+		if err != nil {
+			err = errors.Join(err, s.saveScreenshots(context.WithoutCancel(ctx), "-failed"))
+		}
+	}()
+	for _, step := range []struct {
+		says string
+		do   func(context.Context) error
+	}{
+		{"the chair, a delegate and the projector take their seats", s.openWindows},
+		{"the chair opens the meeting and calls the first item", s.openMeeting},
+		{"the chair and the delegate tap to the presented page", s.openPresentedPage},
+		{"the chair turns to page 2", s.turnTo(2)},
+		{"the chair turns to page 3", s.turnTo(3)},
+		{"a delegate comes late, and is on the same page", s.joinLate},
+		{"the chair turns to page 4, for four windows", s.turnTo(4)},
+		{"the delegate has the floor, and the projector names him", s.giveFloor},
+		{"photographs", func(ctx context.Context) error { return s.saveScreenshots(ctx, "") }},
+		{"the chair closes the meeting", s.closeMeeting},
+	} {
+		logf("%s", step.says)
+		if err := step.do(ctx); err != nil {
+			return fmt.Errorf("%s: %w", step.says, err)
+		}
+	}
+	logf("every window showed every step; photographs are in %s", screenshotDir)
+	return nil
+}
+
+func (s *scenario) openWindows(ctx context.Context) (err error) {
+	if s.chair, err = s.PersonFor(initialWindows[0]); err != nil {
+		return err
+	}
+	for _, seat := range initialWindows {
+		if err := s.openWindow(ctx, seat); err != nil {
+			return err
+		}
+	}
+	if err := s.API.SignIn(ctx, s.chair); err != nil {
+		return err
+	}
+	s.meeting, err = s.API.PublishedMeeting(ctx)
+	return err
+}
+
+// openWindow opens a window on a new screen and waits until it has content.
+func (s *scenario) openWindow(ctx context.Context, seat stage.WindowSpec) error {
+	sc, err := s.NewScreen(ctx, seat)
+	if err != nil {
+		return err
+	}
+	s.screens = append(s.screens, sc)
+	if _, err := s.StartClient(seat, sc.Env()); err != nil {
+		return err
+	}
+	return s.waitForContent(ctx, sc)
+}
+
+func (s *scenario) openMeeting(ctx context.Context) error {
+	m, err := s.API.MeetingState(ctx, s.meeting)
+	if err != nil {
+		return err
+	}
+	for _, id := range m.Agenda {
+		for _, d := range m.Contents[id].Documents {
+			if s.item == "" && d.Latest().Pages >= 4 {
+				s.item, s.position = id, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+			}
+		}
+	}
+	if s.item == "" {
+		return errors.New("no item has a document with four pages")
+	}
+	if s.followers, err = s.API.WatchFollowers(ctx, s.meeting, string(s.item)); err != nil {
+		return err
+	}
+	err = s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.StartPresenting(ctx, s.meeting, s.item, s.chair, s.position) })
+	if err != nil {
+		return err
+	}
+	return s.waitFollowers(ctx, 1)
+}
+
+// openPresentedPage taps the primary button on every screen except the projector, which shows the presented page by
+// itself.
+func (s *scenario) openPresentedPage(ctx context.Context) error {
+	for _, sc := range s.screens {
+		if sc.Spec.Role == "projector" {
+			continue
+		}
+		if err := s.tapPrimaryButton(ctx, sc); err != nil {
+			return err
+		}
+	}
+	return s.waitFollowers(ctx, 1)
+}
+
+// tapPrimaryButton taps a screen's primary button and waits until the screen changes.
+func (s *scenario) tapPrimaryButton(ctx context.Context, sc *stage.Screen) error {
+	at := image.Point{}
+	err := s.WaitFor(ctx, sc.Spec.Name+" shows a button", func(ctx context.Context) (found bool, err error) {
+		if sc.Last, err = sc.Screenshot(ctx); err == nil {
+			at, found = stage.FindPrimaryButton(sc.Last)
+		}
+		return found, err
+	})
+	if err != nil {
+		return err
+	}
+	return s.doAndWaitForChange(ctx, []*stage.Screen{sc}, func() error { return sc.Click(ctx, at) })
+}
+
+// turnTo returns a step that presents a page and waits until every screen shows it.
+func (s *scenario) turnTo(page int) func(context.Context) error {
+	return func(ctx context.Context) error {
+		return s.doAndWaitForChange(ctx, s.screens, func() error {
+			s.position.Page = page
+			return s.API.Do(ctx, s.meeting, meeting.ShowPage{Item: s.item, PageRef: s.position})
+		})
+	}
+}
+
+// joinLate adds a delegate. The server must count them as a follower, and one tap must open the presented page.
+func (s *scenario) joinLate(ctx context.Context) error {
+	if err := s.openWindow(ctx, lateWindow); err != nil {
+		return err
+	}
+	if err := s.waitFollowers(ctx, 2); err != nil {
+		return err
+	}
+	return s.tapPrimaryButton(ctx, s.screens[len(s.screens)-1])
+}
+
+// giveFloor has the first delegate ask to speak and the chair give them the floor.
+func (s *scenario) giveFloor(ctx context.Context) error {
+	delegate, err := s.PersonFor(initialWindows[1])
+	if err != nil {
+		return err
+	}
+	own := s.API.NewSession()
+	if err := own.SignIn(ctx, delegate); err != nil {
+		return err
+	}
+	if err := own.Do(ctx, s.meeting, meeting.RecordPresence{As: attendance.Present}); err != nil {
+		return err
+	}
+	if err := own.Do(ctx, s.meeting, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
+		return err
+	}
+	return s.doAndWaitForChange(ctx, s.screens[2:3], func() error {
+		return s.API.Do(ctx, s.meeting, meeting.GiveFloor{Item: s.item, To: meeting.PersonID(delegate.ID), Seconds: 300})
+	})
+}
+
+func (s *scenario) closeMeeting(ctx context.Context) error {
+	err := s.doAndWaitForChange(ctx, s.screens, func() error { return s.API.Do(ctx, s.meeting, meeting.Close{}) })
+	if err != nil {
+		return err
+	}
+	return s.saveScreenshots(ctx, "-closed")
+}
+
+// waitFollowers waits until at least that many people follow the presenter.
+func (s *scenario) waitFollowers(ctx context.Context, people int64) error {
+	return s.WaitFor(ctx, fmt.Sprintf("%d follow the presenter", people), func(context.Context) (bool, error) {
+		return s.followers.Count.Load() >= people, nil
+	})
+}
+
+// doAndWaitForChange calls do and waits until every screen has changed and is stable.
+func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*stage.Screen, do func() error) error {
+	if err := do(); err != nil {
+		return err
+	}
+	for _, sc := range screens {
+		before := sc.Last
+		err := s.WaitFor(ctx, sc.Spec.Name+" shows it", func(ctx context.Context) (bool, error) {
+			now, err := sc.Screenshot(ctx)
+			if err != nil {
+				return false, err
+			}
+			stable := stage.DiffRatio(sc.Last, now) < maxStableRatio
+			sc.Last = now
+			return stable && stage.DiffRatio(before, now) >= minChangedRatio && stage.HasContent(now), nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// waitForContent waits until a screen has content and is stable.
+func (s *scenario) waitForContent(ctx context.Context, sc *stage.Screen) error {
+	return s.WaitFor(ctx, sc.Spec.Name+" shows something", func(ctx context.Context) (bool, error) {
+		now, err := sc.Screenshot(ctx)
+		if err != nil {
+			return false, err
+		}
+		stable := stage.DiffRatio(sc.Last, now) < maxStableRatio
+		sc.Last = now
+		return stable && stage.HasContent(now), nil
+	})
+}
+
+// saveScreenshots saves a screenshot of every screen.
+func (s *scenario) saveScreenshots(ctx context.Context, step string) error {
+	for _, sc := range s.screens {
+		now, err := sc.Screenshot(ctx)
+		if err != nil {
+			return err
+		}
+		sc.Last = now
+		if err := sc.SaveScreenshot(s.screenshotDir, step); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,107 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Sample holds the server's metrics at one moment of a soak test.
+type Sample struct {
+	At           time.Duration // since the start
+	Memory, Heap float64       // MB
+	Goroutines   float64
+	Files        float64
+	Median, P99  float64 // page turn latency since the previous sample, in ms
+}
+
+// column describes one metric of a Sample.
+type column struct {
+	name, title, unit string
+	value             func(Sample) float64
+	// tolerance is the absolute growth that is always allowed. 0 means that the metric is only reported: latencies
+	// depend more on the machine than on the server.
+	tolerance float64
+}
+
+var columns = []column{
+	{"seconds", "", "", func(s Sample) float64 { return s.At.Seconds() }, 0},
+	{"memory_mb", "Memory", "MB", func(s Sample) float64 { return s.Memory }, 20},
+	{"heap_mb", "Memory in use by the program", "MB", func(s Sample) float64 { return s.Heap }, 10},
+	{"goroutines", "Goroutines", "", func(s Sample) float64 { return s.Goroutines }, 20},
+	{"files", "Open files and connections", "", func(s Sample) float64 { return s.Files }, 10},
+	{"turn_median_ms", "Page turn, median", "ms", func(s Sample) float64 { return s.Median }, 0},
+	{"turn_99_ms", "Page turn, 99 of 100", "ms", func(s Sample) float64 { return s.P99 }, 0},
+}
+
+// relativeTolerance is the relative growth that is always allowed.
+const relativeTolerance = 0.1
+
+// minSamples is the number of samples that checkGrowth needs.
+const minSamples = 12
+
+// checkGrowth reports for each metric whether it grows. It compares the last quarter of the samples with the second
+// (after warm-up), and uses lower quartiles to ignore garbage collection cycles.
+func checkGrowth(all []Sample) (text string, passed bool) {
+	if len(all) < minSamples {
+		return fmt.Sprintf("%d samples are too few to say whether the server grows", len(all)), true
+	}
+	var b strings.Builder
+	passed = true
+	for _, c := range columns[1:] {
+		values := make([]float64, len(all))
+		for i, s := range all {
+			values[i] = c.value(s)
+		}
+		n := len(values)
+		from, to := lowerQuartile(values[n/4:n/2]), lowerQuartile(values[n-n/4:])
+		word := "told only"
+		if c.tolerance > 0 {
+			word = "steady"
+			if to-from > max(c.tolerance, from*relativeTolerance) {
+				word, passed = "GROWS", false
+			}
+		}
+		fmt.Fprintf(&b, "%-30s %8.1f → %8.1f %-3s %s\n", c.title, from, to, c.unit, word)
+	}
+	return b.String(), passed
+}
+
+func lowerQuartile(values []float64) float64 {
+	return slices.Sorted(slices.Values(values))[len(values)/4]
+}
+
+// Chart dimensions in SVG units.
+const (
+	chartWidth, chartHeight = 720.0, 150.0
+	chartLeft, chartTop     = 60.0, 30.0
+)
+
+// drawChart plots each metric over time as SVG, scaled from 0 to its maximum.
+func drawChart(all []Sample) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %v %v" font-family="sans-serif" font-size="12">`+"\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n",
+		chartWidth, chartHeight*float64(len(columns)-1))
+	for i, c := range columns[1:] {
+		high := 1.0
+		for _, s := range all {
+			high = max(high, c.value(s))
+		}
+		top := chartHeight*float64(i) + chartTop
+		width, height := chartWidth-chartLeft-10, chartHeight-chartTop-20
+		fmt.Fprintf(&b, `<text x="%v" y="%v" font-weight="bold">%s</text>`+"\n", chartLeft, top-8, strings.TrimSuffix(c.title+", "+c.unit, ", "))
+		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%.0f</text><text x="%v" y="%v" text-anchor="end">0</text>`+"\n", chartLeft-6, top+10, high, chartLeft-6, top+height)
+		fmt.Fprintf(&b, `<path d="M%v %vh%vM%v %vh%v" stroke="#bbb"/>`+"\n<polyline fill=\"none\" stroke=\"#0b5a8f\" stroke-width=\"1.5\" points=\"", chartLeft, top, width, chartLeft, top+height, width)
+		for _, s := range all {
+			x := chartLeft + width*s.At.Seconds()/all[len(all)-1].At.Seconds()
+			fmt.Fprintf(&b, "%.1f,%.1f ", x, top+height*(1-c.value(s)/high))
+		}
+		b.WriteString("\"/>\n")
+	}
+	if len(all) > 0 {
+		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n", chartWidth-10, chartHeight*float64(len(columns)-1)-4, all[len(all)-1].At.Round(time.Second))
+	}
+	b.WriteString("</svg>\n")
+	return b.String()
+}
