@@ -43,18 +43,18 @@ linters:
         pure:
           list-mode: lax
           files:
-            - "**/shared/meeting/*.go"
-            - "**/shared/desk/*.go"
-            - "**/shared/finding/*.go"
-            - "**/shared/floor/*.go"
-            - "**/shared/ink/*.go"
-            - "**/shared/notes/*.go"
-            - "**/shared/poll/*.go"
-            - "**/shared/workday/*.go"
+            - "**/shared/domain/meeting/*.go"
+            - "**/shared/domain/secretariat/*.go"
+            - "**/shared/domain/search/*.go"
+            - "**/shared/domain/floor/*.go"
+            - "**/shared/domain/ink/*.go"
+            - "**/shared/domain/notes/*.go"
+            - "**/shared/domain/poll/*.go"
+            - "**/shared/domain/workday/*.go"
             - "**/shared/protocol/*.go"
             - "**/shared/replica/*.go"
-            - "**/shared/roster/*.go"
-            - "**/shared/task/*.go"
+            - "**/shared/domain/roster/*.go"
+            - "**/shared/domain/task/*.go"
             - "**/shared/text/*.go"
             - "!$test"
           deny:
@@ -96,50 +96,50 @@ linters:
         # Client logic is independent of the UI.
         no-screen:
           files:
-            - "**/client/internal/device/**/*.go"
-            - "**/client/internal/agenda/**/*.go"
-            - "**/client/internal/reading/*.go"
-            - "**/client/internal/writing/*.go"
-            - "**/client/internal/voting/*.go"
-            - "**/client/internal/running/*.go"
-            - "**/client/internal/attending/*.go"
-            - "**/client/internal/noting/*.go"
-            - "**/client/internal/concluding/*.go"
-            - "**/client/internal/calling/*.go"
-            - "**/client/internal/speaking/*.go"
-            - "**/client/internal/preparing/*.go"
+            - "**/client/internal/core/device/**/*.go"
+            - "**/client/internal/feature/agenda/**/*.go"
+            - "**/client/internal/feature/reader/*.go"
+            - "**/client/internal/feature/annotations/*.go"
+            - "**/client/internal/feature/votes/*.go"
+            - "**/client/internal/feature/chair/*.go"
+            - "**/client/internal/feature/rollcall/*.go"
+            - "**/client/internal/feature/minutes/*.go"
+            - "**/client/internal/feature/conclusions/*.go"
+            - "**/client/internal/feature/requests/*.go"
+            - "**/client/internal/feature/speakers/*.go"
+            - "**/client/internal/feature/admin/*.go"
             - "**/client/internal/controller/*.go"
-            - "**/client/internal/session/*.go"
-            - "**/client/internal/cache/*.go"
+            - "**/client/internal/core/session/*.go"
+            - "**/client/internal/core/cache/*.go"
           deny:
             - { pkg: fyne.io, desc: only UI packages may import Fyne }
             - { pkg: phonghop/client/internal/ui, desc: "feature packages must not import UI packages" }
         # Each replaceable library is confined to the package that wraps it.
         one-store:
-          files: ["$all", "!**/server/internal/sqlite/**/*.go", "!**/server/internal/sqlite/*.go"]
+          files: ["$all", "!**/server/internal/store/sqlite/**/*.go", "!**/server/internal/store/sqlite/*.go"]
           deny:
-            - { pkg: modernc.org, desc: use SQL only in server/internal/sqlite }
-            - { pkg: database/sql, desc: use SQL only in server/internal/sqlite }
+            - { pkg: modernc.org, desc: use SQL only in server/internal/store/sqlite }
+            - { pkg: database/sql, desc: use SQL only in server/internal/store/sqlite }
         one-postgres:
-          files: ["$all", "!**/server/internal/postgres/**/*.go", "!**/server/internal/postgres/*.go"]
+          files: ["$all", "!**/server/internal/store/postgres/**/*.go", "!**/server/internal/store/postgres/*.go"]
           deny:
-            - { pkg: github.com/jackc, desc: use PostgreSQL only in server/internal/postgres }
+            - { pkg: github.com/jackc, desc: use PostgreSQL only in server/internal/store/postgres }
         one-bucket:
-          files: ["$all", "!**/server/internal/blob/s3/*.go"]
+          files: ["$all", "!**/server/internal/store/blob/s3/*.go"]
           deny:
-            - { pkg: github.com/minio/minio-go, desc: use S3 only in server/internal/blob/s3 }
+            - { pkg: github.com/minio/minio-go, desc: use S3 only in server/internal/store/blob/s3 }
         one-renderer:
-          files: ["$all", "!**/server/internal/pdf/*.go"]
+          files: ["$all", "!**/server/internal/document/pdf/*.go"]
           deny:
-            - { pkg: github.com/klippa-app/go-pdfium, desc: use pdfium only in server/internal/pdf }
-            - { pkg: github.com/tetratelabs/wazero, desc: use pdfium only in server/internal/pdf }
+            - { pkg: github.com/klippa-app/go-pdfium, desc: use pdfium only in server/internal/document/pdf }
+            - { pkg: github.com/tetratelabs/wazero, desc: use pdfium only in server/internal/document/pdf }
         one-annotator:
-          files: ["$all", "!**/server/internal/export/*.go", "!**/server/internal/signature/**/*.go", "!**/server/internal/signature/*.go",
-            "!**/packaging/stock/*.go"] # shortens a PDF for tests
+          files: ["$all", "!**/server/internal/document/annotate/*.go", "!**/server/internal/document/signature/**/*.go", "!**/server/internal/document/signature/*.go",
+            "!**/test/fixtures/*.go"] # shortens a PDF for tests
           deny:
-            - { pkg: github.com/pdfcpu/pdfcpu, desc: use pdfcpu only in server/internal/export and signature }
+            - { pkg: github.com/pdfcpu/pdfcpu, desc: use pdfcpu only in server/internal/document/annotate and signature }
         one-discovery:
-          files: ["$all", "!**/shared/discovery/*.go", "!**/server/internal/pki/acme_test.go"] # the test CA needs a DNS server
+          files: ["$all", "!**/shared/discovery/*.go", "!**/server/internal/auth/pki/acme_test.go"] # the test CA needs a DNS server
           deny:
             - { pkg: github.com/grandcat/zeroconf, desc: use mDNS and DNS libraries only in shared/discovery }
             - { pkg: github.com/miekg/dns, desc: use mDNS and DNS libraries only in shared/discovery }
@@ -218,16 +218,16 @@ linters:
       - path: _test\.go
         linters: [funlen, gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
       # One-line Kind methods need no doc comments.
-      - path: shared/(meeting|ink|poll|task)/
+      - path: shared/domain/(meeting|ink|poll|task)/
         linters: [revive]
         text: exported method \w+\.Kind
       # Document content is easier to read in one function.
-      - path: assets/(demo|paper)/
+      - path: (app/demodata|shared/typeset)/
         linters: [funlen]
       - path: (^|/)storetest/
         linters: [funlen, gocyclo]
       # The ban on reading the clock applies only to domain packages.
-      - path-except: (^|/)shared/(meeting|ink|notes|poll|protocol|replica|roster|task|text)/[^/]*\.go$
+      - path-except: (^|/)shared/(domain/(meeting|ink|notes|poll|roster|task)|protocol|replica|text)/[^/]*\.go$
         linters: [forbidigo]
       - path: _test\.go
         linters: [forbidigo]

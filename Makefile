@@ -78,14 +78,14 @@ dev-browser-client:
 .PHONY: browser-test
 browser-test: browser ## end-to-end tests in Chromium, and smoke tests in Firefox and WebKitGTK
 	@$(DEBIAN) browser
-	$(GO) test -count=1 -timeout 45m ./packaging/browsertest
+	$(GO) test -count=1 -timeout 45m ./test/browser
 
 # migrated_fynedo turns off Fyne's main-goroutine check, which its test driver cannot satisfy in a mobile build.
 .PHONY: mobile-test
 mobile-test: build-packages ## test the client with Fyne's mobile driver
 	$(GO) vet -tags mobile,migrated_fynedo ./client/...
 	$(GO) build -tags mobile,migrated_fynedo -ldflags=-w -o /dev/null ./client
-	$(GO) test -vet=off -tags mobile,migrated_fynedo -timeout 40m ./client ./client/internal/pointer ./client/internal/ui/...
+	$(GO) test -vet=off -tags mobile,migrated_fynedo -timeout 40m ./client ./client/internal/platform/pointer ./client/internal/ui/...
 
 .PHONY: client-program
 client-program: build-packages
@@ -96,7 +96,7 @@ build-packages:
 	@$(DEBIAN) build
 
 # The end-to-end tests need browsers and an X server, and take 20 minutes.
-SLOW   := -e /packaging/browsertest -e /packaging/windowtest
+SLOW   := -e /test/browser -e /test/window
 TESTED  = $$($(GO) list ./... | grep -v $(SLOW))
 SKIPPED = @echo 'Skipped because they are slow: browsers, real windows, chaos, failover, packaging and fuzzing. make test-all runs them.'; \
 	for tool in soffice psql nginx age pdftotext; do PATH="$$PATH:/usr/sbin" command -v $$tool >/dev/null || echo "Skipped: the tests that need $$tool, which is not installed."; done; \
@@ -126,13 +126,13 @@ race: build-packages ## run the race detector on every package that uses gorouti
 
 .PHONY: race-core
 race-core: build-packages ## run the race detector on the most concurrent packages
-	$(RACE_TEST) ./server/internal/room ./server/internal/web ./server/internal/cluster ./server/internal/account \
-		./server/internal/keyring ./server/internal/backup ./client/internal/session ./client/internal/cache ./client/internal/controller
+	$(RACE_TEST) ./server/internal/engine ./server/internal/web ./server/internal/cluster ./server/internal/auth/account \
+		./server/internal/vote/keyring ./server/internal/ops/backup ./client/internal/core/session ./client/internal/core/cache ./client/internal/controller
 
 .PHONY: window-test
 window-test: build-packages ## end-to-end tests in real windows, with keyboard and mouse
 	@$(DEBIAN) demo typing
-	$(GO) test -count=1 -timeout 12m ./packaging/windowtest
+	$(GO) test -count=1 -timeout 12m ./test/window
 
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
@@ -161,7 +161,7 @@ soak: load-program ## run a 200-client meeting for SOAK and check for leaks
 
 .PHONY: load-program
 load-program: server-program
-	CGO_ENABLED=0 $(BUILD) -o $(BIN)/phonghop-load ./packaging/load
+	CGO_ENABLED=0 $(BUILD) -o $(BIN)/phonghop-load ./test/load
 
 .PHONY: microbench
 microbench: build-packages ## run the Go benchmarks of single packages
@@ -176,12 +176,12 @@ compare: ## compare rendering and text extraction with Poppler (PDFS: files and 
 
 .PHONY: chaos
 chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost
-	$(GO) run ./client/faults $(CHAOS)
+	$(GO) run ./client/chaos $(CHAOS)
 
 .PHONY: failover
 failover: server-program ## test the packaging/ha recipes with failing hosts and links (needs root)
 	@$(DEBIAN) failover
-	$(BUILD) -o $(BIN)/phonghop-chaos ./client/faults
+	$(BUILD) -o $(BIN)/phonghop-chaos ./client/chaos
 	$$([ "$$(id -u)" -eq 0 ] || echo sudo) $(BIN)/phonghop-chaos -server $(BIN)/phonghop-server -failover '$(CASES)' $(CHAOS)
 
 .PHONY: fuzz

@@ -9,7 +9,7 @@ import (
 
 // Migration numbers must be consecutive and unique: a duplicate prevents the server from starting.
 func TestMigrationsAreNumbered(t *testing.T) {
-	files, err := os.ReadDir("server/internal/sqlite/migrations")
+	files, err := os.ReadDir("server/internal/store/sqlite/migrations")
 	if err != nil {
 		t.Fatal(err)
 	}

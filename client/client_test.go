@@ -10,11 +10,11 @@ import (
 	"fyne.io/fyne/v2/test"
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screen"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestCommandLine(t *testing.T) {
@@ -54,11 +54,11 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	kept := test.NewTempApp(t).Preferences()
 	var s settings
 	s.parseInitialPrefs("en 2 150")
-	want := screen.Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5}
+	want := screen.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
 	if p := s.preferences(kept); p != want {
 		t.Errorf("the first time: %+v", p)
 	}
-	chosen := screen.Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 2}
+	chosen := screen.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 2}
 	s.savePreferences(kept, chosen)
 	if p := s.preferences(kept); p != chosen {
 		t.Errorf("after a choice: %+v", p)
@@ -66,7 +66,7 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	for _, nonsense := range []string{"", "en", "xx 77 -5", "en 1 99999999999999999999"} {
 		var s settings
 		s.parseInitialPrefs(nonsense)
-		if p := s.preferences(test.NewTempApp(t).Preferences()); p.Scale != theme.MinScale || p.Mode != theme.Light || p.Language != words.Vietnamese {
+		if p := s.preferences(test.NewTempApp(t).Preferences()); p.Scale != theme.MinScale || p.Mode != theme.Light || p.Language != i18n.Vietnamese {
 			t.Errorf("%q: %+v", nonsense, p)
 		}
 	}
@@ -75,20 +75,20 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
 	kept := test.NewTempApp(t).Preferences()
 	s := settings{}
-	if p := s.preferences(kept); p.Language != words.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
+	if p := s.preferences(kept); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
 		t.Errorf("first start: %+v", p)
 	}
-	want := screen.Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5}
+	want := screen.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
 	s.savePreferences(kept, want)
 	if p := s.preferences(kept); p != want {
 		t.Errorf("%+v, want %+v", p, want)
 	}
 	other := settings{Data: "/elsewhere"}
-	if p := other.preferences(kept); p.Language != words.Vietnamese || p.Scale != 1 {
+	if p := other.preferences(kept); p.Language != i18n.Vietnamese || p.Scale != 1 {
 		t.Errorf("another folder has them too: %+v", p)
 	}
 	s.savePreferences(kept, screen.Preferences{Language: "xx", Mode: 17, Scale: 40})
-	if p := s.preferences(kept); p.Language != words.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
+	if p := s.preferences(kept); p.Language != i18n.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
 		t.Errorf("damaged: %+v", p)
 	}
 }

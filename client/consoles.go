@@ -4,14 +4,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/chairscreen"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/screen"
 	"phonghop/client/internal/ui/votescreen"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // newConsoles returns the factories for the chair's and secretary's screens.
@@ -20,8 +20,8 @@ func newConsoles(device *controller.Controller) screen.Consoles {
 		Save: func(on fyne.Window, name string, data []byte, done func(string)) {
 			votescreen.NewSaver(on)(name, data, done)
 		},
-		Pick: func(on fyne.Window, chosen func([]preparing.File)) { deskscreen.Dialogs{Window: on}.Pick(chosen) },
-		Ballot: func(on fyne.Window, see func(voting.BallotView)) screen.BallotOverlay {
+		Pick: func(on fyne.Window, chosen func([]admin.File)) { deskscreen.Dialogs{Window: on}.Pick(chosen) },
+		Ballot: func(on fyne.Window, see func(votes.BallotView)) screen.BallotOverlay {
 			b := votescreen.NewBallot(device)
 			b.OnViewDocument, b.Save = see, votescreen.NewSaver(on)
 			return b

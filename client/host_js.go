@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/ui/screen"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 

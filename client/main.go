@@ -15,13 +15,13 @@ import (
 	"fyne.io/fyne/v2/app"
 
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/mainthread"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/watchdog"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screen"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/watchdog"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/workday"
 )
 
 // version is set at link time for releases.

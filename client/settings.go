@@ -12,10 +12,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screen"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
 )
 
 // settings holds the command-line and environment options.
@@ -46,12 +46,12 @@ func (s *settings) parseInitialPrefs(said string) {
 	var language string
 	var mode, percent int
 	if n, err := fmt.Sscanf(said, "%s %d %d", &language, &mode, &percent); n == 3 && err == nil {
-		s.initialPrefs = screen.Preferences{Language: words.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
+		s.initialPrefs = screen.Preferences{Language: i18n.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
 	}
 }
 
 // defaultPrefs are the preferences on a new device.
-var defaultPrefs = screen.Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: theme.MinScale}
+var defaultPrefs = screen.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: theme.MinScale}
 
 var defaultWindowSize = fyne.NewSize(1180, 760)
 
@@ -143,7 +143,7 @@ func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
 		first = defaultPrefs
 	}
 	p := screen.Preferences{
-		Language: words.Parse(kept.StringWithFallback(keyLanguage+kept.suffix, string(first.Language))),
+		Language: i18n.Parse(kept.StringWithFallback(keyLanguage+kept.suffix, string(first.Language))),
 		Mode:     theme.Mode(kept.IntWithFallback(keyMode+kept.suffix, int(first.Mode))),
 		Scale:    float32(kept.FloatWithFallback(keyScale+kept.suffix, float64(first.Scale))),
 		Paper:    widget.ColorMode(kept.IntWithFallback(keyPageColour+kept.suffix, int(widget.ColorModeNormal))),
@@ -160,7 +160,7 @@ func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
 		p.Paper = widget.ColorModeNormal
 	}
 	if s.Lang != "" {
-		p.Language = words.Parse(s.Lang)
+		p.Language = i18n.Parse(s.Lang)
 	}
 	if p.Mode < theme.System || p.Mode > theme.Dark {
 		p.Mode = theme.Light

@@ -6,8 +6,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/client/internal/device"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/shared/domain/meeting"
 )
 
 // signInFlow is the part of the controller that automatic sign-in uses.

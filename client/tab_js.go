@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/screen"
 )
 

@@ -9,7 +9,7 @@ set -eu
 version=${1:-unknown}
 cd "$(dirname "$0")/.."
 go=${GO:-go}
-into=${INTO:-server/internal/browser/files}
+into=${INTO:-server/internal/webclient/files}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

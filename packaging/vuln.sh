@@ -17,7 +17,7 @@ case $database in
     database=https://vuln.go.dev
     # Probe the small index file with a short timeout: networks without internet
     # access often drop packets instead of rejecting them.
-    if ! $go run ./packaging/reach "$database/index/db.json"; then
+    if ! $go run ./test/httpprobe "$database/index/db.json"; then
         echo "vulnerabilities: not checked ($database cannot be reached; set VULNDB=FOLDER to use a local copy)"
         exit 0
     fi

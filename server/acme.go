@@ -8,7 +8,7 @@ import (
 	"os"
 	"strings"
 
-	"phonghop/server/internal/pki"
+	"phonghop/server/internal/auth/pki"
 )
 
 // acmeFlags configures certificate issuance by the institution's ACME CA.

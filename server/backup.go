@@ -12,9 +12,9 @@ import (
 
 	"golang.org/x/term"
 
-	"phonghop/server/internal/backup"
-	"phonghop/server/internal/postgres"
-	"phonghop/shared/workday"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/shared/domain/workday"
 )
 
 // schedulerStopTimeout bounds how long shutdown waits for a hung disk or share.

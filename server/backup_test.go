@@ -16,10 +16,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/sqlite"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 var recoveryKeyPattern = regexp.MustCompile(`AGE-SECRET-KEY-1[0-9A-Z]{58}`)

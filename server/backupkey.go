@@ -8,9 +8,9 @@ import (
 	"io"
 	"os"
 
-	"phonghop/server/internal/backup"
-	"phonghop/server/internal/service"
-	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/app/service"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/discovery"
 )
 

@@ -15,12 +15,12 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/app"
 	"phonghop/server/internal/cluster"
-	"phonghop/server/internal/keyring"
-	"phonghop/server/internal/logbook"
-	"phonghop/server/internal/postgres"
-	"phonghop/server/internal/serve"
-	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/ops/logbuffer"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/vote/keyring"
 	"phonghop/shared/discovery"
 )
 
@@ -50,14 +50,14 @@ func splitListen(listen string) (host string, port uint16, err error) {
 }
 
 // clusterConfig validates the flags, and fills in the settings that follow from them.
-func (c serveCommand) clusterConfig(opt serve.Options) (config cluster.Config, err error) {
+func (c serveCommand) clusterConfig(opt app.Options) (config cluster.Config, err error) {
 	if c.Database == "" || c.HTTP != "" || c.Metrics != "" || opt.Issuer != nil {
 		return config, errClusterFlags
 	}
 	if host, port, err := net.SplitHostPort(c.Cluster); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
 		return config, errClusterAddress
 	}
-	if _, err := (serve.Location{Files: c.Files}).ForRoom("", nil); err != nil {
+	if _, err := (app.Location{Files: c.Files}).ForRoom("", nil); err != nil {
 		return config, err
 	}
 	timeouts := cluster.Timeouts(c.clusterTimeouts)
@@ -74,7 +74,7 @@ func (c serveCommand) clusterConfig(opt serve.Options) (config cluster.Config, e
 }
 
 // serveCluster runs one node of a cluster. It ignores --first-page.
-func (c serveCommand) serveCluster(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
+func (c serveCommand) serveCluster(ctx context.Context, opt app.Options, out io.Writer) (err error) {
 	config, err := c.clusterConfig(opt)
 	if err != nil {
 		return err
@@ -89,7 +89,7 @@ func (c serveCommand) serveCluster(ctx context.Context, opt serve.Options, out i
 		return err
 	}
 	defer registry.Close()
-	tools, err := serve.OpenTools(c.Data, opt.Log)
+	tools, err := app.OpenTools(c.Data, opt.Log)
 	if err != nil {
 		return err
 	}
@@ -99,20 +99,20 @@ func (c serveCommand) serveCluster(ctx context.Context, opt serve.Options, out i
 		return err
 	}
 	defer runInBackground(ctx, keys.Run)()
-	if config.UnknownHost, err = serve.UnknownHost(c.Data, opt); err != nil {
+	if config.UnknownHost, err = app.UnknownHost(c.Data, opt); err != nil {
 		return err
 	}
 	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.Cluster); err != nil {
 		return fmt.Errorf("listen on %s: %w", c.Cluster, err)
 	}
 	config.Registry = registry
-	node := newNode(config, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: registry}, opt)
+	node := newNode(config, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: registry}, opt)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.Cluster)
 	return errors.Join(err, node.Run(ctx))
 }
 
 // newNode returns a node that opens its rooms below the given place.
-func newNode(config cluster.Config, at serve.Location, opt serve.Options) (node *cluster.Node) {
+func newNode(config cluster.Config, at app.Location, opt app.Options) (node *cluster.Node) {
 	config.Open = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
 		place, err := at.ForRoom(r.Name, &r)
 		if err != nil {
@@ -120,15 +120,15 @@ func newNode(config cluster.Config, at serve.Location, opt serve.Options) (node 
 		}
 		opt := opt
 		opt.Listener, opt.Fallback = l, func() string { return node.Fallback(r.Port) }
-		opt.Cluster = serve.Cluster{
+		opt.Cluster = app.Cluster{
 			Lease: lease, Misdirected: func(req *http.Request) bool { return node.Misdirected(r.Name, req) },
 			SharedPort: uint16(config.SharedPort), HostOnly: r.Port == 0, //nolint:gosec // parsed as 16 bits
 		}
 		if config.SharedPort != 0 {
 			opt.Cluster.Host = r.Host
 		}
-		opt.Log = slog.New(logbook.New(opt.Log.With("room", r.Name).Handler())) // secretaries see only their own room's log
-		return serve.OpenTenant(ctx, place, opt)
+		opt.Log = slog.New(logbuffer.New(opt.Log.With("room", r.Name).Handler())) // secretaries see only their own room's log
+		return app.OpenTenant(ctx, place, opt)
 	}
 	return cluster.New(config)
 }
@@ -195,12 +195,12 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := serve.Location{Dir: folder, Database: c.Database, Files: c.Files, Register: registry}.ForRoom(c.Name, nil)
+	at, err := app.Location{Dir: folder, Database: c.Database, Files: c.Files, Register: registry}.ForRoom(c.Name, nil)
 	if err != nil {
 		return err
 	}
 	if c.From != "" {
-		if err := serve.Move(ctx, c.From, at, log); err != nil {
+		if err := app.Move(ctx, c.From, at, log); err != nil {
 			return err
 		}
 	}
@@ -217,14 +217,14 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 }
 
 // initialize creates the room's first secretary and keys, and returns its id and fingerprint.
-func (c addRoomCommand) initialize(ctx context.Context, at serve.Location, log *slog.Logger) (made discovery.Address, err error) {
-	f, err := serve.Open(ctx, at, log)
+func (c addRoomCommand) initialize(ctx context.Context, at app.Location, log *slog.Logger) (made discovery.Address, err error) {
+	f, err := app.Open(ctx, at, log)
 	if err != nil {
 		return made, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if !f.HasAdmin() {
-		first, err := promptFirstStart(serve.RoomSetup{Room: cmp.Or(f.Registry.Roster().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
+		first, err := promptFirstStart(app.RoomSetup{Room: cmp.Or(f.Registry.Roster().State().Name, c.Room), Secretary: c.Secretary, PIN: c.PIN}, os.Stdout)
 		if err != nil {
 			return made, err
 		}

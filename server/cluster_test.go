@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/postgres/pgtest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -48,7 +48,7 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 		t.Fatalf("add-room: %v\n%s", err, made)
 	}
 	// Both nodes present the same key, which the client pins on first use.
-	device := &http.Client{Transport: &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(pin.Fingerprint{})), DisableKeepAlives: true}, Timeout: 30 * time.Second}
+	device := &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}, Timeout: 30 * time.Second}
 	serve := func(host string) (*process, *apiClient) {
 		p := launch(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
 		go p.wait()

@@ -15,12 +15,12 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/assets/demo"
-	"phonghop/server/internal/postgres/pgtest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/server/internal/app/demodata"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // testCluster is a database whose nodes run at 127.0.0.1 and 127.0.0.2.
@@ -68,7 +68,7 @@ func clientVia(ip, url string, config *tls.Config) *apiClient {
 	return &apiClient{url: url, http: &http.Client{Timeout: time.Minute, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
 }
 
-func nativeTLS() *tls.Config { return pin.ClientConfig(pin.New(pin.Fingerprint{})) }
+func nativeTLS() *tls.Config { return keypin.ClientConfig(keypin.New(keypin.Fingerprint{})) }
 
 func waitUntil(t *testing.T, what string, done func() bool) {
 	t.Helper()
@@ -132,7 +132,7 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 func (a *apiClient) attachDocument(t *testing.T, padding int) string {
 	t.Helper()
 	var file bytes.Buffer
-	if err := demo.Documents()[0].Make(&file); err != nil {
+	if err := demodata.Documents()[0].Make(&file); err != nil {
 		t.Fatal(err)
 	}
 	trailer := bytes.Clone(file.Bytes()[bytes.LastIndex(file.Bytes(), []byte("startxref")):])

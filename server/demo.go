@@ -10,9 +10,9 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"phonghop/server/internal/sample"
-	"phonghop/server/internal/serve"
-	"phonghop/shared/workday"
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/app/sample"
+	"phonghop/shared/domain/workday"
 )
 
 type demoCommand struct {
@@ -31,7 +31,7 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if c.Day.IsZero() {
 		c.Day = time.Now().In(workday.Zone) // the time zone that clients use
 	}
-	f, err := serve.Open(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
+	f, err := app.Open(ctx, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
 	if err != nil {
 		return err
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/alecthomas/kong"
 	"golang.org/x/term"
 
-	"phonghop/server/internal/doctor"
-	"phonghop/server/internal/service"
+	"phonghop/server/internal/app/service"
+	"phonghop/server/internal/ops/doctor"
 )
 
 type doctorCommand struct {

@@ -10,16 +10,16 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/blob/s3/s3test"
-	"phonghop/server/internal/pdf/pdftest"
-	"phonghop/server/internal/serve"
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/document/pdf/pdftest"
+	"phonghop/server/internal/store/blob/s3/s3test"
 )
 
 // An uploaded document is in S3 and survives the loss of the local cache.
 func TestDocumentsInS3(t *testing.T) {
 	store, dir := s3test.New(t), filepath.Join(t.TempDir(), "data")
-	open := func(files string) (*serve.DataDir, error) {
-		return serve.Open(t.Context(), serve.Location{Dir: dir, Files: files}, slog.New(slog.DiscardHandler))
+	open := func(files string) (*app.DataDir, error) {
+		return app.Open(t.Context(), app.Location{Dir: dir, Files: files}, slog.New(slog.DiscardHandler))
 	}
 	if compiled := pdftest.CacheDir(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
 		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // avoids compiling it again
@@ -57,7 +57,7 @@ func TestDocumentsInS3(t *testing.T) {
 	if err := errors.Join(file.Close(), f.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if f, err := open(""); !errors.Is(err, serve.ErrDocumentStoreMismatch) {
+	if f, err := open(""); !errors.Is(err, app.ErrDocumentStoreMismatch) {
 		t.Errorf("without the store: %v, %v", f, err)
 	}
 }

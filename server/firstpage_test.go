@@ -17,9 +17,9 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/assets/demo"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/server/internal/app/demodata"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -76,8 +76,8 @@ func mustDo(b testing.TB, v *apiClient, id string, c meeting.Command) {
 // largeSampleDocument returns the 300-page sample document.
 func largeSampleDocument(b *testing.B) []byte {
 	b.Helper()
-	for _, d := range demo.Documents() {
-		if d.Key == demo.DocProjects {
+	for _, d := range demodata.Documents() {
+		if d.Key == demodata.DocProjects {
 			var out bytes.Buffer
 			if err := d.Make(&out); err != nil {
 				b.Fatal(err)
@@ -92,11 +92,11 @@ func largeSampleDocument(b *testing.B) []byte {
 // subscribe opens a socket on a stream and returns its messages.
 func subscribe(b *testing.B, p *process, v *apiClient, stream string) <-chan string {
 	b.Helper()
-	want, err := pin.Parse(p.fingerprint)
+	want, err := keypin.Parse(p.fingerprint)
 	if err != nil {
 		b.Fatal(err)
 	}
-	d := websocket.Dialer{TLSClientConfig: pin.ClientConfig(pin.New(want))}
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(want))}
 	ws, resp, err := d.Dial("wss"+p.url[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + v.token}})
 	if err != nil {
 		b.Fatal(err)

@@ -8,13 +8,13 @@ import (
 	"os"
 	"strings"
 
-	"phonghop/server/internal/outbox"
-	"phonghop/server/internal/reminding"
-	"phonghop/shared/roster"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/reminder"
+	"phonghop/shared/domain/roster"
 )
 
 // mailConfig returns the SMTP sender and the From address. The sender is nil if --smtp is not set.
-func (c serveCommand) mailConfig() (outbox.Transport, mail.Address, error) {
+func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
 	if c.SMTP == "" {
 		return nil, mail.Address{}, nil
 	}
@@ -25,7 +25,7 @@ func (c serveCommand) mailConfig() (outbox.Transport, mail.Address, error) {
 	if err != nil {
 		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is not an e-mail address such as vanphong@example.vn", c.MailFrom)
 	}
-	out := &outbox.SMTP{User: c.SMTPUser, Password: c.SMTPPassword}
+	out := &mailqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword}
 	if out.Host, out.Port, err = net.SplitHostPort(c.SMTP); err != nil || out.Host == "" || out.Port == "" {
 		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTP)
 	}
@@ -43,11 +43,11 @@ func (c serveCommand) mailConfig() (outbox.Transport, mail.Address, error) {
 }
 
 // webhook returns the webhook for task reminders, or nil if --hook is not set.
-func (c serveCommand) webhook() (*reminding.Webhook, error) {
+func (c serveCommand) webhook() (*reminder.Webhook, error) {
 	if c.Hook == "" {
 		return nil, nil
 	}
-	out, err := reminding.NewWebhook(c.Hook, c.HookSecret)
+	out, err := reminder.NewWebhook(c.Hook, c.HookSecret)
 	if err != nil {
 		return nil, fmt.Errorf("--hook: %w", err)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/outbox"
+	"phonghop/server/internal/notify/mailqueue"
 )
 
 func TestMailConfig(t *testing.T) {
@@ -23,7 +23,7 @@ func TestMailConfig(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, ok := sender.(*outbox.SMTP)
+	s, ok := sender.(*mailqueue.SMTP)
 	if !ok || s.Host != "mail.hailam.vn" || s.Port != "587" || s.User != "vp" || s.Password != "mật khẩu " || from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
 		t.Errorf("%+v, %v", sender, from)
 	}

@@ -16,9 +16,9 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"phonghop/server/internal/logbook"
-	"phonghop/server/internal/pdf"
-	"phonghop/server/internal/service"
+	"phonghop/server/internal/app/service"
+	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/ops/logbuffer"
 )
 
 // version is set by release builds.
@@ -100,7 +100,7 @@ func runUntil(ctx context.Context, args []string, out, errOut io.Writer) (code i
 		return 2
 	}
 	parsed.BindTo(ctx, (*context.Context)(nil))
-	parsed.Bind(slog.New(logbook.New(slog.NewTextHandler(errOut, nil))))
+	parsed.Bind(slog.New(logbuffer.New(slog.NewTextHandler(errOut, nil))))
 	if err := parsed.Run(); errors.Is(err, errChecksFailed) {
 		return 1
 	} else if err != nil {

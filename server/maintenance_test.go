@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // metrics returns the body of /metrics.

@@ -24,8 +24,8 @@ import (
 	"time"
 
 	"phonghop/shared/ballot"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 

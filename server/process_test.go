@@ -19,10 +19,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/pdf"
-	"phonghop/server/internal/postgres/pgtest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -132,11 +132,11 @@ type apiClient struct {
 // anonymousClient returns a client that pins the room's key but is not signed in.
 func (p *process) anonymousClient() *http.Client {
 	p.t.Helper()
-	want, err := pin.Parse(p.fingerprint)
+	want, err := keypin.Parse(p.fingerprint)
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	tr := &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(want))}
+	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(want))}
 	p.t.Cleanup(tr.CloseIdleConnections)
 	return &http.Client{Transport: tr, Timeout: 30 * time.Second}
 }

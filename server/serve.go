@@ -13,14 +13,14 @@ import (
 
 	"golang.org/x/term"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/backup"
-	"phonghop/server/internal/blob/s3"
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/cluster"
-	"phonghop/server/internal/postgres"
-	"phonghop/server/internal/room"
-	"phonghop/server/internal/serve"
-	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/blob/s3"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/discovery"
 )
 
@@ -97,7 +97,7 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if err != nil {
 		return err
 	}
-	opt := serve.Options{
+	opt := app.Options{
 		Listen: c.Listen, PlainHTTPListen: c.HTTP, Metrics: c.Metrics, Names: c.Name, Cert: c.Cert, Key: c.Key, Issuer: issuer, ACMEListen: c.acmeFlags.HTTP, Announce: c.MDNS, Mail: sender, MailFrom: from, Hook: hook, Program: programVersion(), Log: log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
@@ -115,9 +115,9 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 }
 
 // serve runs a standalone server for the room in the data folder.
-func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Writer) (err error) {
+func (c serveCommand) serve(ctx context.Context, opt app.Options, out io.Writer) (err error) {
 	log := opt.Log
-	f, err := serve.Open(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
+	f, err := app.Open(ctx, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, log)
 	if err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 			return err
 		}
 	}
-	s, err := serve.New(ctx, f, opt)
+	s, err := app.New(ctx, f, opt)
 	if err != nil {
 		return err
 	}
@@ -151,13 +151,13 @@ func (c serveCommand) serve(ctx context.Context, opt serve.Options, out io.Write
 
 // setUpRoom creates the room from the flags, terminal prompts or the setup page. If ctx ends first, it may return nil
 // without a room.
-func (c serveCommand) setUpRoom(ctx context.Context, f *serve.DataDir, opt serve.Options, out io.Writer) error {
+func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, opt app.Options, out io.Writer) error {
 	if c.FirstPage && (c.Room == "" || c.Secretary == "" || c.PIN == "") {
-		return serve.RunSetupPage(ctx, f, opt, func(url string) {
+		return app.RunSetupPage(ctx, f, opt, func(url string) {
 			_, _ = fmt.Fprintf(out, "Chưa có phòng họp. Tại máy này, mở (no room yet; at this machine, open) %s\nHoặc chạy (or run): phonghop-server setup\n", url)
 		})
 	}
-	first, err := promptFirstStart(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := promptFirstStart(app.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
@@ -166,7 +166,7 @@ func (c serveCommand) setUpRoom(ctx context.Context, f *serve.DataDir, opt serve
 }
 
 // promptFirstStart prompts in the terminal for the missing first-start values.
-func promptFirstStart(first serve.RoomSetup, out io.Writer) (serve.RoomSetup, error) {
+func promptFirstStart(first app.RoomSetup, out io.Writer) (app.RoomSetup, error) {
 	if first.Room != "" && first.Secretary != "" && first.PIN != "" {
 		return first, nil
 	}
@@ -231,7 +231,7 @@ func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 }
 
 // printJoinInfo prints the room's addresses and key fingerprint, and a QR code in a terminal.
-func printJoinInfo(out io.Writer, name string, s *serve.Server) error {
+func printJoinInfo(out io.Writer, name string, s *app.Server) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s\n\n", name)
 	addresses := s.Addresses()
@@ -279,11 +279,11 @@ func errorWithHint(err error) string {
 		hint = "make an empty database for the room, and name it"
 	case errors.Is(err, postgres.ErrOwnershipLost):
 		hint = "another server may have the room now. If this one is to have it, start it again: devices go on by themselves"
-	case errors.Is(err, postgres.ErrDirMismatch), errors.Is(err, serve.ErrDocumentStoreMismatch):
+	case errors.Is(err, postgres.ErrDirMismatch), errors.Is(err, app.ErrDocumentStoreMismatch):
 		hint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
 	case errors.Is(err, s3.ErrRefused):
 		hint = "see that the bucket is there, and that these keys may read, write, delete and list in it"
-	case errors.Is(err, serve.ErrNoDatabase):
+	case errors.Is(err, app.ErrNoDatabase):
 		hint = "this is no first start. If the disk or share of the folder is not there, bring it back. Else move the data folder away, " +
 			"and bring the last backup back with phonghop-server restore. For a new room give an empty folder"
 	case errors.Is(err, backup.ErrKeyRequired):
@@ -292,7 +292,7 @@ func errorWithHint(err error) string {
 		hint = "to restore everything else, add --skip-damaged"
 	case errors.Is(err, backup.ErrDamaged):
 		hint = "try an earlier backup: name its .json file"
-	case errors.Is(err, room.ErrFull):
+	case errors.Is(err, engine.ErrFull):
 		hint = "the disk is full: make room on it"
 	case errors.As(err, &weak):
 		hint = "choose another PIN: at least 6 digits that are no run and no repetition, or at least 8 characters"

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/serve"
+	"phonghop/server/internal/app"
 )
 
 type setupCommand struct {
@@ -30,7 +30,7 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status, _, err := c.send(ctx, http.MethodGet, nil); err != nil || status != http.StatusOK {
 		return errors.Join(fmt.Errorf("%s: %w", c.At, errNotAwaitingSetup), err)
 	}
-	first, err := promptFirstStart(serve.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
+	first, err := promptFirstStart(app.RoomSetup{Room: c.Room, Secretary: c.Secretary, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}

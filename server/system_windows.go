@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"phonghop/server/internal/service"
+	"phonghop/server/internal/app/service"
 )
 
 // SystemCommands holds the Windows-specific commands.

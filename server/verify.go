@@ -7,8 +7,8 @@ import (
 	"os"
 
 	"phonghop/shared/ballot"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )

@@ -15,7 +15,7 @@ import (
 	"github.com/cloudflare/circl/blindsign/blindrsa"
 
 	"phonghop/shared/ballot"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 

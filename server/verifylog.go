@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io"
 
-	"phonghop/server/internal/audit"
-	"phonghop/server/internal/kept"
-	"phonghop/server/internal/serve"
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/ops/verifylog"
+	"phonghop/server/internal/store/codec"
 )
 
 type verifyLogCommand struct {
@@ -55,18 +55,18 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	return p.err
 }
 
-func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found serve.Verified, err error) {
+func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found app.Verified, err error) {
 	switch {
 	case c.File != "":
 		err = c.withFolder(ctx, c.File, out, func(dir string) (err error) {
-			found, err = serve.Verify(ctx, serve.Location{Dir: dir}, "", c.Seen)
+			found, err = app.Verify(ctx, app.Location{Dir: dir}, "", c.Seen)
 			return err
 		})
 		return found, err
 	case c.Database == "" && c.Data == "":
 		return found, errors.New("specify --data DIR or a backup file")
 	}
-	return serve.Verify(ctx, serve.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
+	return app.Verify(ctx, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files}, c.Room, c.Seen)
 }
 
 // printer writes formatted output and remembers the first write error.
@@ -82,7 +82,7 @@ func (p *printer) line(format string, args ...any) {
 	}
 }
 
-func (p *printer) chain(name string, c kept.ChainReport) {
+func (p *printer) chain(name string, c codec.ChainReport) {
 	if b := c.Broken; b != nil {
 		p.line("%s: line %d is not as it was written, or one before it is missing: %s, %s\n", name, b.Line, b.What, b.At.Format("2006-01-02 15:04:05 MST"))
 		if c.LegacyEntries == b.Line {
@@ -104,7 +104,7 @@ func (p *printer) chain(name string, c kept.ChainReport) {
 // maxProblems limits the output when a whole table was changed.
 const maxProblems = 50
 
-func (p *printer) audit(r audit.Report) {
+func (p *printer) audit(r verifylog.Report) {
 	p.line("compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n", r.Snapshots, r.ListRows, r.Records, r.BallotLists, r.Files)
 	for _, what := range r.Unchecked {
 		p.line("not checked: %s\n", what)
@@ -117,8 +117,8 @@ func (p *printer) audit(r audit.Report) {
 	}
 }
 
-func (p *printer) seen(head string, found kept.ChainReports) {
-	for name, c := range map[string]kept.ChainReport{"meetings": found.Events, "sign-ins": found.SignIns} {
+func (p *printer) seen(head string, found codec.ChainReports) {
+	for name, c := range map[string]codec.ChainReport{"meetings": found.Events, "sign-ins": found.SignIns} {
 		if n, ok := c.Seen[head]; ok {
 			p.line("%s: the log of the %s still begins with the %d lines that this head names\n", head, name, n)
 			return

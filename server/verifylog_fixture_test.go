@@ -12,23 +12,23 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/ballotbox"
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/app"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/notebook"
-	"phonghop/server/internal/postgres"
-	"phonghop/server/internal/room"
-	"phonghop/server/internal/serve"
-	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/ballot"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/task"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/task"
 )
 
-const passagesFile = drawer.PassagePrefix + "m/minutes/"
+const passagesFile = kvstore.PassagePrefix + "m/minutes/"
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -42,9 +42,9 @@ func noError(t *testing.T, err error) {
 func auditedRoom(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
-	f, at := &auditFixture{t: t}, serve.Location{Dir: dir, Database: database}
+	f, at := &auditFixture{t: t}, app.Location{Dir: dir, Database: database}
 	f.open(at)
-	_, err := f.CreateRoom(t.Context(), serve.RoomSetup{Room: "Phòng họp", Secretary: firstSecretary, PIN: firstPIN})
+	_, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: firstSecretary, PIN: firstPIN})
 	noError(t, errors.Join(err, f.Close()))
 	hash := putDocument(t, at)
 	f.open(at)
@@ -52,16 +52,16 @@ func auditedRoom(t *testing.T, database string) (dir string) {
 	f.secretVote()
 	f.privateNotes()
 	f.tasks()
-	for _, name := range []string{passagesFile, drawer.TemplatePrefix + "minutes", drawer.TemplatePrefix + "dropped", "calendar/" + firstID} {
-		noError(t, f.KV.Put(t.Context(), drawer.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
+	for _, name := range []string{passagesFile, kvstore.TemplatePrefix + "minutes", kvstore.TemplatePrefix + "dropped", "calendar/" + firstID} {
+		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
 	}
-	noError(t, f.KV.Delete(t.Context(), drawer.TemplatePrefix+"dropped"))
+	noError(t, f.KV.Delete(t.Context(), kvstore.TemplatePrefix+"dropped"))
 	noError(t, f.Close())
 	return dir
 }
 
 // putDocument stores a document directly, which avoids compiling the PDF renderer.
-func putDocument(t *testing.T, at serve.Location) (hash string) {
+func putDocument(t *testing.T, at app.Location) (hash string) {
 	t.Helper()
 	ctx := t.Context()
 	files, err := blob.Open(filepath.Join(at.Dir, "documents"))
@@ -86,7 +86,7 @@ func putDocument(t *testing.T, at serve.Location) (hash string) {
 	return pdf.Hash
 }
 
-func documentStore(t *testing.T, at serve.Location) (document.Store, io.Closer) {
+func documentStore(t *testing.T, at app.Location) (document.Store, io.Closer) {
 	t.Helper()
 	if at.Database != "" {
 		db, err := postgres.Open(t.Context(), at.Database)
@@ -99,28 +99,28 @@ func documentStore(t *testing.T, at serve.Location) (document.Store, io.Closer) 
 }
 
 type auditFixture struct {
-	*serve.DataDir
+	*app.DataDir
 	t        *testing.T
 	commands int
 }
 
-func (f *auditFixture) open(at serve.Location) {
+func (f *auditFixture) open(at app.Location) {
 	var err error
-	f.DataDir, err = serve.Open(f.t.Context(), at, slog.New(slog.DiscardHandler))
+	f.DataDir, err = app.Open(f.t.Context(), at, slog.New(slog.DiscardHandler))
 	noError(f.t, err)
 }
 
-func (f *auditFixture) key() room.CommandKey {
+func (f *auditFixture) key() engine.CommandKey {
 	f.commands++
-	return room.CommandKey{Person: firstID, Client: "c", Command: fmt.Sprint(f.commands)}
+	return engine.CommandKey{Person: firstID, Client: "c", Command: fmt.Sprint(f.commands)}
 }
 
 func (f *auditFixture) do(commands ...meeting.Command) {
 	f.t.Helper()
 	for _, c := range commands {
-		answer := make(chan room.Result, 1)
-		noError(f.t, f.Registry.Submit(f.t.Context(), "m", room.Command{
-			Key: f.key(), Actor: meeting.Actor{Person: firstID}, Payload: c, OnResult: func(r room.Result) { answer <- r },
+		answer := make(chan engine.Result, 1)
+		noError(f.t, f.Registry.Submit(f.t.Context(), "m", engine.Command{
+			Key: f.key(), Actor: meeting.Actor{Person: firstID}, Payload: c, OnResult: func(r engine.Result) { answer <- r },
 		}))
 		if r := <-answer; r.Code != "" {
 			f.t.Fatal(c.Kind(), r)
@@ -197,7 +197,7 @@ func (f *auditFixture) privateNotes() {
 		cmds = append(cmds, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
 	for _, cmd := range cmds {
-		_, err := f.Notes.Submit(f.t.Context(), notebook.Command{BookID: notebook.BookID{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Payload: cmd})
+		_, err := f.Notes.Submit(f.t.Context(), privatenotes.Command{BookID: privatenotes.BookID{Person: firstID, Meeting: "m"}, Client: "c", Command: f.key().Command, Payload: cmd})
 		noError(f.t, err)
 	}
 }
@@ -206,7 +206,7 @@ func (f *auditFixture) privateNotes() {
 func (f *auditFixture) tasks() {
 	for n := range 300 {
 		give := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstID}, Assignee: task.Party{Person: firstID}}
-		r, err := f.Registry.Tasks().Do(f.t.Context(), room.TaskCommand{Key: f.key(), Payload: give})
+		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.key(), Payload: give})
 		if err != nil || r.Code != "" {
 			f.t.Fatal(r, err)
 		}

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/server/internal/app"
 	"phonghop/server/internal/cluster"
-	"phonghop/server/internal/postgres"
-	"phonghop/server/internal/postgres/pgtest"
-	"phonghop/server/internal/serve"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
 )
 
 const postgresReplace = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
@@ -60,9 +60,9 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	database := server.Database(t)
 	registry, err := postgres.OpenRegistry(t.Context(), database)
 	noError(t, err)
-	at, err := serve.Location{Dir: t.TempDir(), Database: database, Register: registry}.ForRoom("a", nil)
+	at, err := app.Location{Dir: t.TempDir(), Database: database, Register: registry}.ForRoom("a", nil)
 	noError(t, errors.Join(err, registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
-	noError(t, serve.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
+	noError(t, app.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &auditFixture{t: t}
 	f.open(at)
 	_, err = f.Registry.View(t.Context(), firstID, "m") // closing then stores its snapshots

@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/blob/s3/s3test"
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/room"
-	"phonghop/server/internal/serve"
-	"phonghop/server/internal/sqlite/ballots"
-	"phonghop/server/internal/sqlite/sqlitetest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob/s3/s3test"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 )
 
 func verifyLog(args ...string) (code int, output string) {
@@ -73,7 +73,7 @@ func tamperings(replace string) []tampering {
 		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
 		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
 		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer, state FROM snapshot WHERE stream = " + stream("tasks/"+firstID), `snapshot of "task/t1"`},
-		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), room.NewReplay("room").Reducer(), stream("meeting/m")), `snapshot of "room"`},
+		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewReplay("room").Reducer(), stream("meeting/m")), `snapshot of "room"`},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
 		{nine("summary", "body"), `meeting list: "m"`},
 		{"UPDATE summary SET changed = 1", `meeting list: "m"`},
@@ -153,8 +153,8 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		dir := copyFolder(t, honest)
 		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
 		f := &auditFixture{t: t}
-		f.open(serve.Location{Dir: dir})
-		noError(t, errors.Join(f.KV.Put(t.Context(), drawer.File{Name: passagesFile, At: time.Now()}), f.Close()))
+		f.open(app.Location{Dir: dir})
+		noError(t, errors.Join(f.KV.Put(t.Context(), kvstore.File{Name: passagesFile, At: time.Now()}), f.Close()))
 		wantMismatch(t, `"drawer/form/minutes" differs`, "--data", dir)
 		wantMismatch(t, `"drawer/text/m/minutes/" was changed outside the server`, "--data", dir)
 	})
@@ -199,10 +199,10 @@ func TestFirstStartAddsOldDataToTheChain(t *testing.T) {
 		UPDATE summary SET body = CAST(json_remove(CAST(body AS TEXT), '$.items') AS BLOB);
 		UPDATE task SET body = CAST(json_remove(CAST(body AS TEXT), '$.what') AS BLOB)`)
 	f := &auditFixture{t: t}
-	f.open(serve.Location{Dir: dir})
+	f.open(app.Location{Dir: dir})
 	noError(t, f.Close())
 	head := verifiedHead(t, "--data", dir)
-	f.open(serve.Location{Dir: dir})
+	f.open(app.Location{Dir: dir})
 	noError(t, f.Close())
 	if again := verifiedHead(t, "--data", dir); again != head {
 		t.Error("the second start wrote to the log")

@@ -17,17 +17,17 @@ import (
 	"syscall"
 	"time"
 
-	"phonghop/packaging/stage"
+	"phonghop/test/harness"
 )
 
 // The windows that open at the start, and one that joins later.
 var (
-	initialWindows = []stage.WindowSpec{
+	initialWindows = []harness.WindowSpec{
 		{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		{Name: "delegate", Role: "delegate", Width: 1280, Height: 800},
 		{Name: "projector", Role: "projector", Width: 1920, Height: 1080},
 	}
-	lateWindow = stage.WindowSpec{Name: "late-delegate", Role: "delegate", Index: 1, Width: 800, Height: 1280}
+	lateWindow = harness.WindowSpec{Name: "late-delegate", Role: "delegate", Index: 1, Width: 800, Height: 1280}
 )
 
 // options holds the command-line flags.
@@ -64,7 +64,7 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	h := &stage.Env{Dir: dir, BinDir: o.programs, StepTimeout: o.stepTimeout, DumpOnTimeout: true, Logf: logf}
+	h := &harness.Env{Dir: dir, BinDir: o.programs, StepTimeout: o.stepTimeout, DumpOnTimeout: true, Logf: logf}
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
 
@@ -79,12 +79,12 @@ func run(ctx context.Context, o options) (err error) {
 }
 
 // runInteractive opens the windows on the real display and waits until they are closed.
-func runInteractive(ctx context.Context, h *stage.Env, o options) error {
+func runInteractive(ctx context.Context, h *harness.Env, o options) error {
 	if err := h.StartServer(ctx, o.listen, true); err != nil {
 		return err
 	}
 	printPeople(h)
-	var windows []*stage.Process
+	var windows []*harness.Process
 	for _, w := range initialWindows {
 		p, err := h.StartClient(w, os.Environ())
 		if err != nil {
@@ -107,8 +107,8 @@ func runInteractive(ctx context.Context, h *stage.Env, o options) error {
 }
 
 // runHeadless runs the scripted meeting on virtual screens.
-func runHeadless(ctx context.Context, h *stage.Env, o options) error {
-	if err := stage.CheckScreenTools(); err != nil {
+func runHeadless(ctx context.Context, h *harness.Env, o options) error {
+	if err := harness.CheckScreenTools(); err != nil {
 		return err
 	}
 	screenshotDir, err := filepath.Abs(o.screenshotDir)
@@ -137,7 +137,7 @@ func runHeadless(ctx context.Context, h *stage.Env, o options) error {
 func logf(format string, args ...any) { fmt.Printf("demo: "+format+"\n", args...) }
 
 // printPeople prints the sample users and their PINs.
-func printPeople(h *stage.Env) {
+func printPeople(h *harness.Env) {
 	fmt.Println()
 	for _, p := range h.People {
 		fmt.Printf("  %-10s PIN %s  %s  %s\n", p.Role, p.PIN, p.Name, p.Position)

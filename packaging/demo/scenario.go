@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"image"
 
-	"phonghop/packaging/stage"
-	"phonghop/shared/attendance"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/test/harness"
 )
 
 // Thresholds as shares of a screen's pixels. A running clock changes a few digits; a page turn changes much of the
@@ -21,18 +21,18 @@ const (
 
 // scenario is the state of the scripted meeting.
 type scenario struct {
-	*stage.Env
-	chair         stage.Person
+	*harness.Env
+	chair         harness.Person
 	meeting       string
 	item          meeting.ItemID
 	position      meeting.PageRef
 	screenshotDir string
-	screens       []*stage.Screen
-	followers     *stage.FollowerWatcher
+	screens       []*harness.Screen
+	followers     *harness.FollowerWatcher
 }
 
 // runScenario runs the scripted meeting. A step is complete when every window shows it.
-func runScenario(ctx context.Context, h *stage.Env, screenshotDir string) (err error) {
+func runScenario(ctx context.Context, h *harness.Env, screenshotDir string) (err error) {
 	s := &scenario{Env: h, screenshotDir: screenshotDir}
 	defer func() {
 		if s.followers != nil {
@@ -83,7 +83,7 @@ func (s *scenario) openWindows(ctx context.Context) (err error) {
 }
 
 // openWindow opens a window on a new screen and waits until it has content.
-func (s *scenario) openWindow(ctx context.Context, seat stage.WindowSpec) error {
+func (s *scenario) openWindow(ctx context.Context, seat harness.WindowSpec) error {
 	sc, err := s.NewScreen(ctx, seat)
 	if err != nil {
 		return err
@@ -135,18 +135,18 @@ func (s *scenario) openPresentedPage(ctx context.Context) error {
 }
 
 // tapPrimaryButton taps a screen's primary button and waits until the screen changes.
-func (s *scenario) tapPrimaryButton(ctx context.Context, sc *stage.Screen) error {
+func (s *scenario) tapPrimaryButton(ctx context.Context, sc *harness.Screen) error {
 	at := image.Point{}
 	err := s.WaitFor(ctx, sc.Spec.Name+" shows a button", func(ctx context.Context) (found bool, err error) {
 		if sc.Last, err = sc.Screenshot(ctx); err == nil {
-			at, found = stage.FindPrimaryButton(sc.Last)
+			at, found = harness.FindPrimaryButton(sc.Last)
 		}
 		return found, err
 	})
 	if err != nil {
 		return err
 	}
-	return s.doAndWaitForChange(ctx, []*stage.Screen{sc}, func() error { return sc.Click(ctx, at) })
+	return s.doAndWaitForChange(ctx, []*harness.Screen{sc}, func() error { return sc.Click(ctx, at) })
 }
 
 // turnTo returns a step that presents a page and waits until every screen shows it.
@@ -207,7 +207,7 @@ func (s *scenario) waitFollowers(ctx context.Context, people int64) error {
 }
 
 // doAndWaitForChange calls do and waits until every screen has changed and is stable.
-func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*stage.Screen, do func() error) error {
+func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Screen, do func() error) error {
 	if err := do(); err != nil {
 		return err
 	}
@@ -218,9 +218,9 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*stage.Scre
 			if err != nil {
 				return false, err
 			}
-			stable := stage.DiffRatio(sc.Last, now) < maxStableRatio
+			stable := harness.DiffRatio(sc.Last, now) < maxStableRatio
 			sc.Last = now
-			return stable && stage.DiffRatio(before, now) >= minChangedRatio && stage.HasContent(now), nil
+			return stable && harness.DiffRatio(before, now) >= minChangedRatio && harness.HasContent(now), nil
 		})
 		if err != nil {
 			return err
@@ -230,15 +230,15 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*stage.Scre
 }
 
 // waitForContent waits until a screen has content and is stable.
-func (s *scenario) waitForContent(ctx context.Context, sc *stage.Screen) error {
+func (s *scenario) waitForContent(ctx context.Context, sc *harness.Screen) error {
 	return s.WaitFor(ctx, sc.Spec.Name+" shows something", func(ctx context.Context) (bool, error) {
 		now, err := sc.Screenshot(ctx)
 		if err != nil {
 			return false, err
 		}
-		stable := stage.DiffRatio(sc.Last, now) < maxStableRatio
+		stable := harness.DiffRatio(sc.Last, now) < maxStableRatio
 		sc.Last = now
-		return stable && stage.HasContent(now), nil
+		return stable && harness.HasContent(now), nil
 	})
 }
 

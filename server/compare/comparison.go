@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/pdf"
+	"phonghop/server/internal/document/pdf"
 )
 
 // Tolerances and output settings.

@@ -20,8 +20,8 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/assets/demo"
-	"phonghop/server/internal/pdf"
+	"phonghop/server/internal/app/demodata"
+	"phonghop/server/internal/document/pdf"
 )
 
 func main() {
@@ -94,7 +94,7 @@ var samplePDFs embed.FS
 
 // writeSamples writes samplePDFs and the sample meeting's documents to dir.
 func writeSamples(dir string) (files []string, err error) {
-	for _, d := range demo.Documents() {
+	for _, d := range demodata.Documents() {
 		path := filepath.Join(dir, d.Key+".pdf")
 		f, err := os.Create(path) //nolint:gosec // in a temporary directory
 		if err != nil {

@@ -3,8 +3,8 @@ package servertest
 import (
 	"testing"
 
-	"phonghop/server/internal/official/officialtest"
+	"phonghop/server/internal/docgen/decree30/decree30test"
 )
 
 // DOCXText returns the text of a DOCX file, one paragraph per line.
-func DOCXText(t testing.TB, file []byte) string { return officialtest.DOCXText(t, file) }
+func DOCXText(t testing.TB, file []byte) string { return decree30test.DOCXText(t, file) }

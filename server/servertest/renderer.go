@@ -15,7 +15,7 @@ import (
 	"sync"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/export"
+	"phonghop/server/internal/document/annotate"
 	"phonghop/shared/protocol"
 )
 
@@ -89,7 +89,7 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 }
 
 // Annotate implements web.Annotator. It appends a newline and the strokes as JSON.
-func (r Renderer) Annotate(_ context.Context, file, out string, strokes []export.Stroke) error {
+func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annotate.Stroke) error {
 	if r.Annotating != nil {
 		r.Annotating()
 	}

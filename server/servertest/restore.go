@@ -5,10 +5,10 @@ import (
 	"errors"
 	"path/filepath"
 
-	"phonghop/server/internal/backup"
-	"phonghop/server/internal/blob"
-	"phonghop/server/internal/sqlite"
-	"phonghop/server/internal/sqlite/ballots"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
 )
 
 // Backup backs up a running room that was created by NewDurable.

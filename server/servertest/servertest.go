@@ -16,31 +16,31 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/notebook"
-	"phonghop/server/internal/outbox"
-	"phonghop/server/internal/outbox/smtptest"
-	"phonghop/server/internal/pki"
-	"phonghop/server/internal/room"
-	"phonghop/server/internal/room/memlog"
-	"phonghop/server/internal/serve"
-	"phonghop/server/internal/signin"
-	"phonghop/server/internal/sqlite"
-	"phonghop/server/internal/sqlite/ballots"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/memlog"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/mailqueue/smtptest"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/web"
-	"phonghop/shared/pin"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // Room is a test server. Its stores survive Stop and Start.
 type Room struct {
 	// URL is https://127.0.0.1:port. It does not change across restarts.
 	URL         string
-	Fingerprint pin.Fingerprint
+	Fingerprint keypin.Fingerprint
 	ID          string
 	// Annotating, if set, runs before an annotated file is written.
 	Annotating func()
@@ -55,10 +55,10 @@ type Room struct {
 	WithoutMail bool
 
 	t           testing.TB
-	deps        serve.Dependencies
+	deps        app.Dependencies
 	dir         string
 	address     string
-	services    *serve.Services
+	services    *app.Services
 	web         *web.Server
 	http        *http.Server
 	listener    *trackingListener
@@ -92,13 +92,13 @@ func People() []roster.Person {
 // New starts a server that stops when the test ends.
 func New(t testing.TB) *Room {
 	t.Helper()
-	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), account.NewMemoryStore(), document.NewMemoryStore(), notebook.NewMemoryStore(), signin.NewMemoryStore(), outbox.NewMemoryStore(), drawer.NewMemoryStore())
+	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), account.NewMemoryStore(), document.NewMemoryStore(), privatenotes.NewMemoryStore(), audit.NewMemoryStore(), mailqueue.NewMemoryStore(), kvstore.NewMemoryStore())
 }
 
 // NewSibling starts another room that shares this one's accounts and sessions.
 func (r *Room) NewSibling() *Room {
 	r.t.Helper()
-	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, document.NewMemoryStore(), notebook.NewMemoryStore(), signin.NewMemoryStore(), outbox.NewMemoryStore(), drawer.NewMemoryStore())
+	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, document.NewMemoryStore(), privatenotes.NewMemoryStore(), audit.NewMemoryStore(), mailqueue.NewMemoryStore(), kvstore.NewMemoryStore())
 }
 
 // Port returns the server's port.
@@ -120,7 +120,7 @@ func NewDurable(t testing.TB) *Room {
 	return newRoom(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
 }
 
-func newRoom(t testing.TB, dir string, log room.Log, secrets account.Store, records document.Store, notes notebook.Store, signIns signin.Store, letters outbox.Store, kept drawer.Store) *Room {
+func newRoom(t testing.TB, dir string, log engine.Log, secrets account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, letters mailqueue.Store, kept kvstore.Store) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
@@ -135,7 +135,7 @@ func newRoom(t testing.TB, dir string, log room.Log, secrets account.Store, reco
 			t.Error(err)
 		}
 	})
-	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: serve.Dependencies{
+	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: app.Dependencies{
 		Log: log, Accounts: secrets, SignIns: signIns, KV: kept, Documents: records, Notes: notes, Ballots: boxes, Mail: letters,
 		Blobs: blobs, Renderer: Renderer{}, ImageCacheDir: filepath.Join(dir, "pages"),
 		HashParams: account.HashParams{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
@@ -159,7 +159,7 @@ func newRoom(t testing.TB, dir string, log room.Log, secrets account.Store, reco
 func (r *Room) Start() {
 	r.t.Helper()
 	var err error
-	if r.services, err = serve.NewServices(context.Background(), r.deps); err != nil {
+	if r.services, err = app.NewServices(context.Background(), r.deps); err != nil {
 		r.t.Fatal(err)
 	}
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
@@ -167,9 +167,9 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 	figures := prometheus.NewRegistry()
-	letters := outbox.New(outbox.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
+	letters := mailqueue.New(mailqueue.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
 	if !r.WithoutMail {
-		letters.Transport = &outbox.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
+		letters.Transport = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	left := make(chan struct{})
@@ -186,10 +186,10 @@ func (r *Room) Start() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	if r.Fingerprint, err = pin.Parse(identity.Fingerprint()); err != nil {
+	if r.Fingerprint, err = keypin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}
-	r.http = serve.NewHTTPServer(r.web, identity, r.deps.Logger)
+	r.http = app.NewHTTPServer(r.web, identity, r.deps.Logger)
 	if r.listener, err = listen(r.address); err != nil {
 		r.t.Fatal(err)
 	}
@@ -256,7 +256,7 @@ func (r *Room) AdvanceClock(by time.Duration) { r.clockOffset.Add(int64(by)) }
 func (r *Room) DropConnections() { r.listener.dropAll() }
 
 // Services returns the room's services, for direct calls.
-func (r *Room) Services() *serve.Services { return r.services }
+func (r *Room) Services() *app.Services { return r.services }
 
 // Log returns the in-memory event log, for fault injection.
 func (r *Room) Log() *memlog.Log {

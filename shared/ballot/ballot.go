@@ -17,7 +17,7 @@ import (
 
 	"github.com/cloudflare/circl/blindsign/blindrsa"
 
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/poll"
 )
 
 // Token is a ballot's random identifier.

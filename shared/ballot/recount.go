@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"sync"
 
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"phonghop/shared/ballot"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
 // DefaultPort is the port that a room listens on by default.
@@ -25,7 +25,7 @@ type Address struct {
 	Host string
 	Port uint16
 	// Fingerprint is the key to pin, or zero.
-	Fingerprint pin.Fingerprint
+	Fingerprint keypin.Fingerprint
 	// Room is the room's ID, or empty.
 	Room string
 }

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
 func TestParseAddressAsPeopleTypeIt(t *testing.T) {
@@ -37,8 +37,8 @@ func TestParseAddressAsPeopleTypeIt(t *testing.T) {
 		"HTTPS://phong.example.vn:443/join/": {Host: "phong.example.vn", Port: 443},
 		"//192.168.1.10":                     {Host: "192.168.1.10", Port: 8443},
 		"httpserver.local":                   {Host: "httpserver.local", Port: 8443},
-		"https://a:65535/join?id=r-1&x=y&fp=" + pin.Fingerprint{7}.String() + "#top": {
-			Host: "a", Port: 65535, Room: "r-1", Fingerprint: pin.Fingerprint{7}},
+		"https://a:65535/join?id=r-1&x=y&fp=" + keypin.Fingerprint{7}.String() + "#top": {
+			Host: "a", Port: 65535, Room: "r-1", Fingerprint: keypin.Fingerprint{7}},
 	} {
 		got, err := ParseAddress(in)
 		if err != nil || got != want {
@@ -48,7 +48,7 @@ func TestParseAddressAsPeopleTypeIt(t *testing.T) {
 }
 
 func TestParseAddressRefuses(t *testing.T) {
-	fp := pin.Fingerprint{7}.String()
+	fp := keypin.Fingerprint{7}.String()
 	for in, want := range map[string]ErrorKind{
 		"":                                 AddressEmpty,
 		" \t ":                             AddressEmpty,
@@ -98,8 +98,8 @@ func TestParseAddressRefuses(t *testing.T) {
 }
 
 func TestJoinURL(t *testing.T) {
-	a := Address{Host: "192.168.1.10", Port: 8443, Fingerprint: pin.Fingerprint{7}, Room: "r-1"}
-	want := "https://192.168.1.10:8443/join?fp=" + pin.Fingerprint{7}.String() + "&id=r-1"
+	a := Address{Host: "192.168.1.10", Port: 8443, Fingerprint: keypin.Fingerprint{7}, Room: "r-1"}
+	want := "https://192.168.1.10:8443/join?fp=" + keypin.Fingerprint{7}.String() + "&id=r-1"
 	if got := a.JoinURL(); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -118,7 +118,7 @@ func TestJoinURLRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := Address{Host: hosts.Draw(t, "host"), Port: rapid.Uint16Range(1, 65535).Draw(t, "port")}
 		if rapid.Bool().Draw(t, "full") {
-			a.Fingerprint = pin.Fingerprint{rapid.ByteRange(1, 255).Draw(t, "fp")}
+			a.Fingerprint = keypin.Fingerprint{rapid.ByteRange(1, 255).Draw(t, "fp")}
 			a.Room = rapid.StringMatching(`[A-Za-z0-9_-]{1,64}`).Draw(t, "room")
 		}
 		got, err := ParseAddress(a.JoinURL())
@@ -130,7 +130,7 @@ func TestJoinURLRoundTrip(t *testing.T) {
 
 func FuzzParseAddress(f *testing.F) {
 	for _, s := range []string{"192.168.1.10:8443", "[fe80::1%eth0]:8443", "https//a,local;1", "１９２．１",
-		"https://a:1/join?fp=" + pin.Fingerprint{1}.String() + "&id=x", "fe80::1%2525"} {
+		"https://a:1/join?fp=" + keypin.Fingerprint{1}.String() + "&id=x", "fe80::1%2525"} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {

@@ -18,7 +18,7 @@ import (
 
 	"golang.org/x/net/dns/dnsmessage"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
 const wireName = "Phòng họp số 3. Ủy ban"
@@ -43,7 +43,7 @@ func roomProcess() {
 		cancel()
 	}()
 	id := os.Getenv("DISCOVERY_TEST_ID")
-	s := Service{ID: id, Name: wireName, Version: 1, Fingerprint: pin.Fingerprint{9}, Port: 8443, Path: "/"}
+	s := Service{ID: id, Name: wireName, Version: 1, Fingerprint: keypin.Fingerprint{9}, Port: 8443, Path: "/"}
 	if err := Advertise(ctx, s, func(err error) { os.Stderr.WriteString(err.Error() + "\n") }); err != nil {
 		os.Stderr.WriteString(err.Error())
 		os.Exit(1)
@@ -202,7 +202,7 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 	took = await(t, lines, 10*time.Second, "both rooms", func(r []Room) bool { both = r; return len(r) == 2 })
 	t.Logf("second room after %v", took)
 	for i, r := range both {
-		if r.Name != wireName || r.ID != []string{"room-1", "room-2"}[i] || r.Port != 8443 || r.Fingerprint != (pin.Fingerprint{9}) {
+		if r.Name != wireName || r.ID != []string{"room-1", "room-2"}[i] || r.Port != 8443 || r.Fingerprint != (keypin.Fingerprint{9}) {
 			t.Errorf("%+v", r)
 		}
 		if want := netip.MustParseAddrPort("10.77.0.1:8443"); r.Addr != want {

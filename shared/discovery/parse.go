@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 	"phonghop/shared/text"
 )
 
@@ -205,7 +205,7 @@ func (a *Address) parsePathAndQuery(s string) error {
 		return addressError(BadPath, query)
 	}
 	if fp := q["fp"]; len(fp) > 0 {
-		if a.Fingerprint, err = pin.Parse(fp[0]); err != nil || len(fp) > 1 {
+		if a.Fingerprint, err = keypin.Parse(fp[0]); err != nil || len(fp) > 1 {
 			return addressError(BadFingerprint, fp[0])
 		}
 	}

@@ -10,10 +10,10 @@ import (
 
 	"rsc.io/qr"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
-var link = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: pin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
+var link = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: keypin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
 
 // darkModules parses a drawing into its dark modules, including the quiet zone.
 func darkModules(t *testing.T, drawing string, style Style) [][]bool {

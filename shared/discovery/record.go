@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 	"phonghop/shared/text"
 )
 
@@ -40,7 +40,7 @@ type Service struct {
 	// Version is the room's protocol version, 1 to 9999.
 	Version int
 	// Fingerprint is the key that clients pin.
-	Fingerprint pin.Fingerprint
+	Fingerprint keypin.Fingerprint
 	// Port is the room's TLS port.
 	Port uint16
 	// Path is the base path of the room's API. Empty means "/".
@@ -133,7 +133,7 @@ func parseService(instance string, txt []string, port int) (s Service, ok bool) 
 	if s.Version, err = strconv.Atoi(fields["v"]); err != nil || len(fields["v"]) > 4 {
 		return s, false
 	}
-	if s.Fingerprint, err = pin.Parse(fields["fp"]); err != nil || port < 1 || port > 65535 {
+	if s.Fingerprint, err = keypin.Parse(fields["fp"]); err != nil || port < 1 || port > 65535 {
 		return s, false
 	}
 	s.ID, s.Path, s.Port = fields["id"], fields["path"], uint16(port)

@@ -9,11 +9,11 @@ import (
 	"golang.org/x/text/unicode/norm"
 	"pgregory.net/rapid"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
 func testService(id, name string) Service {
-	return Service{ID: id, Name: name, Version: 1, Fingerprint: pin.Fingerprint{1, 2, 3}, Port: 8443, Path: "/"}
+	return Service{ID: id, Name: name, Version: 1, Fingerprint: keypin.Fingerprint{1, 2, 3}, Port: 8443, Path: "/"}
 }
 
 // wireRoundTrip packs and unpacks an announcement as zeroconf does.
@@ -132,7 +132,7 @@ func TestReadServiceRefuses(t *testing.T) {
 }
 
 func FuzzReadService(f *testing.F) {
-	f.Add(`Ph\195\178ng`, "v=1", "id=a", "fp="+pin.Fingerprint{1}.String(), "path=/", 8443)
+	f.Add(`Ph\195\178ng`, "v=1", "id=a", "fp="+keypin.Fingerprint{1}.String(), "path=/", 8443)
 	f.Fuzz(func(t *testing.T, instance, a, b, c, d string, port int) {
 		s, ok := parseService(instance, []string{a, b, c, d}, port)
 		if !ok {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
 // Limits on the list, so that a flood of announcements is cheap to handle.
@@ -20,7 +20,7 @@ const (
 // real room's.
 type roomKey struct {
 	id string
-	fp pin.Fingerprint
+	fp keypin.Fingerprint
 }
 
 // table holds the known rooms and their probe results. It has no clock and does no I/O.

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 // Bodies of the HTTP API; see SPEC.md, section H. Everything under /v1 is JSON, except documents and images.

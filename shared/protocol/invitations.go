@@ -3,7 +3,7 @@ package protocol
 import (
 	"time"
 
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 // Reasons why an e-mail was not delivered. The first ones concern the recipient. The rest concern the outgoing mail

@@ -16,15 +16,15 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/attendance"
-	"phonghop/shared/desk"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/seating"
-	"phonghop/shared/task"
 	"phonghop/shared/text"
 )
 
@@ -139,7 +139,7 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 	codes := append(constants(t, "codes.go", "Code"), constants(t, "../../server/internal/document/refusal.go", "Code")...)
 	codes = append(codes, constants(t, "signin.go", "Code")...)
 	codes = append(codes, "last_secretary") // defined by package roster
-	for _, c := range constants(t, "../meeting/refusal.go", "") {
+	for _, c := range constants(t, "../domain/meeting/refusal.go", "") {
 		if !slices.Contains(codes, c) {
 			codes = append(codes, c)
 		}
@@ -183,7 +183,7 @@ func TestLimits(t *testing.T) { // [L1]
 		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSide,
 		"MaxQuery": text.MaxQuery, "MaxHits": protocol.MaxHits, "MaxAround": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxFoundPlaces": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
-		"MaxWishes": floor.MaxRequests, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": desk.MaxNotes, "MaxNoteText": desk.MaxNoteText, "MaxSize": desk.MaxNotesSize, "MaxCalls": desk.MaxServiceRequests, "MaxCallText": desk.MaxServiceText, "MaxNotices": desk.MaxAnnouncements, "MaxNoticeText": desk.MaxAnnouncementText, "MaxRecent": desk.MaxRecent, "MaxPapers": desk.MaxSubmissions, "MaxReturnText": desk.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPlaces, "MaxMarks": notes.MaxMarks,
+		"MaxWishes": floor.MaxRequests, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxSize": secretariat.MaxNotesSize, "MaxCalls": secretariat.MaxServiceRequests, "MaxCallText": secretariat.MaxServiceText, "MaxNotices": secretariat.MaxAnnouncements, "MaxNoticeText": secretariat.MaxAnnouncementText, "MaxRecent": secretariat.MaxRecent, "MaxPapers": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPlaces, "MaxMarks": notes.MaxMarks,
 		"MaxText": task.MaxText, "MaxPaper": task.MaxSourceTitle, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxFamily": task.MaxTreeSize, "MaxLed": task.MaxFormerAssignees,
 		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxBook": task.MaxListSize, "MaxBefore": task.MaxBefore, "MaxDays": task.MaxDays,
 	}
@@ -273,7 +273,7 @@ func permissionsFromGolden(t testing.TB) map[string][]string {
 	t.Helper()
 	did, was := map[string][]string{}, map[string][]string{}
 	for _, file := range []string{"permissions.txt", "votes.txt"} {
-		data, err := os.ReadFile("../meeting/testdata/" + file)
+		data, err := os.ReadFile("../domain/meeting/testdata/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}

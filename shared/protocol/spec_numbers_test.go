@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"phonghop/shared/discovery"
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 )
 
 // specRule returns the text of a SPEC.md rule as one line.
@@ -30,15 +30,15 @@ func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 		{"D1", discovery.ServiceType},
 		{"D3", fmt.Sprintf("at most %d code points", discovery.MaxName)},
 		{"D5", fmt.Sprintf("Without a port, %d is meant", discovery.DefaultPort)},
-		{"P1", fmt.Sprintf("%d characters", len(pin.Fingerprint{1}.String()))},
-		{"P2", pin.RoomCAUnit},
-		{"P5", fmt.Sprintf("first %d bits", pin.CodeBits)},
+		{"P1", fmt.Sprintf("%d characters", len(keypin.Fingerprint{1}.String()))},
+		{"P2", keypin.RoomCAUnit},
+		{"P5", fmt.Sprintf("first %d bits", keypin.CodeBits)},
 	} {
 		if !strings.Contains(specRule(t, c.mark), c.want) {
 			t.Errorf("[%s] does not say %q", c.mark, c.want)
 		}
 	}
-	var all pin.Fingerprint
+	var all keypin.Fingerprint
 	for i := range all {
 		all[i] = byte(i * 37)
 	}
@@ -54,13 +54,13 @@ func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 // The server's limits cannot be imported, so they are read from its source.
 func TestStatedServerLimits(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 	for _, c := range []struct{ file, source, mark, want string }{
-		{"account/service.go", `OwnDeviceLife\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
-		{"account/service.go", `SharedDeviceLife\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
-		{"account/service.go", `MaxSessions\s+= 20\b`, "G5", "at most 20;"},
-		{"account/throttle.go", `maxRetryAfter\s+= time\.Minute`, "G4", "in seconds, at most 60"},
-		{"account/weak.go", `minDigits\s+= 6\b`, "G6", "at least 6 digits"},
-		{"account/weak.go", `minRunes\s+= 8\b`, "G6", "at least 8 characters"},
-		{"account/weak.go", `maxSecret\s+= 128\b`, "G6", "at most 128 bytes"},
+		{"auth/account/service.go", `OwnDeviceLife\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
+		{"auth/account/service.go", `SharedDeviceLife\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
+		{"auth/account/service.go", `MaxSessions\s+= 20\b`, "G5", "at most 20;"},
+		{"auth/account/throttle.go", `maxRetryAfter\s+= time\.Minute`, "G4", "in seconds, at most 60"},
+		{"auth/account/weak.go", `minDigits\s+= 6\b`, "G6", "at least 6 digits"},
+		{"auth/account/weak.go", `minRunes\s+= 8\b`, "G6", "at least 8 characters"},
+		{"auth/account/weak.go", `maxSecret\s+= 128\b`, "G6", "at most 128 bytes"},
 		{"web/web.go", `maxBody\s+= 128 << 10`, "H1", "at most 131072 bytes"},
 		{"web/web.go", `idleWithin\s+= 30 \* time\.Second`, "H17", "longer than 30 s"},
 		{"web/ticket.go", `ticketLife\s+= 30 \* time\.Second`, "M2", "within 30 s"},
@@ -68,7 +68,7 @@ func TestStatedServerLimits(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 		{"web/caller.go", `cookieWish = "X-Phonghop-Cookie"`, "G3", "`X-Phonghop-Cookie: 1`"},
 		{"web/socket.go", `messagesPerSecond\s+= 60\b`, "L2", "60 messages a second"},
 		{"web/socket.go", `messagesAtOnce\s+= 200\b`, "L2", "200 at once"},
-		{"room/presence.go", `presenceEvery\s+= 50 \* time\.Millisecond`, "N6", "every 50 ms"},
+		{"engine/presence.go", `presenceEvery\s+= 50 \* time\.Millisecond`, "N6", "every 50 ms"},
 	} {
 		data, err := os.ReadFile("../../server/internal/" + c.file)
 		if err != nil {

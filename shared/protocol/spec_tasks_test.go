@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/shared/task"
+	"phonghop/shared/domain/task"
 )
 
 // checkTask decodes and re-encodes an example from the chapter on tasks.
@@ -87,7 +87,7 @@ func TestFieldsOfTasks(t *testing.T) { // [Z2] [Z4]
 
 // The task roles in SPEC.md match the golden permission table.
 func TestRolesOfTasks(t *testing.T) { // [Z2]
-	data, err := os.ReadFile("../task/testdata/rights.txt")
+	data, err := os.ReadFile("../domain/task/testdata/rights.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

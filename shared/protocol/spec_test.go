@@ -12,15 +12,15 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/carry"
-	"phonghop/shared/desk"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/task"
-	"phonghop/shared/workday"
 )
 
 // readSpec returns the text of SPEC.md.
@@ -68,8 +68,8 @@ func specExamples(t testing.TB) (out []specExample) {
 var bodies = map[string]reflect.Type{
 	"MeetingSnapshot":   reflect.TypeFor[meeting.State](),
 	"ItemSnapshot":      reflect.TypeFor[meeting.Content](),
-	"DeskSnapshot":      reflect.TypeFor[desk.State](),
-	"BoxSnapshot":       reflect.TypeFor[desk.Inbox](),
+	"DeskSnapshot":      reflect.TypeFor[secretariat.State](),
+	"BoxSnapshot":       reflect.TypeFor[secretariat.Inbox](),
 	"Voting":            reflect.TypeFor[meeting.Voting](),
 	"LayerSnapshot":     reflect.TypeFor[ink.Layer](),
 	"RoomSnapshot":      reflect.TypeFor[roster.State](),
@@ -108,7 +108,7 @@ var bodies = map[string]reflect.Type{
 	"TurnPages":         reflect.TypeFor[protocol.RotatePagesRequest](),
 	"UploadPart":        reflect.TypeFor[protocol.UploadProgress](),
 	"DocumentInfo":      reflect.TypeFor[protocol.DocumentInfo](),
-	"Carried":           reflect.TypeFor[carry.Map](),
+	"Carried":           reflect.TypeFor[reanchor.Map](),
 	"PageText":          reflect.TypeFor[protocol.PageText](),
 	"FoundMeetings":     reflect.TypeFor[protocol.MeetingSearchResponse](),
 	"Found":             reflect.TypeFor[protocol.SearchResponse](),

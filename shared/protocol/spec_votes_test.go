@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // SPEC.md must list every vote field, so that a client can be written from it alone.
@@ -38,7 +38,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 			}
 		}
 	}
-	for _, value := range constants(t, "../poll/tally.go", "") {
+	for _, value := range constants(t, "../domain/poll/tally.go", "") {
 		if !strings.Contains(all, "`"+value+"`") {
 			t.Errorf("SPEC.md does not have the verdict or reason %q", value)
 		}

@@ -24,7 +24,7 @@ type (
 		Name  string    `json:"name"`
 		Pages int       `json:"pages"`
 		At    time.Time `json:"at"`
-		State string    `json:"state,omitempty"` // a desk.SubmissionState
+		State string    `json:"state,omitempty"` // a secretariat.SubmissionState
 		Text  string    `json:"text,omitempty"`  // why it was returned
 	}
 )

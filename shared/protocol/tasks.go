@@ -1,6 +1,6 @@
 package protocol
 
-import "phonghop/shared/task"
+import "phonghop/shared/domain/task"
 
 type (
 	// TaskStats holds statistics on the tasks that the caller may review.

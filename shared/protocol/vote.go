@@ -1,6 +1,6 @@
 package protocol
 
-import "phonghop/shared/poll"
+import "phonghop/shared/domain/poll"
 
 // Bodies of the vote routes; see SPEC.md, section Q. Byte strings are base64 in JSON.
 type (

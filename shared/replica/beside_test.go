@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	records "phonghop/shared/desk"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	records "phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )

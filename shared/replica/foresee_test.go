@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // Every new event kind must be classified here. What others did, tallies and notifications are never predicted.

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"testing"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )

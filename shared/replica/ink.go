@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
 )
 

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
 )
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // storageFormat is the version of the exported data. Pending commands can be imported under any reducer version;

@@ -1,6 +1,6 @@
 package replica
 
-import "phonghop/shared/meeting"
+import "phonghop/shared/domain/meeting"
 
 // isPredictable reports whether an event of the user's own command may be shown before the server confirms it. Direct
 // effects are, such as a page turn or an edit. Facts that only the server knows are not: the roll of a vote, its

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // Receive handles a message from the server and ignores unknown types. An error wraps ErrProtocol or ErrOtherRoom; the

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )

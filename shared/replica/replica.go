@@ -13,9 +13,9 @@ import (
 	"fmt"
 	"time"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // Limits of a replica.

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"phonghop/shared/desk"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 )
 
@@ -47,7 +47,7 @@ func (r *Replica) applyRollback(name protocol.StreamName, f *meetingSub, m proto
 
 // lostSecretaryNotes returns commands that re-create the notes that the user took as secretary and the server no
 // longer has.
-func (r *Replica) lostSecretaryNotes(item meeting.ItemID, was, now desk.State) (out []meeting.Command) {
+func (r *Replica) lostSecretaryNotes(item meeting.ItemID, was, now secretariat.State) (out []meeting.Command) {
 	for _, n := range was.Notes {
 		if _, there := now.Note(n.ID); !there && n.By == r.opt.Person {
 			out = append(out, meeting.TakeNote{Item: item, Note: n.ID, At: n.At, Text: n.Text})

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // fakeServer is a synchronous in-memory room that decides, stores and broadcasts by the rules of the real server.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
 )

@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	records "phonghop/shared/desk"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	records "phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
-	"phonghop/shared/roster"
 )
 
 var oneSeed = flag.Uint64("seed", 0, "run this simulation only")

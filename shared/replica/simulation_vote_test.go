@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // TestSimulationOfVotes is TestSimulation with votes: prepared, opened, cast by several devices over lossy

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // tasksSub is the subscription to the user's tasks, which belong to no meeting.

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 	"phonghop/shared/replica"
-	"phonghop/shared/task"
 )
 
 const myTasks = "tasks/member"

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 func upcomingRow(d *testDevice, id string) (out agenda.MeetingRow) {
@@ -25,9 +25,9 @@ func upcomingRow(d *testDevice, id string) (out agenda.MeetingRow) {
 // publishFutureMeeting has the secretary publish a meeting that starts in a few days.
 func publishFutureMeeting(d *testDevice) string {
 	d.t.Helper()
-	id, code := d.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
+	id, code := d.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
 	d.mustSucceed(code)
-	_, code = d.AddItem(id, preparing.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	_, code = d.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(code)
 	d.mustSucceed(d.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
 	d.mustSucceed(d.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))

@@ -16,37 +16,37 @@ package controller
 import (
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/calling"
-	"phonghop/client/internal/concluding"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/noting"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/voting"
-	"phonghop/client/internal/writing"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/feature/votes"
 )
 
 // Controller embeds the device and all feature services, whose exported method names must therefore be unique.
 type Controller struct {
 	*device.Device
 	*agenda.AgendaService
-	*reading.ReaderService
-	*writing.AnnotationService
-	*voting.VoteService
-	*running.ChairService
-	*attending.RollCallService
-	*assigning.TaskService
-	*speaking.SpeakerService
-	*noting.MinutesService
-	*concluding.ConclusionService
-	*calling.RequestService
-	*preparing.MeetingAdminService
-	*preparing.RoomAdminService
+	*reader.ReaderService
+	*annotations.AnnotationService
+	*votes.VoteService
+	*chair.ChairService
+	*rollcall.RollCallService
+	*tasks.TaskService
+	*speakers.SpeakerService
+	*minutes.MinutesService
+	*conclusions.ConclusionService
+	*requests.RequestService
+	*admin.MeetingAdminService
+	*admin.RoomAdminService
 }
 
 // New creates and starts a controller, which re-enters the last room if the user is still signed in. The caller must
@@ -57,18 +57,18 @@ func New(opt device.Options) *Controller { return newWithBallotDelay(opt, nil) }
 func newWithBallotDelay(opt device.Options, delay func() time.Duration) *Controller {
 	c := &Controller{Device: device.New(opt)}
 	c.AgendaService = agenda.New(c.Device)
-	c.ReaderService = reading.New(c.Device, c.AgendaService)
-	c.AnnotationService = writing.New(c.Device, c.AgendaService, c.ReaderService)
-	c.VoteService = voting.New(c.Device, c.AgendaService, delay)
-	c.ChairService = running.New(c.Device, c.AgendaService, c.AnnotationService, c.VoteService)
-	c.RollCallService = attending.New(c.Device)
-	c.SpeakerService = speaking.New(c.Device)
-	c.MinutesService = noting.New(c.Device)
-	c.ConclusionService = concluding.New(c.Device)
-	c.RequestService = calling.New(c.Device)
-	c.MeetingAdminService = preparing.New(c.Device)
-	c.TaskService = assigning.New(c.Device, c.MeetingAdminService)
-	c.RoomAdminService = preparing.NewRoomAdminService(c.Device)
+	c.ReaderService = reader.New(c.Device, c.AgendaService)
+	c.AnnotationService = annotations.New(c.Device, c.AgendaService, c.ReaderService)
+	c.VoteService = votes.New(c.Device, c.AgendaService, delay)
+	c.ChairService = chair.New(c.Device, c.AgendaService, c.AnnotationService, c.VoteService)
+	c.RollCallService = rollcall.New(c.Device)
+	c.SpeakerService = speakers.New(c.Device)
+	c.MinutesService = minutes.New(c.Device)
+	c.ConclusionService = conclusions.New(c.Device)
+	c.RequestService = requests.New(c.Device)
+	c.MeetingAdminService = admin.New(c.Device)
+	c.TaskService = tasks.New(c.Device, c.MeetingAdminService)
+	c.RoomAdminService = admin.NewRoomAdminService(c.Device)
 	c.Start()
 	return c
 }

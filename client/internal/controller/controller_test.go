@@ -12,15 +12,15 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // waitTimeout limits each wait. It is reached only when a test fails.
@@ -111,9 +111,9 @@ func (d *testDevice) mustSucceed(code string) {
 	}
 }
 
-func pdf(title string, pages int) preparing.File {
+func pdf(title string, pages int) admin.File {
 	data := servertest.PDF(title, pages)
-	return preparing.File{Name: title + ".pdf", Size: int64(len(data)), Open: func() (io.ReadCloser, error) {
+	return admin.File{Name: title + ".pdf", Size: int64(len(data)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(data)), nil
 	}}
 }
@@ -132,11 +132,11 @@ func openTestMeeting(d *testDevice, pages int) testMeeting {
 	return openTestMeetingWith(d, pdf("Báo cáo", pages))
 }
 
-func openTestMeetingWith(d *testDevice, file preparing.File) testMeeting {
+func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	d.t.Helper()
-	id, code := d.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
+	id, code := d.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
 	d.mustSucceed(code)
-	item, code := d.AddItem(id, preparing.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Minutes: 20}, "")
+	item, code := d.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Minutes: 20}, "")
 	d.mustSucceed(code)
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
@@ -146,7 +146,7 @@ func openTestMeetingWith(d *testDevice, file preparing.File) testMeeting {
 	d.AttachFile(id, item, file)
 	d.waitFor("document", func() bool {
 		v := d.MeetingEditor(id)
-		if len(v.Uploads) > 0 && v.Uploads[0].Stage == preparing.UploadFailed {
+		if len(v.Uploads) > 0 && v.Uploads[0].Stage == admin.UploadFailed {
 			d.t.Fatalf("upload: %s", v.Uploads[0].Code)
 		}
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.Pending == 0
@@ -296,7 +296,7 @@ func TestPendingCommandsSurviveRestart(t *testing.T) {
 	m := openTestMeeting(secretary, 1)
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Meeting(m.id).Status.Link == session.Offline })
-	extra, code := secretary.AddItem(m.id, preparing.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
+	extra, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
 	secretary.mustSucceed(code)
 	if v := secretary.Meeting(m.id); len(v.Items) != 2 || v.Status.Pending != 1 {
 		t.Fatalf("the wish does not show: %d items, %d pending", len(v.Items), v.Status.Pending)
@@ -316,30 +316,30 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Họp"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
 
 	gate, body := make(chan struct{}), servertest.PDF("Tờ trình", 2)
-	held := preparing.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	held := admin.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(io.MultiReader(bytes.NewReader(body[:5]), &gatedReader{gate, bytes.NewReader(body[5:])})), nil
 	}}
 	secretary.AttachFile(id, item, held)
 	secretary.waitFor("half way", func() bool {
 		u := secretary.MeetingEditor(id).Uploads
-		return len(u) == 1 && u[0].Stage == preparing.UploadSending && u[0].Sent == 5
+		return len(u) == 1 && u[0].Stage == admin.UploadSending && u[0].Sent == 5
 	})
-	bad := secretary.AttachFile(id, item, preparing.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
+	bad := secretary.AttachFile(id, item, admin.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("abc")), nil
 	}})
-	if u := secretary.MeetingEditor(id).Uploads; len(u) != 2 || u[1].Stage != preparing.UploadWaiting {
+	if u := secretary.MeetingEditor(id).Uploads; len(u) != 2 || u[1].Stage != admin.UploadWaiting {
 		t.Errorf("the second one does not wait: %+v", u)
 	}
 	close(gate)
 	secretary.waitFor("attached, and the other refused", func() bool {
 		v := secretary.MeetingEditor(id)
-		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == preparing.UploadFailed
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadFailed
 	})
 	v := secretary.MeetingEditor(id)
 	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.Pages != 2 {
@@ -352,10 +352,10 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	if u := secretary.MeetingEditor(id).Uploads; len(u) != 0 {
 		t.Errorf("still listed: %+v", u)
 	}
-	secretary.AttachFile(id, item, preparing.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
+	secretary.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
 	secretary.waitFor("a file that cannot be read", func() bool {
 		u := secretary.MeetingEditor(id).Uploads
-		return len(u) == 1 && u[0].Stage == preparing.UploadFailed && u[0].Code == session.CodeOther
+		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].Code == session.CodeOther
 	})
 }
 
@@ -364,17 +364,17 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Họp"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, preparing.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
 	body := servertest.PDF(servertest.TitleMissingGlyphs+" "+servertest.TitleSigned, 2)
-	upload := secretary.AttachFile(id, item, preparing.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	upload := secretary.AttachFile(id, item, admin.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(body)), nil
 	}})
 	secretary.waitFor("attached, and told", func() bool {
 		v := secretary.MeetingEditor(id)
-		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == preparing.UploadDone && v.Uploads[0].LacksLetters
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadDone && v.Uploads[0].LacksLetters
 	})
 	secretary.waitFor("who signed it", func() bool {
 		papers := secretary.MeetingEditor(id).Items[0].Documents

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // A copy has the people, the agenda and optionally the documents, but no results.
@@ -17,13 +17,13 @@ func TestCopyMeeting(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)
-	gone, code := d.AddItem(m.id, preparing.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
+	gone, code := d.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
 	d.mustSucceed(code)
-	closed, code := d.AddItem(m.id, preparing.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
+	closed, code := d.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
 	d.mustSucceed(code)
 	d.mustSucceed(d.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
 	d.waitFor("agenda", func() bool { return len(d.MeetingEditor(m.id).Items) == 3 && d.MeetingEditor(m.id).Status.Pending == 0 })
-	if n, ok := d.PreviewCopy(m.id); !ok || n != (preparing.CopySummary{People: 4, Items: 2, Documents: 1}) {
+	if n, ok := d.PreviewCopy(m.id); !ok || n != (admin.CopySummary{People: 4, Items: 2, Documents: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
 	if _, ok := d.PreviewCopy("nowhere"); ok {
@@ -31,7 +31,7 @@ func TestCopyMeeting(t *testing.T) {
 	}
 	starts := time.Date(2026, 12, 23, 1, 0, 0, 0, time.UTC)
 	for _, documents := range []bool{false, true} {
-		id, code := d.CopyMeeting(m.id, preparing.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
+		id, code := d.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
 		d.mustSucceed(code)
 		d.waitFor("the copy", func() bool {
 			v := d.MeetingEditor(id)
@@ -60,7 +60,7 @@ func TestCopyMeeting(t *testing.T) {
 	if len(d.Notices()) > 0 {
 		t.Errorf("notices: %v", d.Notices())
 	}
-	if _, code := d.CopyMeeting("nowhere", preparing.MeetingForm{Title: "x"}, false); code != string(meeting.NotFound) {
+	if _, code := d.CopyMeeting("nowhere", admin.MeetingForm{Title: "x"}, false); code != string(meeting.NotFound) {
 		t.Errorf("a meeting that is not there: %q", code)
 	}
 }

@@ -7,9 +7,9 @@ import (
 	"io"
 	"testing"
 
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // disconnectingReader drops all connections after a given number of bytes is read.
@@ -36,13 +36,13 @@ func TestInterruptedUploadResumes(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Họp"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, preparing.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
+	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
 	body := servertest.PDF("Báo cáo", 30)
 	opened := 0
-	secretary.AttachFile(id, item, preparing.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	secretary.AttachFile(id, item, admin.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		opened++
 		left := 0
 		if opened == 1 {
@@ -64,11 +64,11 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	r := servertest.New(t)
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Họp"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
 	secretary.mustSucceed(code)
-	parent, code := secretary.AddItem(id, preparing.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
+	parent, code := secretary.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
-	child, code := secretary.AddItem(id, preparing.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
+	child, code := secretary.AddItem(id, admin.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
 	secretary.mustSucceed(code)
 	secretary.AttachFile(id, child, pdf("Tờ trình", 2))
 	secretary.AttachFile(id, child, pdf("Phụ lục", 3))

@@ -5,8 +5,8 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )

@@ -5,8 +5,8 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 )
 
@@ -14,7 +14,7 @@ func TestDiscardIsNotQueuedOffline(t *testing.T) { // [C36]
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 11"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11"})
 	secretary.mustSucceed(code)
 	secretary.waitFor("the draft", func() bool { v := secretary.MeetingEditor(id); return v.CanDiscard && v.Status.Pending == 0 })
 	r.Stop()

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/shared/domain/meeting"
 )
 
 type memFolder map[string]*memFile
 
-func (h memFolder) Create(name string) (writing.OutputFile, error) {
+func (h memFolder) Create(name string) (annotations.OutputFile, error) {
 	h[name] = &memFile{}
 	return h[name], nil
 }
@@ -29,8 +29,8 @@ func TestDownloadAll(t *testing.T) {
 		return len(docs) == 2
 	})
 	to := memFolder{}
-	told := make(chan writing.DownloadProgress, 100)
-	end := func() (t writing.DownloadProgress) {
+	told := make(chan annotations.DownloadProgress, 100)
+	end := func() (t annotations.DownloadProgress) {
 		for t = range told {
 			if t.Finished {
 				break
@@ -38,17 +38,17 @@ func TestDownloadAll(t *testing.T) {
 		}
 		return t
 	}
-	b.reader.DownloadAll(b.m.id, to, func(t writing.DownloadProgress) { told <- t })
+	b.reader.DownloadAll(b.m.id, to, func(t annotations.DownloadProgress) { told <- t })
 	if got := end(); got.Code != "not_found" || got.Total != 0 {
 		t.Fatalf("without notes: %+v", got)
 	}
 	for _, d := range docs {
 		for page := 1; page <= 2; page++ {
-			b.reader.mustSucceed(b.reader.AddStroke(b.m.id, writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
+			b.reader.mustSucceed(b.reader.AddStroke(b.m.id, annotations.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
 		}
 	}
 	b.reader.waitFor("taken", func() bool { return b.reader.Ink(b.m.id).Pending == 0 })
-	b.reader.DownloadAll(b.m.id, to, func(t writing.DownloadProgress) { told <- t })
+	b.reader.DownloadAll(b.m.id, to, func(t annotations.DownloadProgress) { told <- t })
 	if got := end(); got.Total != 2 || got.Saved() != 2 || got.Code != "" || len(to) != 2 {
 		t.Fatalf("%+v, files %v", got, to)
 	}
@@ -57,7 +57,7 @@ func TestDownloadAll(t *testing.T) {
 			t.Errorf("%s: closed %t, %d bytes", name, f.closed, f.Len())
 		}
 	}
-	b.reader.DownloadAll("nowhere", to, func(t writing.DownloadProgress) { told <- t })
+	b.reader.DownloadAll("nowhere", to, func(t annotations.DownloadProgress) { told <- t })
 	if got := end(); got.Code != "not_found" {
 		t.Errorf("of no meeting: %+v", got)
 	}

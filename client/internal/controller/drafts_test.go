@@ -5,7 +5,7 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
 	"phonghop/server/servertest"
 )
 

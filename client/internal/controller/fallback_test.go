@@ -6,7 +6,7 @@ import (
 	"net"
 	"testing"
 
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 )
 

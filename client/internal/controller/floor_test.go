@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
-	"phonghop/shared/floor"
+	"phonghop/shared/domain/floor"
 )
 
 func TestOfflineFloorRequestArrivesOnce(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
@@ -36,7 +36,7 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
 	secretary.mustSucceed(code)
 	const paper = protocol.ReportInvitation
 	var text protocol.ReportText

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 func TestBlockedPersonIsAdmittedAndToldOfAReset(t *testing.T) {

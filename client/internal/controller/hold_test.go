@@ -5,10 +5,10 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // While followers are held, a delegate can go back but not ahead of the presenter. There is no limit offline.

@@ -10,13 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/writing"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/server/servertest"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 )
 
 // penStroke returns a short pen stroke.
@@ -26,7 +26,7 @@ func penStroke(t testing.TB, x, y float64) ink.Stroke {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return ink.Stroke{ID: writing.NewStrokeID(), Tool: ink.Pen, Colour: 1, Width: 1, Ink: packed}
+	return ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.Pen, Colour: 1, Width: 1, Ink: packed}
 }
 
 // inkFixture is a room with a running item whose document the secretary presents and a delegate reads.
@@ -212,7 +212,7 @@ func copyDir(t *testing.T, from string) string {
 
 func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	b := newInkFixture(t)
-	b.reader.SetPenSettings(writing.PenSettings{Tool: writing.ToolHighlighter, Colour: 3, Width: 2, MarkColour: 1, MarkWidth: 0})
+	b.reader.SetPenSettings(annotations.PenSettings{Tool: annotations.ToolHighlighter, Colour: 3, Width: 2, MarkColour: 1, MarkWidth: 0})
 	mine := b.reader.Ink(b.m.id).Target
 	b.room.Stop()
 	b.reader.waitFor("offline", func() bool { return b.reader.Meeting(b.m.id).Status.Link == session.Offline })
@@ -243,7 +243,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	again.waitFor("there without the network", func() bool {
 		return len(again.MyNotes(b.m.id)) == 1 && again.MyNotes(b.m.id)[0].Strokes == 7
 	})
-	if h := again.PenSettings(); h.Tool != writing.ToolHighlighter || h.Colour != 3 || h.MarkColour != 1 || h.MarkWidth != 0 || h.Width != 2 {
+	if h := again.PenSettings(); h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.MarkColour != 1 || h.MarkWidth != 0 || h.Width != 2 {
 		t.Errorf("the hand was forgotten: %+v", h)
 	}
 	b.room.Start()
@@ -267,10 +267,10 @@ func TestAStrokeStaysOnThePageItWasBegunOn(t *testing.T) {
 		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateCount(), v.AnnotatedPages)
 	}
 	h := b.reader.PenSettings()
-	h.Tool, h.Colour = writing.ToolArrow, 4
+	h.Tool, h.Colour = annotations.ToolArrow, 4
 	b.reader.SetPenSettings(h)
 	b.presentPage(t, 4)
-	if got := b.reader.Ink(b.m.id).Pen; got.Tool != writing.ToolArrow || got.Colour != 4 {
+	if got := b.reader.Ink(b.m.id).Pen; got.Tool != annotations.ToolArrow || got.Colour != 4 {
 		t.Errorf("the tool was forgotten with the page: %+v", got)
 	}
 }
@@ -286,7 +286,7 @@ func TestUndoRedoAndErase(t *testing.T) {
 	for _, s := range []*ink.Stroke{&one, &two, &piece} {
 		s.Page, s.Version = to.Page, to.Version
 	}
-	d.mustSucceed(d.EraseStrokes(id, to, []writing.EraseResult{{Stroke: one, Remainder: []ink.Stroke{piece}}, {Stroke: two}}))
+	d.mustSucceed(d.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: one, Remainder: []ink.Stroke{piece}}, {Stroke: two}}))
 	has := func(want ...ink.Stroke) {
 		t.Helper()
 		page := d.Ink(id).Private.Page(1)
@@ -339,12 +339,12 @@ func TestEraseOnTheSharedLayer(t *testing.T) {
 	b.reader.mustSucceed(b.reader.AddStroke(b.m.id, b.reader.Ink(b.m.id).Target, mine))
 	b.reader.waitFor("both", func() bool { return b.reader.Ink(b.m.id).SharedCount() == 2 })
 	theirs.Author = servertest.Secretary
-	if code := b.reader.EraseStrokes(b.m.id, to, []writing.EraseResult{{Stroke: theirs}}); code != "not_allowed" {
+	if code := b.reader.EraseStrokes(b.m.id, to, []annotations.EraseResult{{Stroke: theirs}}); code != "not_allowed" {
 		t.Errorf("somebody else's stroke: %q", code)
 	}
 	b.secretary.waitFor("both", func() bool { return b.secretary.Ink(b.m.id).SharedCount() == 2 })
 	mine.Author = servertest.Delegate
-	b.secretary.mustSucceed(b.secretary.EraseStrokes(b.m.id, to, []writing.EraseResult{{Stroke: mine}})) // allowed for the chair
+	b.secretary.mustSucceed(b.secretary.EraseStrokes(b.m.id, to, []annotations.EraseResult{{Stroke: mine}})) // allowed for the chair
 	b.reader.waitFor("gone", func() bool { return b.reader.Ink(b.m.id).SharedCount() == 1 })
 }
 
@@ -391,13 +391,13 @@ func TestBadStrokesAreRefused(t *testing.T) {
 	b := newInkFixture(t)
 	to := b.reader.Ink(b.m.id).Target
 	good := penStroke(t, 10, 10)
-	for what, change := range map[string]func(*ink.Stroke, *writing.InkTarget){
-		"no such page":    func(_ *ink.Stroke, t *writing.InkTarget) { t.Page = 99 },
-		"no such version": func(_ *ink.Stroke, t *writing.InkTarget) { t.Version = 7 },
-		"unknown tool":    func(s *ink.Stroke, _ *writing.InkTarget) { s.Tool = "chainsaw" },
-		"damaged points":  func(s *ink.Stroke, _ *writing.InkTarget) { s.Ink = "####" },
-		"no id":           func(s *ink.Stroke, _ *writing.InkTarget) { s.ID = "" },
-		"a colour more":   func(s *ink.Stroke, _ *writing.InkTarget) { s.Colour = 5 },
+	for what, change := range map[string]func(*ink.Stroke, *annotations.InkTarget){
+		"no such page":    func(_ *ink.Stroke, t *annotations.InkTarget) { t.Page = 99 },
+		"no such version": func(_ *ink.Stroke, t *annotations.InkTarget) { t.Version = 7 },
+		"unknown tool":    func(s *ink.Stroke, _ *annotations.InkTarget) { s.Tool = "chainsaw" },
+		"damaged points":  func(s *ink.Stroke, _ *annotations.InkTarget) { s.Ink = "####" },
+		"no id":           func(s *ink.Stroke, _ *annotations.InkTarget) { s.ID = "" },
+		"a colour more":   func(s *ink.Stroke, _ *annotations.InkTarget) { s.Colour = 5 },
 	} {
 		s, at := good, to
 		change(&s, &at)
@@ -405,8 +405,8 @@ func TestBadStrokesAreRefused(t *testing.T) {
 			t.Errorf("%s: %q", what, code)
 		}
 	}
-	b.reader.SetPenSettings(writing.PenSettings{Tool: "?", Colour: 99, Width: -1})
-	if h := b.reader.PenSettings(); h.Tool != writing.ToolPen || h.Colour != ink.Colours-1 || h.Width != 0 {
+	b.reader.SetPenSettings(annotations.PenSettings{Tool: "?", Colour: 99, Width: -1})
+	if h := b.reader.PenSettings(); h.Tool != annotations.ToolPen || h.Colour != ink.Colours-1 || h.Width != 0 {
 		t.Errorf("hand: %+v", h)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 // Lists survive a server restart, and delegates cannot change them.

@@ -7,12 +7,12 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // vietnamese contains every Vietnamese letter with every tone, split into names of valid length.
@@ -80,10 +80,10 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	secretary.mustSucceed(secretary.TakePresenter(m.id))
 	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
 	reader.waitFor("page 3", func() bool { return reader.Reader(m.id).Page == 3 && reader.Reader(m.id).Following })
-	added, code := secretary.AddItem(m.id, preparing.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
+	added, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
 	secretary.mustSucceed(code)
 	secretary.mustSucceed(secretary.MoveItem(m.id, added, "", ""))
-	form := preparing.ItemFormOf(secretary.Meeting(m.id).Items[0])
+	form := admin.ItemFormOf(secretary.Meeting(m.id).Items[0])
 	form.Title = "Báo cáo đã sửa tên"
 	secretary.mustSucceed(secretary.SetItem(m.id, m.item, form))
 	secretary.AttachFile(m.id, m.item, pdf("Phụ lục", 2))

@@ -6,15 +6,15 @@ import (
 	"reflect"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 func TestManualTallyAndCorrection(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	if _, ok := h.member.ManualTally(h.at); ok {
 		t.Error("a delegate may enter figures")
 	}
@@ -60,7 +60,7 @@ func TestManualTallyAndCorrection(t *testing.T) {
 }
 
 func TestManualTallyOfUnknownVote(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	none := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "none"}
 	if _, ok := h.secretary.ManualTally(none); ok {
 		t.Error("there is a form for no vote")
@@ -74,26 +74,26 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 }
 
 func TestManualTallyForEveryMethod(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	options := []string{"Nguyễn Văn A", "Trần Thị B"}
 	for _, c := range []struct {
-		form           voting.VoteForm
+		form           votes.VoteForm
 		first, correct poll.ManualTally
 	}{
-		{voting.VoteForm{Template: meeting.TemplateConfidence, Mode: poll.Secret, Options: options},
+		{votes.VoteForm{Template: meeting.TemplateConfidence, Mode: poll.Secret, Options: options},
 			poll.ManualTally{Grades: [][]int{{2, 0, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1}, poll.ManualTally{Grades: [][]int{{1, 1, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1}},
-		{voting.VoteForm{Template: meeting.TemplateElection, Mode: poll.Secret, Options: options, Seats: 1},
+		{votes.VoteForm{Template: meeting.TemplateElection, Mode: poll.Secret, Options: options, Seats: 1},
 			poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{1, 0}, Cast: 2, Chairman: -1}},
-		{voting.VoteForm{Template: meeting.TemplateChoice, Mode: poll.NamedLive, Options: options},
+		{votes.VoteForm{Template: meeting.TemplateChoice, Mode: poll.NamedLive, Options: options},
 			poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{1, 1}, Cast: 2, Chairman: -1}},
-		{voting.VoteForm{Template: meeting.TemplatePersonnel, Mode: poll.Secret},
+		{votes.VoteForm{Template: meeting.TemplatePersonnel, Mode: poll.Secret},
 			poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}},
 	} {
 		name := string(c.form.Template)
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
 		c.form.Question = "Đếm?"
 		h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, at.Vote, c.form))
-		row := func() voting.VoteRow { return rowOf(t, h.secretary, at) }
+		row := func() votes.VoteRow { return rowOf(t, h.secretary, at) }
 		h.secretary.waitFor("both are there", func() bool {
 			h.secretary.RefreshVoteStatus(at)
 			r := row()

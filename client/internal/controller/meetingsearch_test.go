@@ -6,16 +6,16 @@ import (
 	"reflect"
 	"testing"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // findMeetingsAndWait searches all meetings and returns the final results.
-func (d *testDevice) findMeetingsAndWait(in reading.MeetingFilter, typed string) reading.MeetingSearchView {
+func (d *testDevice) findMeetingsAndWait(in reader.MeetingFilter, typed string) reader.MeetingSearchView {
 	d.t.Helper()
 	d.mustSucceed(d.FindMeetings(in, typed))
 	d.waitFor("the search for "+typed, func() bool { return !d.MeetingSearchResults().Busy })
@@ -27,7 +27,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	secretary.mustSucceed(secretary.SetItem(m.id, m.item, preparing.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}))
+	secretary.mustSucceed(secretary.SetItem(m.id, m.item, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}))
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
@@ -39,7 +39,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	asked := []string{"bao cao 7", "báo cáo", "bao cao", title, "không có ở đâu"}
 	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
-		v := d.findMeetingsAndWait(reading.MeetingFilter{}, typed)
+		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
 		if v.Offline || v.Code != "" || v.More || v.Phrase != typed {
 			t.Errorf("%q: %+v", typed, v)
 		}
@@ -48,18 +48,18 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	if got := online["bao cao 7"]; len(got) != 1 || got[0].Pages != 1 || got[0].Hits[0].Page != 7 || len(online[title]) != 1 || len(online["không có ở đâu"]) != 0 {
 		t.Errorf("found %+v", online)
 	}
-	if v := d.findMeetingsAndWait(reading.MeetingFilter{Year: 1999}, title); len(v.Meetings) != 0 {
+	if v := d.findMeetingsAndWait(reader.MeetingFilter{Year: 1999}, title); len(v.Meetings) != 0 {
 		t.Errorf("in another year: %+v", v.Meetings)
 	}
 	units := func(when string) {
 		for unit, want := range map[string]int{"Sở Tài chính": 1, "Sở Y tế": 0} {
-			if v := d.findMeetingsAndWait(reading.MeetingFilter{Unit: unit}, ""); len(v.Meetings) != want || !v.IsActive() || v.Code != "" {
+			if v := d.findMeetingsAndWait(reader.MeetingFilter{Unit: unit}, ""); len(v.Meetings) != want || !v.IsActive() || v.Code != "" {
 				t.Errorf("%s: of %s: %+v", when, unit, v)
 			}
 		}
 	}
 	units("online")
-	if d.FindMeetings(reading.MeetingFilter{}, "-") != protocol.CodeInvalid || d.FindMeetings(reading.MeetingFilter{}, "") != "" || d.MeetingSearchResults().Phrase != "" {
+	if d.FindMeetings(reader.MeetingFilter{}, "-") != protocol.CodeInvalid || d.FindMeetings(reader.MeetingFilter{}, "") != "" || d.MeetingSearchResults().Phrase != "" {
 		t.Error("the search does not end")
 	}
 	d.Close()
@@ -68,7 +68,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	d.waitFor("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
 	units("offline")
 	for _, typed := range asked {
-		v := d.findMeetingsAndWait(reading.MeetingFilter{}, typed)
+		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
 		if !v.Offline || v.Code != "" || len(v.Meetings) != len(online[typed]) {
 			t.Errorf("%q offline: %+v", typed, v)
 			continue
@@ -90,12 +90,12 @@ func TestMeetingSearchDropsRevokedResults(t *testing.T) { // [H24a]
 	d.signIn(r, servertest.Delegate, false)
 	d.OpenMeeting(m.id)
 	d.waitFor("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
-	if v := d.findMeetingsAndWait(reading.MeetingFilter{}, "báo cáo kinh tế"); len(v.Meetings) != 1 {
+	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "báo cáo kinh tế"); len(v.Meetings) != 1 {
 		t.Fatalf("found %+v", v)
 	}
 	secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
 	d.waitFor("the place is gone", func() bool { return len(d.MeetingSearchResults().Meetings) == 0 })
-	if v := d.findMeetingsAndWait(reading.MeetingFilter{}, d.Meeting(m.id).Title); len(v.Meetings) != 1 {
+	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, d.Meeting(m.id).Title); len(v.Meetings) != 1 {
 		t.Fatalf("by its title: %+v", v)
 	}
 	secretary.mustSucceed(secretary.RemoveParticipant(m.id, servertest.Delegate))

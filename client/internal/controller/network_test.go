@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 func TestDroppedConnectionLosesNothing(t *testing.T) {
@@ -160,7 +160,7 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	d.OpenMeeting(m.id)
 	d.waitFor("running", func() bool { return d.Meeting(m.id).Current == m.item })
 	step := d.Chair(m.id).Next
-	if step.Kind != running.StepEnd || !step.Enabled {
+	if step.Kind != chair.StepEnd || !step.Enabled {
 		t.Fatalf("next step: %+v", step)
 	}
 	r.Stop()

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // itemVote finds a vote in a device's agenda view.
@@ -38,7 +38,7 @@ func pendingOpinionsIn(d *testDevice, id string) int {
 
 func TestWrittenOpinions(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
-	h := newVoteFixture(t, voting.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Until: deadline})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Until: deadline})
 	if f, ok := h.secretary.VoteForm(h.at); !ok || !f.Until.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
@@ -81,7 +81,7 @@ func TestWrittenOpinions(t *testing.T) {
 }
 
 func TestResultsAreOnTheAgendaFromTheirAnnouncement(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	h.cast(h.member, 0)
 	h.cast(h.chair, 0)

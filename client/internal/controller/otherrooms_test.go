@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )

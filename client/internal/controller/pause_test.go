@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // The disk stalls and connections drop while users vote, send requests and write. Every command runs exactly once, in
@@ -20,7 +20,7 @@ import (
 func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 	for seed := range uint64(3) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 			h.open()
 			h.member.mustSucceed(h.member.OpenDocument(h.id, h.item, h.doc, 0, 1))
 			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // deterministic faults per seed
@@ -57,7 +57,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 
 // The chair closes a secret vote while a ballot waits for its random delay.
 func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.member.Close()
 	h.member = startVoter(t, h.dir, time.Second)
 	h.member.waitFor("inside", func() bool { return h.member.Stage() == device.StageSignedIn })
@@ -69,5 +69,5 @@ func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Ballot(h.at); return b.Check == voting.ListFound })
+	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Ballot(h.at); return b.Check == votes.ListFound })
 }

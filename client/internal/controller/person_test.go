@@ -3,7 +3,7 @@
 package controller
 
 import (
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 func person(name string) roster.Person {

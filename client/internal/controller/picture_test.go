@@ -6,7 +6,7 @@ import (
 	"context" // pages come as one of these
 	"testing"
 
-	"phonghop/client/internal/reading"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 )
 
@@ -21,7 +21,7 @@ func BenchmarkNextPage(b *testing.B) {
 			secretary := startDevice(b, b.TempDir())
 			secretary.signIn(r, servertest.Secretary, false)
 			m := openTestMeetingWith(secretary, pdf(c.title, 1))
-			var doc *reading.Document
+			var doc *reader.Document
 			secretary.waitFor("the document", func() bool { doc, _ = secretary.Document(m.id, m.item, m.hash); return doc != nil })
 			var data []byte
 			secretary.waitFor("on the device", func() (ok bool) {

@@ -6,10 +6,10 @@ import (
 	"bytes"
 	"testing"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // The new PINs work and are printed. A weak PIN is replaced, and an unknown person is reported.
@@ -23,9 +23,9 @@ func TestSetPINsInBulk(t *testing.T) {
 		pins = pins[1:]
 		return p
 	}
-	told := make(chan preparing.PINBatch, 10)
-	secretary.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p preparing.PINBatch) { told <- p })
-	var last preparing.PINBatch
+	told := make(chan admin.PINBatch, 10)
+	secretary.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p admin.PINBatch) { told <- p })
+	var last admin.PINBatch
 	for !last.Finished {
 		last = <-told
 	}
@@ -33,7 +33,7 @@ func TestSetPINsInBulk(t *testing.T) {
 		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.Code, len(last.HandoutPDF))
 	}
 	last.HandoutPDF = nil
-	secretary.PrintPINs(last, func(p preparing.PINBatch) { told <- p })
+	secretary.PrintPINs(last, func(p admin.PINBatch) { told <- p })
 	if again := <-told; len(again.HandoutPDF) == 0 {
 		t.Errorf("printed again: %q", again.Code)
 	}
@@ -43,7 +43,7 @@ func TestSetPINsInBulk(t *testing.T) {
 	d.ConfirmKeyCode()
 	d.SignInAs(servertest.Delegate, "840217", false)
 	d.waitFor("inside with the new PIN", func() bool { return d.Stage() == device.StageSignedIn })
-	d.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p preparing.PINBatch) { told <- p })
+	d.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.PINBatch) { told <- p })
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestReadingPositionsAndBookmarks(t *testing.T) {

@@ -5,10 +5,10 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // Followers stay on the old version until the presenter switches, and then get the presenter's viewport.

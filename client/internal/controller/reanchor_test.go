@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/voting"
-	"phonghop/client/internal/writing"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // setupReplacedDocument creates a three-page document, annotates each page, and then uploads a version with a new
@@ -85,7 +85,7 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 	d.mustSucceed(d.OpenDocument(id, b.m.item, b.m.doc, 3, 4))
 	d.mustSucceed(d.ToggleBookmark(id))
 	v := d.Ink(id)
-	d.mustSucceed(d.EraseStrokes(id, v.Target, []writing.EraseResult{{Stroke: v.Private.Page(4)[0]}}))
+	d.mustSucceed(d.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.Page(4)[0]}}))
 	if v = d.Ink(id); v.PrivateCount() != 0 || d.Reader(id).Bookmarked {
 		t.Errorf("%d strokes, marked %t", v.PrivateCount(), d.Reader(id).Bookmarked)
 	}
@@ -171,7 +171,7 @@ func TestVoteSubjectIsReanchored(t *testing.T) {
 		d.waitFor("the version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == version })
 	}
 	replace(" budget roads schools", 3, 2)
-	form := voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.m.doc}
+	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.m.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
 		d.mustSucceed(d.PrepareVote(id, b.m.item, vote, form))

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/writing"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/server/servertest"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 )
 
 // signInAgain waits for the sign-out that follows a restore, and signs in.
@@ -37,7 +37,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			d.signIn(room, servertest.Delegate, shared)
 			d.OpenMeeting(m.id)
 			d.waitFor("the meeting", func() bool { return len(d.Meeting(m.id).Items) == 1 && d.SessionView().NotesLoaded[m.id] })
-			to := writing.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := annotations.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			file := room.Backup()
 			d.mustSucceed(d.AddStroke(m.id, to, penStroke(t, 50, 50)))
 			d.waitFor("sent", func() bool { return d.Meetings().Status.Pending == 0 })
@@ -59,7 +59,7 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, sheet := b.m.id, meeting.LayerID{Item: b.m.item, Document: b.m.doc}
-	to := writing.InkTarget{Sheet: sheet, Page: 1, Version: 1}
+	to := annotations.InkTarget{Sheet: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
 		v := d.SessionView()
 		return v.Notes[id].Layer(sheet).Len()
@@ -95,7 +95,7 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, dir := b.m.id, t.TempDir()
-	to := writing.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
+	to := annotations.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
 	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
 	b.reader.mustSucceed(b.reader.AddStroke(id, to, gone))
 	b.reader.mustSucceed(b.reader.AddStroke(id, to, stays))
@@ -106,7 +106,7 @@ func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
 	second.waitFor("both strokes", func() bool { return count(second) == 2 && second.SessionView().NotesLoaded[id] })
 	second.Close()
 
-	b.reader.mustSucceed(b.reader.EraseStrokes(id, to, []writing.EraseResult{{Stroke: gone}}))
+	b.reader.mustSucceed(b.reader.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: gone}}))
 	b.reader.waitFor("erased", func() bool { return b.reader.Meetings().Status.Pending == 0 })
 	b.room.RestoreBackup(b.room.Backup())
 	second = startDevice(t, dir)
@@ -128,9 +128,9 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	m := openTestMeeting(secretary, 3)
 	secretary.OpenMeeting(m.id)
 	file := room.Backup()
-	_, code := secretary.AddItem(m.id, preparing.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
+	_, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
-	_, code = secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
+	_, code = secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
 	secretary.mustSucceed(code)
 	secretary.waitFor("all of it", func() bool {
 		v := secretary.Meetings()
@@ -167,7 +167,7 @@ func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 			m := openTestMeeting(b.secretary, 3)
 			b.reader.OpenMeeting(m.id)
 			b.reader.waitFor("the meeting", func() bool { return b.reader.Meeting(m.id).Exists && len(b.reader.Meeting(m.id).Items) == 1 })
-			to := writing.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
+			to := annotations.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			b.reader.mustSucceed(b.reader.AddStroke(m.id, to, penStroke(t, 50, 50)))
 			b.reader.waitFor("sent", func() bool { return b.reader.Meetings().Status.Pending == 0 })
 			if away {

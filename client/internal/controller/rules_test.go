@@ -5,14 +5,14 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 func TestCustomRuleAppliesToVote(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieLost, StandIns: true}
 	answered := make(chan string, 1)

@@ -8,16 +8,16 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // searchAndWait runs a search and returns the final results.
-func (d *testDevice) searchAndWait(id string, in reading.SearchScope, typed string) reading.SearchView {
+func (d *testDevice) searchAndWait(id string, in reader.SearchScope, typed string) reader.SearchView {
 	d.t.Helper()
 	d.mustSucceed(d.Search(id, in, typed))
 	d.waitFor("the search for "+typed, func() bool { return !d.SearchResults(id).Busy })
@@ -61,13 +61,13 @@ func TestSearchWithAndWithoutTheServer(t *testing.T) {
 		d.waitFor("the texts of "+row.Title, func() bool { return d.cachedTextPages(m, row) == row.Pages })
 	}
 	type asked struct {
-		in    reading.SearchScope
+		in    reader.SearchScope
 		typed string
 		total int
 	}
-	all := []asked{{reading.SearchScope{}, "ĐẦU TƯ", 70}, {reading.SearchScope{}, "dau tu cong", 70}, {reading.SearchScope{}, "đau", 0}, {reading.SearchScope{}, "báo cáo 7", 1},
-		{reading.SearchScope{Hash: rows()[0].Hash}, "bao cao", 12}, {reading.SearchScope{Item: m.item}, "1", 2}, {reading.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0}}
-	online := map[asked]reading.SearchView{}
+	all := []asked{{reader.SearchScope{}, "ĐẦU TƯ", 70}, {reader.SearchScope{}, "dau tu cong", 70}, {reader.SearchScope{}, "đau", 0}, {reader.SearchScope{}, "báo cáo 7", 1},
+		{reader.SearchScope{Hash: rows()[0].Hash}, "bao cao", 12}, {reader.SearchScope{Item: m.item}, "1", 2}, {reader.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0}}
+	online := map[asked]reader.SearchView{}
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
 		if v.Total != a.total || len(v.Hits()) != a.total || v.Offline || v.Code != "" || v.More {
@@ -104,18 +104,18 @@ func TestSearchRespectsAccess(t *testing.T) {
 	d.OpenMeeting(m.id)
 	d.waitFor("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	// The server extracts text in the background, page by page.
-	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reading.SearchScope{}, "báo cáo").Total == 3 })
+	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").Total == 3 })
 	secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
 	d.waitFor("hits that are not for him any more go", func() bool { return d.SearchResults(m.id).Total == 0 })
-	if v := d.searchAndWait(m.id, reading.SearchScope{Item: m.item}, "báo cáo"); v.Code != protocol.CodeNotFound {
+	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.Code != protocol.CodeNotFound {
 		t.Errorf("in an item that is not for him: %+v", v)
 	}
 	for _, bad := range []string{"…", "\xff", strings.Repeat("a", 201)} {
-		if code := d.Search(m.id, reading.SearchScope{}, bad); code != protocol.CodeInvalid || d.SearchResults(m.id).Phrase != "" {
+		if code := d.Search(m.id, reader.SearchScope{}, bad); code != protocol.CodeInvalid || d.SearchResults(m.id).Phrase != "" {
 			t.Errorf("%.10q: %q, %+v", bad, code, d.SearchResults(m.id))
 		}
 	}
-	if code := d.Search(m.id, reading.SearchScope{}, "  "); code != "" || d.SearchResults(m.id).Busy {
+	if code := d.Search(m.id, reader.SearchScope{}, "  "); code != "" || d.SearchResults(m.id).Busy {
 		t.Errorf("nothing: %q", code)
 	}
 }
@@ -124,15 +124,15 @@ func TestSearchIsBounded(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	m := openTestMeeting(secretary, reading.MaxSearchHits+30)
+	m := openTestMeeting(secretary, reader.MaxSearchHits+30)
 	// The server extracts text in the background, page by page.
 	secretary.waitFor("all hits", func() bool {
-		v := secretary.searchAndWait(m.id, reading.SearchScope{}, "bao cao")
-		return v.Total == reading.MaxSearchHits && v.More
+		v := secretary.searchAndWait(m.id, reader.SearchScope{}, "bao cao")
+		return v.Total == reader.MaxSearchHits && v.More
 	})
 	// A replaced search must not leak results into the next one.
 	for i := range 20 {
-		secretary.mustSucceed(secretary.Search(m.id, reading.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
+		secretary.mustSucceed(secretary.Search(m.id, reader.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
 	}
 	secretary.waitFor("the last search", func() bool {
 		v := secretary.SearchResults(m.id)

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/desk"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // Notes keep their original time and speaker.
@@ -32,17 +32,17 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	delegate.waitFor("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
 	office.mustSucceed(office.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
 	office.mustSucceed(office.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
-	delegate.mustSucceed(delegate.RequestAssistance(m.id, desk.Question, "Phụ lục 3 ở đâu?"))
+	delegate.mustSucceed(delegate.RequestAssistance(m.id, secretariat.Question, "Phụ lục 3 ở đâu?"))
 	if rows := office.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
 	office.waitFor("the call", func() bool { return len(office.AssistanceRequests(m.id).Waiting) == 1 })
 	call := office.AssistanceRequests(m.id).Waiting[0]
-	office.mustSucceed(office.SetRequestState(m.id, call.ID, desk.Seen))
+	office.mustSucceed(office.SetRequestState(m.id, call.ID, secretariat.Seen))
 	delegate.waitFor("that it was seen", func() bool {
 		mine := delegate.AssistanceRequests(m.id).Mine
-		return len(mine) == 1 && mine[0].State == desk.Seen
+		return len(mine) == 1 && mine[0].State == secretariat.Seen
 	})
 	office.mustSucceed(office.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Announcements(m.id)) == 1 })

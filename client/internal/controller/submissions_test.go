@@ -5,9 +5,9 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -17,9 +17,9 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	secretary, unit := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	unit.signIn(r, servertest.Delegate, false)
-	id, code := secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 12"})
+	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12"})
 	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, preparing.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
+	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(code)
 	secretary.mustSucceed(secretary.SetParticipant(id, meeting.Participant{Person: servertest.Delegate}))
 	secretary.mustSucceed(secretary.RequestSubmission(id, item, servertest.Delegate, "2020-01-02"))
@@ -28,7 +28,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		t.Errorf("the desk has %+v, the unit sees %+v", v.Submissions, unit.Meetings().Coming)
 	}
 	unit.SubmitDocument(id, item, pdf("Đề án", 3))
-	waits := func() []preparing.SubmissionRow {
+	waits := func() []admin.SubmissionRow {
 		if v := secretary.MeetingEditor(id).Submissions; len(v) == 1 {
 			return v[0].Waiting
 		}

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
-	"phonghop/shared/task"
-	"phonghop/shared/workday"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
 )
 
 // taskScenario follows a task from a conclusion to the next meeting's agenda.
@@ -124,9 +124,9 @@ func (c *taskScenario) submitAndConfirm() {
 // review reviews the task at the next meeting, together with the open ones.
 func (c *taskScenario) review() {
 	c.Helper()
-	next, code := c.secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp tháng 2"})
+	next, code := c.secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 2"})
 	c.secretary.mustSucceed(code)
-	_, code = c.secretary.AddItem(next, preparing.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	_, code = c.secretary.AddItem(next, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	c.secretary.mustSucceed(code)
 	said := make(chan string, 1)
 	for range 2 { // the second call adds a new version of the list

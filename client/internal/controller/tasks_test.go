@@ -5,10 +5,10 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/tasks"
 	"phonghop/server/servertest"
-	"phonghop/shared/task"
+	"phonghop/shared/domain/task"
 )
 
 // Steps made offline, with a restart in between, each arrive exactly once.
@@ -18,7 +18,7 @@ func TestTaskStepsWorkOffline(t *testing.T) {
 	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
-	id, code := secretary.AssignTask(assigning.Draft{Description: "Trình phương án", Assignee: servertest.Delegate})
+	id, code := secretary.AssignTask(tasks.Draft{Description: "Trình phương án", Assignee: servertest.Delegate})
 	secretary.mustSucceed(code)
 	d.waitFor("it is there", func() bool {
 		v := d.Tasks()

@@ -8,15 +8,15 @@ import (
 	"image/color"
 	"testing"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
 
 // openDocumentFixture returns a device that has opened the first page of a document.
-func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *testDevice, doc *reading.Document) {
+func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *testDevice, doc *reader.Document) {
 	t.Helper()
 	r = servertest.New(t)
 	secretary := startDevice(t, t.TempDir())

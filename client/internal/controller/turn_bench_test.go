@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
 )
 

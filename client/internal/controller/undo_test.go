@@ -6,13 +6,13 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/speaking"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/speakers"
 	"phonghop/server/servertest"
-	"phonghop/shared/attendance"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
@@ -20,7 +20,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
-	_, code := secretary.AddItem(m.id, preparing.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscussion, Minutes: 10}, "")
+	_, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Nội dung sau", Kind: meeting.ItemDiscussion, Minutes: 10}, "")
 	secretary.mustSucceed(code)
 	other.signIn(r, servertest.Delegate, false)
 	other.OpenMeeting(m.id)
@@ -43,7 +43,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary.mustSucceed(secretary.ReturnToItem(m.id))
 	waits := func(d *testDevice) func() bool {
 		return func() bool {
-			return d.Meeting(m.id).Current == m.item && slices.ContainsFunc(d.Floor(m.id).Queue, func(w speaking.QueueEntry) bool { return w.ID == servertest.Delegate })
+			return d.Meeting(m.id).Current == m.item && slices.ContainsFunc(d.Floor(m.id).Queue, func(w speakers.QueueEntry) bool { return w.ID == servertest.Delegate })
 		}
 	}
 	secretary.waitFor("back, with who waited", waits(secretary))
@@ -52,7 +52,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.Latest(reporter).As == attendance.Present
 	})
 	other.waitFor("back on the other device", func() bool { return other.Meeting(m.id).Current == m.item })
-	if next := secretary.Chair(m.id).Next; next.Kind != running.StepNext {
+	if next := secretary.Chair(m.id).Next; next.Kind != chair.StepNext {
 		t.Errorf("what was begun by mistake is not offered again: %+v", next)
 	}
 	if secretary.Chair(m.id).Undo.ID != "" || secretary.ReturnToItem(m.id) == "" {

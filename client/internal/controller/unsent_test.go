@@ -7,12 +7,12 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // A shared device reports the unsent ballot, retains only that, and sends it when the same user signs in again.
@@ -24,20 +24,20 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				name += ", switched off"
 			}
 			t.Run(name, func(t *testing.T) {
-				h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
+				h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 				dir := t.TempDir()
 				shared := startVoter(t, dir, 0)
 				shared.signIn(h.room, servertest.Delegate, true)
 				h.member = shared
 				h.open()
-				if u := shared.Unsent(); u != (voting.UnsentCounts{}) {
+				if u := shared.Unsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("unsent %+v before the vote", u)
 				}
 				h.room.Stop()
 				shared.waitFor("offline", func() bool { return shared.SessionView().ConnState == session.Offline })
 				shared.mustSucceed(shared.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
 				shared.mustSucceed(shared.RequestPresenter(h.id))
-				if u := shared.Unsent(); u != (voting.UnsentCounts{Ballots: 1, Commands: 1}) {
+				if u := shared.Unsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
 					t.Errorf("unsent %+v", u)
 				}
 				if restarted {
@@ -49,15 +49,15 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				h.room.Start()
 				other := shared
 				other.waitFor("sign-in", func() bool { return other.Stage() != device.StageSignedIn })
-				if u := other.Unsent(); u != (voting.UnsentCounts{}) {
+				if u := other.Unsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("somebody else is told of %+v", u)
 				}
 				other.signIn(h.room, servertest.Delegate, true)
 				h.secretary.waitFor("it counts", func() bool { return h.row().Turnout == 1 })
-				other.waitFor("sent", func() bool { return other.Unsent() == (voting.UnsentCounts{}) })
+				other.waitFor("sent", func() bool { return other.Unsent() == (votes.UnsentCounts{}) })
 				h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
 				if mode == poll.Secret {
-					other.waitFor("counted", func() bool { b, ok := other.Ballot(h.at); return ok && b.Ballot == voting.BallotCounted })
+					other.waitFor("counted", func() bool { b, ok := other.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
 				}
 				h.announce()
 				if r := h.waitForResult(other); r.Cast != 1 || r.Outcomes[1].Count != 1 {
@@ -69,7 +69,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 }
 
 func TestCastBallotIsWipedOnSignOut(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 1)
 	area := h.member.CurrentLogin().Area
@@ -81,7 +81,7 @@ func TestCastBallotIsWipedOnSignOut(t *testing.T) {
 
 // The second tab shows the first tab's ballot and does not overwrite its seed.
 func TestTwoTabsShareOneSecretBallot(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	other := startVoter(t, h.dir, 0)
 	other.waitFor("in by the same sign-in", func() bool {
 		return other.Stage() == device.StageSignedIn && other.SessionView().ConnState == session.Live

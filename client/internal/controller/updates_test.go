@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 func kinds(all []agenda.ToReadEntry) (out []agenda.UpdateKind) {
@@ -57,7 +57,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	f := secretary.MeetingEditor(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
 	secretary.mustSucceed(secretary.SetMeeting(id, f))
-	added, code := secretary.AddItem(id, preparing.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
+	added, code := secretary.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
 	secretary.mustSucceed(code)
 	secretary.ReplaceFile(id, item, doc, pdf("Tờ trình (sửa)", 9))
 	secretary.AttachFile(id, item, pdf("Phụ lục", 3))
@@ -94,9 +94,9 @@ func TestWhatToReadFirst(t *testing.T) {
 	f.Starts = time.Now().Add(24 * time.Hour)
 	secretary.mustSucceed(secretary.SetMeeting(near, f))
 	for _, id := range []string{far, near} {
-		vote, code := secretary.AddItem(id, preparing.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
+		vote, code := secretary.AddItem(id, admin.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		secretary.mustSucceed(code)
-		own, code := secretary.AddItem(id, preparing.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
+		own, code := secretary.AddItem(id, admin.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
 		secretary.mustSucceed(code)
 		secretary.AttachFile(id, secretary.MeetingEditor(id).Items[0].ID, pdf("Không phải của tôi", 2))
 		secretary.AttachFile(id, vote, pdf("Dự thảo", 6))

@@ -5,9 +5,9 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/shared/domain/meeting"
 )
 
 // Access to a document includes the pages and annotations of its earlier versions.
@@ -23,7 +23,7 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 		t.Fatalf("%q: %+v", title, all)
 	}
 	for _, v := range all {
-		var doc *reading.Document
+		var doc *reader.Document
 		d.waitFor("the document", func() bool { doc, _ = d.Document(id, b.m.item, v.Hash); return doc != nil })
 		if _, err := doc.PageImage(t.Context(), 1, 800); err != nil {
 			t.Errorf("version %d: %v", v.Number, err)

@@ -7,54 +7,54 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 func TestVoteSettingsRoundTrip(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	for name, c := range map[string]voting.VoteSettings{
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	for name, c := range map[string]votes.VoteSettings{
 		"opinion": {Answers: poll.AnswersOpinion, Electors: meeting.Everybody, Changes: true, Remarks: true, Hold: true},
 		"council": {Answers: poll.AnswersCouncil, Electors: meeting.Members, Late: true, AutoClose: true},
 		"named":   {Answers: poll.AnswersLaw, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}},
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
-		f := voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, Seconds: 90, Document: h.doc, Page: 1, Choices: &c}
+		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, Seconds: 90, Document: h.doc, Page: 1, Choices: &c}
 		h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, at.Vote, f))
 		got, ok := h.secretary.VoteForm(at)
 		if !ok || got.Choices == nil || !reflect.DeepEqual(*got.Choices, c) || got.Document != h.doc || got.Page != 1 || got.Seconds != 90 {
 			t.Errorf("%s came back as %+v with %+v", name, got, got.Choices)
 		}
 	}
-	for _, template := range voting.Templates() {
+	for _, template := range votes.Templates() {
 		for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
-			f := voting.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
-			c := voting.VoteSettings{Answers: poll.AnswersOpinion, Electors: meeting.Members, Changes: true, Remarks: true, Hold: true}
+			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
+			c := votes.VoteSettings{Answers: poll.AnswersOpinion, Electors: meeting.Members, Changes: true, Remarks: true, Hold: true}
 			f.Choices = &c
 			if code := h.secretary.PrepareVote(h.id, h.item, "", f); (code != "") != (template.IsWrittenOpinion() && mode == poll.Secret) {
 				t.Errorf("%s %s: %q", template, mode, code)
 			}
 		}
 	}
-	f := voting.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Choices: &voting.VoteSettings{Electors: meeting.Named}}
+	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Choices: &votes.VoteSettings{Electors: meeting.Named}}
 	if code := h.secretary.PrepareVote(h.id, h.item, "", f); code == "" {
 		t.Error("a vote of nobody was taken")
 	}
 }
 
 func TestEligibleVotersAreItemAudience(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	e := h.secretary.EligibleVoters(h.id, h.item)
 	has := func(who meeting.PersonID) bool {
-		return slices.ContainsFunc(e.People, func(p voting.EligibleVoter) bool { return p.ID == who })
+		return slices.ContainsFunc(e.People, func(p votes.EligibleVoter) bool { return p.ID == who })
 	}
 	if !has(servertest.Chair) || !has(servertest.Delegate) || has(servertest.Screen) || len(e.StandIns) != 0 {
 		t.Errorf("electable %+v", e)
 	}
-	if n := e.Count(voting.VoteSettings{Electors: meeting.Members}); n != 2 {
+	if n := e.Count(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
 		t.Errorf("%d members", n)
 	}
 	h.secretary.mustSucceed(h.secretary.SetParticipant(h.id, meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}))
@@ -69,8 +69,8 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 
 // Only named voters are asked, the vote closes after the last one, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
-	choices := voting.VoteSettings{Answers: poll.AnswersCouncil, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Choices: &choices})
+	choices := votes.VoteSettings{Answers: poll.AnswersCouncil, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Choices: &choices})
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.RefreshVoteStatus(h.at)
 		r := h.row()
@@ -91,8 +91,8 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 
 // The subject stays on the version that was the latest when the vote opened.
 func TestVoteIsAboutTheVersionThatWasShown(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
 	h.open()
 	h.secretary.ReplaceFile(h.id, h.item, h.doc, pdf("Bản mới", 1))
 	newest := func(d *testDevice) int { return d.Meeting(h.id).Items[0].Documents[0].Version }

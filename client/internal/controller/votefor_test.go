@@ -5,15 +5,15 @@ package controller
 import (
 	"testing"
 
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // Only a secretary can enter an oral vote, and it cannot replace a ballot already cast.
 func TestCastBallotFor(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	agree := poll.Ballot{Marks: []int{0}}
 	if code := h.member.CastBallotFor(h.at, servertest.Chair, agree); code != string(meeting.NotAllowed) {

@@ -8,14 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // startVoter starts a device with a fixed secret ballot delay.
@@ -35,7 +35,7 @@ type voteFixture struct {
 	at agenda.VoteRef
 }
 
-func newVoteFixture(t *testing.T, f voting.VoteForm) *voteFixture {
+func newVoteFixture(t *testing.T, f votes.VoteForm) *voteFixture {
 	t.Helper()
 	h := &voteFixture{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), dir: t.TempDir()}
 	h.secretary.signIn(h.room, servertest.Secretary, false)
@@ -56,16 +56,16 @@ func newVoteFixture(t *testing.T, f voting.VoteForm) *voteFixture {
 	return h
 }
 
-func (h *voteFixture) row() voting.VoteRow { return rowOf(h.t, h.secretary, h.at) }
+func (h *voteFixture) row() votes.VoteRow { return rowOf(h.t, h.secretary, h.at) }
 
-func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) voting.VoteRow {
+func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) votes.VoteRow {
 	t.Helper()
 	for _, r := range d.Votes(at.Meeting).Votes {
 		if r.VoteRef == at {
 			return r
 		}
 	}
-	return voting.VoteRow{}
+	return votes.VoteRow{}
 }
 
 // open poses and opens the vote, and waits until both members see it.
@@ -90,7 +90,7 @@ func (h *voteFixture) open() {
 func (h *voteFixture) cast(d *testDevice, option int) {
 	h.t.Helper()
 	d.mustSucceed(d.CastBallot(h.at, poll.Ballot{Marks: []int{option}}))
-	d.waitFor("counted", func() bool { b, _ := d.Ballot(h.at); return b.Ballot == voting.BallotCounted && !b.At.IsZero() })
+	d.waitFor("counted", func() bool { b, _ := d.Ballot(h.at); return b.Ballot == votes.BallotCounted && !b.At.IsZero() })
 }
 
 // announce closes the vote, waits for the result and announces it.
@@ -104,7 +104,7 @@ func (h *voteFixture) announce() {
 	h.secretary.mustSucceed(h.secretary.AnnounceVote(h.at))
 }
 
-func (h *voteFixture) waitForResult(d *testDevice) voting.VoteResult {
+func (h *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
 	h.t.Helper()
 	d.waitFor("the result", func() bool { b, ok := d.Ballot(h.at); return ok && b.Result != nil })
 	b, _ := d.Ballot(h.at)
@@ -131,7 +131,7 @@ func phraseKey(p poll.Phrase) string {
 }
 
 func TestOpenVoteWithNames(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Seconds: 0})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Seconds: 0})
 	h.open()
 	h.cast(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
@@ -146,7 +146,7 @@ func TestOpenVoteWithNames(t *testing.T) {
 	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
 	h.member.waitFor("changed", func() bool {
 		b, _ := h.member.Ballot(h.at)
-		return b.Ballot == voting.BallotCounted && b.Mine.Marks[0] == 0
+		return b.Ballot == votes.BallotCounted && b.Mine.Marks[0] == 0
 	})
 	h.cast(h.chair, 0)
 	h.announce()
@@ -160,7 +160,7 @@ func TestOpenVoteWithNames(t *testing.T) {
 }
 
 func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
 	h.open()
 	h.cast(h.member, 2)
 	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
@@ -178,7 +178,7 @@ func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
 }
 
 func TestSecretVoteIsFoundInTheList(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 1)
 	if code := h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); code == "" {
@@ -191,8 +191,8 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 		t.Errorf("result %+v", r)
 	}
 	for _, d := range []*testDevice{h.member, h.chair} {
-		d.waitFor("found in the list", func() bool { b, _ := d.Ballot(h.at); return b.Check == voting.ListFound })
-		if b, _ := d.Ballot(h.at); b.Mine != nil || b.Ballot != voting.BallotCounted {
+		d.waitFor("found in the list", func() bool { b, _ := d.Ballot(h.at); return b.Check == votes.ListFound })
+		if b, _ := d.Ballot(h.at); b.Mine != nil || b.Ballot != votes.BallotCounted {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
 	}
@@ -218,16 +218,16 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 func TestWifiLostWhileVoting(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
-			h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
+			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.SessionView().ConnState == session.Offline })
 			h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.member.Ballot(h.at); b.Ballot != voting.BallotWaiting || len(h.member.ActiveBallots()) != 1 {
+			if b, _ := h.member.Ballot(h.at); b.Ballot != votes.BallotWaiting || len(h.member.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			}
 			h.room.Start()
-			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Ballot(h.at); return b.Ballot == voting.BallotCounted })
+			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Ballot(h.at); return b.Ballot == votes.BallotCounted })
 			h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
 		})
 	}
@@ -237,7 +237,7 @@ func TestWifiLostWhileVoting(t *testing.T) {
 func TestBallotThatComesTooLate(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
-			h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
+			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.SessionView().ConnState == session.Offline })
@@ -247,7 +247,7 @@ func TestBallotThatComesTooLate(t *testing.T) {
 			h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
 			h.announce()
 			back := startVoter(t, h.dir, 0)
-			back.waitFor("too late", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == voting.BallotLate })
+			back.waitFor("too late", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == votes.BallotLate })
 			if r := h.row().Result; r == nil || r.Cast != 0 {
 				t.Errorf("counted all the same: %+v", r)
 			}
@@ -256,7 +256,7 @@ func TestBallotThatComesTooLate(t *testing.T) {
 }
 
 func TestRestartBetweenCredentialAndCast(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.member.Close()
 	slow := startVoter(t, h.dir, time.Hour)
 	slow.waitFor("live", func() bool { return slow.SessionView().ConnState == session.Live })
@@ -270,41 +270,41 @@ func TestRestartBetweenCredentialAndCast(t *testing.T) {
 	h.room.Stop()
 	h.room.Start()
 	back := startVoter(t, h.dir, 0)
-	back.waitFor("counted", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == voting.BallotCounted })
+	back.waitFor("counted", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
 	h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
 	h.announce()
 	if r := h.waitForResult(back); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	back.waitFor("found", func() bool { b, _ := back.Ballot(h.at); return b.Check == voting.ListFound })
+	back.waitFor("found", func() bool { b, _ := back.Ballot(h.at); return b.Check == votes.ListFound })
 }
 
 // A person signed in on two devices has one secret ballot.
 func TestSecondDeviceOfAPerson(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	second := startVoter(t, t.TempDir(), 0)
 	second.signIn(h.room, servertest.Delegate, false)
 	h.open()
 	h.cast(h.member, 0)
-	second.waitFor("known on the other device", func() bool { b, _ := second.Ballot(h.at); return b.Ballot == voting.BallotOnOtherDevice && !b.MayVote })
+	second.waitFor("known on the other device", func() bool { b, _ := second.Ballot(h.at); return b.Ballot == votes.BallotOnOtherDevice && !b.MayVote })
 	if code := second.CastBallot(h.at, poll.Ballot{Marks: []int{1}}); code == "" {
 		t.Error("the second device votes too")
 	}
 }
 
 func TestChairsStepsThroughAVote(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
-	step := func(want running.StepKind) {
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
+	step := func(want chair.StepKind) {
 		t.Helper()
 		h.secretary.waitFor(string(want), func() bool { next := h.secretary.Chair(h.id).Next; return next.Kind == want && next.Enabled })
 		h.secretary.mustSucceed(h.secretary.PerformStep(h.id, h.secretary.Chair(h.id).Next))
 	}
-	step(running.StepPose)
+	step(chair.StepPose)
 	h.chair.waitFor("on the big screen", func() bool {
 		v := h.chair.Projector().Vote
 		return v != nil && v.State == meeting.Posed
 	})
-	step(running.StepOpenVote)
+	step(chair.StepOpenVote)
 	h.secretary.waitFor("it runs", func() bool {
 		r := h.row()
 		return r.State == meeting.Polling && r.Timed && r.Remaining > 0 && r.CanExtend
@@ -314,18 +314,18 @@ func TestChairsStepsThroughAVote(t *testing.T) {
 	if got := h.row().Remaining; got <= before {
 		t.Errorf("extended from %s to %s", before, got)
 	}
-	step(running.StepCloseVote)
+	step(chair.StepCloseVote)
 	h.secretary.waitFor("counted", func() bool { return h.row().State == meeting.Tallied })
-	step(running.StepAnnounce)
+	step(chair.StepAnnounce)
 	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Projector().Vote; return v != nil && v.Result != nil })
 	h.secretary.waitFor("the step after the vote", func() bool {
 		next := h.secretary.Chair(h.id).Next.Kind
-		return next == running.StepEnd || next == running.StepClose
+		return next == chair.StepEnd || next == chair.StepClose
 	})
 }
 
 func TestVoteThatIsCancelled(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 0)
 	if code := h.secretary.CancelVote(h.at, " "); code != string(meeting.NeedsReason) {
@@ -340,8 +340,8 @@ func TestVoteThatIsCancelled(t *testing.T) {
 }
 
 func TestInvalidVoteFormsAreRejected(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	for name, f := range map[string]voting.VoteForm{
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	for name, f := range map[string]votes.VoteForm{
 		"no question": {Template: meeting.TemplateResolution, Mode: poll.NamedLive},
 		"no template": {Question: "?", Template: "own", Mode: poll.NamedLive},
 		"no options":  {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret},
@@ -353,7 +353,7 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 			t.Errorf("%s: accepted", name)
 		}
 	}
-	f := voting.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, Seconds: 60}
+	f := votes.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, Seconds: 60}
 	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v2", f))
 	got, ok := h.secretary.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
 	if !ok || got.Template != f.Template || got.Seats != 2 || strings.Join(got.Options, "") != "ABC" || got.Seconds != 60 || got.Mode != poll.Secret {
@@ -362,7 +362,7 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 }
 
 func TestVoteReport(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	fetch := func(d *testDevice, form string) (data string, code string) {
 		got := make(chan struct{})
 		d.VoteReport(h.at, form, func(b []byte, c string) { data, code = string(b), c; close(got) })
@@ -385,7 +385,7 @@ func TestVoteReport(t *testing.T) {
 
 // While the server does not respond, the chair sees a pending step and no result.
 func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
-	h := newVoteFixture(t, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.open()
 	h.cast(h.member, 0)
 	h.cast(h.chair, 0)

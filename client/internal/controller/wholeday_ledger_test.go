@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/attendance"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // verifyAgainstLedger loads the meeting on a new device and compares it with the ledger.

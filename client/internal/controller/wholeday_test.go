@@ -9,17 +9,17 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
-	"phonghop/shared/attendance"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // memberID returns the ID of member n of nineteen. The first presides and the second is the deputy.
@@ -108,7 +108,7 @@ func convene(t *testing.T) *sessionScenario {
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var code string
-	d.id, code = d.secretary.CreateMeeting(preparing.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
+	d.id, code = d.secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
 	d.mustSucceed(code)
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
@@ -121,7 +121,7 @@ func convene(t *testing.T) *sessionScenario {
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
 		d.mustSucceed(d.secretary.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
-		item, code := d.secretary.AddItem(d.id, preparing.ItemForm{
+		item, code := d.secretary.AddItem(d.id, admin.ItemForm{
 			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, Minutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
 		d.mustSucceed(code)
@@ -129,7 +129,7 @@ func convene(t *testing.T) *sessionScenario {
 	}
 	d.secretary.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.mustSucceed(d.secretary.PrepareVote(d.id, d.items[n], vote, voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
+		d.mustSucceed(d.secretary.PrepareVote(d.id, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
 		v := d.secretary.MeetingEditor(d.id)
@@ -186,7 +186,7 @@ func (d *sessionScenario) gatherAndOpen() {
 		q := d.chair.Chair(d.id).Quorum
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.Met()
 	})
-	d.step(running.StepOpen)
+	d.step(chair.StepOpen)
 	d.ledger.presided = append(d.ledger.presided, memberID(1))
 	d.mustSucceed(d.chair.AllowActing(d.id, servertest.Secretary, true))
 }
@@ -199,14 +199,14 @@ func (d *sessionScenario) recordPresence(p meeting.PersonID, as attendance.Prese
 }
 
 // step performs the chair's next step, which must be of the given kind.
-func (d *sessionScenario) step(kind running.StepKind) {
+func (d *sessionScenario) step(kind chair.StepKind) {
 	d.t.Helper()
 	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair(d.id).Next; return n.Kind == kind && n.Enabled })
 	before := d.chair.Meeting(d.id).Current
 	d.mustSucceed(d.chair.PerformStep(d.id, d.chair.Chair(d.id).Next))
 	d.chair.waitFor("it is done", func() bool {
 		v := d.chair.Chair(d.id)
-		return v.Status.Pending == 0 && (v.Next.Kind != kind || kind == running.StepNext && v.Current != before)
+		return v.Status.Pending == 0 && (v.Next.Kind != kind || kind == chair.StepNext && v.Current != before)
 	})
 }
 
@@ -259,7 +259,7 @@ func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 // nextItem starts the next item and calls in its guest.
 func (d *sessionScenario) nextItem() {
 	d.t.Helper()
-	d.step(running.StepNext)
+	d.step(chair.StepNext)
 	d.callInGuest()
 }
 
@@ -311,8 +311,8 @@ func (d *sessionScenario) presentMembers() (n int) {
 func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) {
 	d.t.Helper()
 	at := agenda.VoteRef{Meeting: d.id, Item: d.chair.Meeting(d.id).Current, Vote: id}
-	d.step(running.StepPose)
-	d.step(running.StepOpenVote)
+	d.step(chair.StepPose)
+	d.step(chair.StepOpenVote)
 	counted := &voteRecord{d.presentMembers(), make([]int, 3)}
 	d.ledger.votes[id] = counted
 	for n, p := range voters {
@@ -323,16 +323,16 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 	}
 	for _, p := range voters {
 		own := d.devices[p]
-		own.waitFor("counted", func() bool { b, _ := own.Ballot(at); return b.Ballot == voting.BallotCounted })
+		own.waitFor("counted", func() bool { b, _ := own.Ballot(at); return b.Ballot == votes.BallotCounted })
 	}
-	d.step(running.StepCloseVote)
-	d.step(running.StepAnnounce)
+	d.step(chair.StepCloseVote)
+	d.step(chair.StepAnnounce)
 }
 
 // firstItems runs three items, with late arrivals, five speeches, two questions and a vote.
 func (d *sessionScenario) firstItems() {
 	d.t.Helper()
-	d.step(running.StepStart)
+	d.step(chair.StepStart)
 	d.callInGuest()
 	d.mustSucceed(d.chair.GivePresenter(d.id, memberID(3)))
 	third := d.devices[memberID(3)]
@@ -376,7 +376,7 @@ func (d *sessionScenario) afterTheBreak() {
 	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
 	d.ledger.late = append(d.ledger.late, memberID(19))
-	d.step(running.StepResume)
+	d.step(chair.StepResume)
 	d.nextItem()
 	d.requestFloorOffline()
 	d.mustSucceed(d.chair.PassChair(d.id, memberID(2)))
@@ -397,7 +397,7 @@ func (d *sessionScenario) afterTheBreak() {
 	d.nextItem()
 	d.requestAndSpeak(memberID(11), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(1), floor.NewPoint, 2)
-	d.step(running.StepEnd)
+	d.step(chair.StepEnd)
 }
 
 // requestFloorOffline queues two floor requests while the server is down.

@@ -15,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 )
 
 // RendererVersion must be incremented whenever rendering or text extraction improves. It invalidates the server's

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 )
 
 // blobPath returns the path of a document's file.

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 )
 
 // fakeRenderer treats files of the form "N pages ..." as documents. It records calls and can block them.

@@ -8,7 +8,7 @@ import (
 	"path"
 	"strings"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 )
 
 // convertUpload converts a stored non-PDF file and keeps both: the PDF for reading and the original for download. A

@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 	"phonghop/shared/text"
 )
 

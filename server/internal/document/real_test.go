@@ -14,10 +14,10 @@ import (
 
 	"codeberg.org/go-pdf/fpdf"
 
-	"phonghop/server/internal/blob"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/pdf"
-	"phonghop/server/internal/pdf/pdftest"
+	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/document/pdf/pdftest"
+	"phonghop/server/internal/store/blob"
 )
 
 func TestMain(m *testing.M) {

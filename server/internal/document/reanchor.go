@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"phonghop/shared/carry"
-	"phonghop/shared/ink"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/text"
 )
 
@@ -21,21 +21,21 @@ type pageMapCache struct {
 	sem chan struct{}
 
 	mu       sync.Mutex
-	byHashes map[[2]string]carry.Map
+	byHashes map[[2]string]reanchor.Map
 }
 
 func newPageMapCache() *pageMapCache {
-	return &pageMapCache{sem: make(chan struct{}, 1), byHashes: map[[2]string]carry.Map{}}
+	return &pageMapCache{sem: make(chan struct{}, 1), byHashes: map[[2]string]reanchor.Map{}}
 }
 
-func (c *pageMapCache) get(key [2]string) (carry.Map, bool) {
+func (c *pageMapCache) get(key [2]string) (reanchor.Map, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	m, ok := c.byHashes[key]
 	return m, ok
 }
 
-func (c *pageMapCache) put(key [2]string, m carry.Map) {
+func (c *pageMapCache) put(key [2]string, m reanchor.Map) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for other := range c.byHashes {
@@ -49,7 +49,7 @@ func (c *pageMapCache) put(key [2]string, m carry.Map) {
 
 // ReanchorMap maps positions in the document with hash old to positions in the document with hash now. It extracts
 // missing text first. It returns a *Refusal if either document does not exist.
-func (s *Service) ReanchorMap(ctx context.Context, old, now string) (carry.Map, error) {
+func (s *Service) ReanchorMap(ctx context.Context, old, now string) (reanchor.Map, error) {
 	key := [2]string{old, now}
 	if m, ok := s.pageMaps.get(key); ok {
 		return m, nil
@@ -58,40 +58,40 @@ func (s *Service) ReanchorMap(ctx context.Context, old, now string) (carry.Map, 
 	case s.pageMaps.sem <- struct{}{}:
 		defer func() { <-s.pageMaps.sem }()
 	case <-ctx.Done():
-		return carry.Map{}, context.Cause(ctx)
+		return reanchor.Map{}, context.Cause(ctx)
 	}
 	if m, ok := s.pageMaps.get(key); ok { // computed while this call waited
 		return m, nil
 	}
 	from, err := s.pageLayouts(ctx, old)
 	if err != nil {
-		return carry.Map{}, err
+		return reanchor.Map{}, err
 	}
-	m := carry.Identity(from)
+	m := reanchor.Identity(from)
 	if old != now {
 		to, err := s.pageLayouts(ctx, now)
 		if err != nil {
-			return carry.Map{}, err
+			return reanchor.Map{}, err
 		}
-		m = carry.Between(from, to)
+		m = reanchor.Between(from, to)
 	}
 	s.pageMaps.put(key, m)
 	return m, nil
 }
 
 // pageLayouts returns the pages of a document with their text lines.
-func (s *Service) pageLayouts(ctx context.Context, hash string) ([]carry.Page, error) {
+func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page, error) {
 	record, err := s.record(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
-	out := make([]carry.Page, record.Info.Pages())
+	out := make([]reanchor.Page, record.Info.Pages())
 	for i, size := range record.Info.Sizes {
 		read, err := s.text(ctx, hash, i+1, true)
 		if err != nil {
 			return nil, err
 		}
-		out[i] = carry.Page{Width: float64(size.W), Height: float64(size.H), Lines: anchorLines(read)}
+		out[i] = reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: anchorLines(read)}
 		if len(out[i].Lines) == 0 {
 			if out[i].ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
 				return nil, err
@@ -106,19 +106,19 @@ func (s *Service) pageLayouts(ctx context.Context, hash string) ([]carry.Page, e
 const minPageTextBytes = 100
 
 // anchorLines returns the lines of a page, or nil if its text is too short or illegible.
-func anchorLines(t Text) []carry.Line {
+func anchorLines(t Text) []reanchor.Line {
 	content := t.String()
 	if len(content) < minPageTextBytes || !text.IsLegible(content) {
 		return nil
 	}
-	out := make([]carry.Line, 0, len(t.Lines))
+	out := make([]reanchor.Line, 0, len(t.Lines))
 	for _, l := range t.Lines {
 		words := make([]string, len(l.Words))
 		for i, w := range l.Words {
 			words[i] = w.Text
 		}
 		b := l.Box()
-		out = append(out, carry.Line{Text: strings.Join(words, " "), Box: ink.Box{MinX: float64(b.X), MinY: float64(b.Y), MaxX: float64(b.X + b.W), MaxY: float64(b.Y + b.H)}})
+		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{MinX: float64(b.X), MinY: float64(b.Y), MaxX: float64(b.X + b.W), MaxY: float64(b.Y + b.H)}})
 	}
 	return out
 }

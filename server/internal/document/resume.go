@@ -5,7 +5,7 @@ import (
 	"errors"
 	"io"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 )
 
 // UploadProgress describes the bytes received so far for a resumable upload.

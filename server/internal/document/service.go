@@ -12,7 +12,7 @@ import (
 	"os"
 	"sync"
 
-	"phonghop/server/internal/blob"
+	"phonghop/server/internal/store/blob"
 )
 
 // Config configures a Service. A zero limit selects its default.

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -123,9 +123,9 @@ func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
 	before := secretary.meetingPosition()
 	r.Stop()
-	old := room.Entry{Stream: "meeting/m1", Seq: before.Seq + 1, Command: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
+	old := engine.Entry{Stream: "meeting/m1", Seq: before.Seq + 1, Command: "old", At: r.Now().UTC().Truncate(time.Millisecond), By: servertest.Delegate,
 		Body: json.RawMessage(`{"kind":"answer.given","v":1,"data":{"person":"delegate","reply":"absent","reason":"` + privateReason + `"}}`)}
-	if err := r.Log().Append(t.Context(), room.Batch{Owner: "meeting/m1", Entries: []room.Entry{old}}); err != nil {
+	if err := r.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m1", Entries: []engine.Entry{old}}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 { // from the events, then from the new snapshots

@@ -11,10 +11,10 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/task"
 )
 
 // contentRoutes are all that serve something of a document, by the names SPEC.md

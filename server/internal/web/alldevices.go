@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/account"
+	"phonghop/server/internal/auth/account"
 	"phonghop/shared/protocol"
 )
 

@@ -13,11 +13,11 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/export"
-	"phonghop/shared/carry"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
-	"phonghop/shared/notes"
+	"phonghop/server/internal/document/annotate"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/reanchor"
 )
 
 // exportAnnotated sends a document with the caller's private annotations (layer=mine) or the shared ones
@@ -57,7 +57,7 @@ func copyName(name, what string) string {
 }
 
 // exportStrokes returns the strokes of the requested layer, with their authors' names.
-func (s *Server) exportStrokes(r *http.Request, who caller, hash string) ([]export.Stroke, error) {
+func (s *Server) exportStrokes(r *http.Request, who caller, hash string) ([]annotate.Stroke, error) {
 	id, item := r.PathValue("meeting"), r.PathValue("item")
 	drawn, ok, err := s.Registry.SharedAnnotations(r.Context(), who.id(), id, item, hash)
 	if err != nil {
@@ -78,7 +78,7 @@ func (s *Server) exportStrokes(r *http.Request, who caller, hash string) ([]expo
 	default:
 		return nil, invalid("layer")
 	}
-	var out []export.Stroke
+	var out []annotate.Stroke
 	for _, d := range drawn.Documents {
 		all := drawn.Strokes[d]
 		if !shared {
@@ -98,25 +98,25 @@ func (s *Server) exportStrokes(r *http.Request, who caller, hash string) ([]expo
 	if len(out) == 0 {
 		return nil, nil
 	}
-	return append(out[:min(len(out), export.MaxStrokes-1)], marginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
+	return append(out[:min(len(out), annotate.MaxStrokes-1)], marginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
 }
 
 // marginNote returns a server-generated note at the top of the first page, offset by below lines.
-func marginNote(id string, version, below int, text string) export.Stroke {
+func marginNote(id string, version, below int, text string) annotate.Stroke {
 	s := ink.Stroke{ID: id, Page: 1, Version: version, Tool: ink.Note, Colour: 1, Text: text}
 	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(below)*s.Thickness()*ink.LineHeight}}, false) // packing a single point cannot fail
-	return export.Stroke{Stroke: s}
+	return annotate.Stroke{Stroke: s}
 }
 
 // reanchorStrokes maps strokes onto one version of a document and labels those from earlier versions. Strokes that
 // cannot be placed reliably are listed in a margin note. Strokes of later versions are omitted.
-func (s *Server) reanchorStrokes(ctx context.Context, all []ink.Stroke, files map[int]string, version int) (out []export.Stroke, err error) {
-	known, left := map[int]carry.Map{}, map[int][]int{}
+func (s *Server) reanchorStrokes(ctx context.Context, all []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
+	known, left := map[int]reanchor.Map{}, map[int][]int{}
 	for _, stroke := range all {
 		if stroke.Version > version {
 			continue
 		}
-		e := export.Stroke{Stroke: stroke}
+		e := annotate.Stroke{Stroke: stroke}
 		if was := stroke.Version; was < version {
 			m, ok := known[was]
 			if !ok {
@@ -141,7 +141,7 @@ func (s *Server) reanchorStrokes(ctx context.Context, all []ink.Stroke, files ma
 }
 
 // unplacedStrokesNote returns a margin note that lists the versions and pages of the strokes that could not be placed.
-func unplacedStrokesNote(left map[int][]int, version int) export.Stroke {
+func unplacedStrokesNote(left map[int][]int, version int) annotate.Stroke {
 	var lines []string
 	for _, was := range slices.Sorted(maps.Keys(left)) {
 		pages := left[was]

@@ -10,15 +10,15 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/export"
+	"phonghop/server/internal/document/annotate"
 	"phonghop/server/servertest"
-	"phonghop/shared/carry"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/protocol"
 )
 
 // exportAnnotated fetches an annotated copy, which says that it is one.
-func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, strokes []export.Stroke) {
+func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, strokes []annotate.Stroke) {
 	d.t.Helper()
 	resp := d.do("GET", "/v1/meetings/"+theMeeting+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
 	defer func() { _ = resp.Body.Close() }()
@@ -40,7 +40,7 @@ func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, 
 	return resp.Header, strokes[:last]
 }
 
-func taken(all []export.Stroke) string {
+func taken(all []annotate.Stroke) string {
 	var out []string
 	for _, s := range all {
 		out = append(out, strings.TrimSpace(s.ID+" by "+s.Name+" "+s.Subject))
@@ -127,7 +127,7 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 		t.Errorf("on the first, what came later: %s", got)
 	}
 
-	var m carry.Map
+	var m reanchor.Map
 	carried := func(item, to, from string) string {
 		return "/v1/meetings/m1/items/" + item + "/documents/" + to + "/carried?from=" + from
 	}

@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/server/internal/report"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/workday"
 )
 
 // attendance sends a sitting's attendance list, as PDF or XLSX, to the meeting's secretaries and chairs. Like all

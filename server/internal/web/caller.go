@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/account"
-	"phonghop/shared/roster"
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
 )
 
 // cookieName names the session cookie. The __Host- prefix restricts it to TLS and to this host.

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/pki"
-	"phonghop/shared/workday"
+	"phonghop/server/internal/auth/pki"
+	"phonghop/shared/domain/workday"
 )
 
 // CertificateStore holds the institution's TLS certificate, which browsers trust without installing anything.

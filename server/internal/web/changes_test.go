@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 func newEditor(d *device, paper string) *editor {

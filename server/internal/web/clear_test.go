@@ -11,7 +11,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -155,7 +155,7 @@ func TestPlainHTTPPagesShowWarning(t *testing.T) {
 			t.Errorf("%s: %s", path, page)
 		}
 	}
-	secure := &noScriptBrowser{t, r.URL, &http.Client{Transport: &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}}}
+	secure := &noScriptBrowser{t, r.URL, &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}}}
 	if _, page := secure.open("/join"); strings.Contains(page, "Kết nối không mã hóa") {
 		t.Errorf("the encrypted one: %s", page)
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -30,7 +30,7 @@ type device struct {
 
 func signedIn(t testing.TB, r *servertest.Room, person string) *device {
 	t.Helper()
-	tr := &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}
+	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
 	d := &device{t: t, room: r, http: &http.Client{Transport: tr, Timeout: 20 * time.Second}}
 	if person == "" {
@@ -180,7 +180,7 @@ func (d *device) dial() *socket {
 }
 
 func (d *device) tryDial(query string) (*socket, error) {
-	dialer := websocket.Dialer{TLSClientConfig: pin.ClientConfig(pin.New(d.room.Fingerprint)), HandshakeTimeout: 10 * time.Second}
+	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(d.room.Fingerprint)), HandshakeTimeout: 10 * time.Second}
 	header := http.Header{}
 	if d.token != "" && query == "" {
 		header.Set("Authorization", "Bearer "+d.token)

@@ -13,8 +13,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
 )
 
 // countingConn counts what comes in over a line.
@@ -33,7 +33,7 @@ func (c countingConn) Read(p []byte) (int, error) {
 func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 	long := []byte(`{"type":"stream","people":[` + strings.Repeat(`{"name":"Nguyễn Văn An","position":"Phó Giám đốc Sở"},`, 500) + `0]}`)
 	short := []byte(`{"type":"event"}`)
-	shared := []*room.Frame{room.NewFrame(long, Prepare(long)), room.NewFrame(short, Prepare(short)), room.NewFrame(long, nil)}
+	shared := []*engine.Frame{engine.NewFrame(long, Prepare(long)), engine.NewFrame(short, Prepare(short)), engine.NewFrame(long, nil)}
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ws, err := upgrade(w, r)
 		if err != nil {

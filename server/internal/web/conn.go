@@ -9,7 +9,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -27,7 +27,7 @@ const (
 const maxProgramRunes = 80
 
 // conn is one WebSocket connection. Frames wait in its queue until a goroutine of the sender pool writes them. It
-// implements room.Subscriber.
+// implements engine.Subscriber.
 type conn struct {
 	ws        *websocket.Conn
 	netConn   *coalescingConn // the underlying connection
@@ -49,7 +49,7 @@ type conn struct {
 	queuedBytes atomic.Int64 // size of the queued frames that are not shared with other connections
 
 	mu        sync.Mutex
-	queue     fifo[*room.Frame]
+	queue     fifo[*engine.Frame]
 	pingDue   bool
 	scheduled bool // a sender has been scheduled
 	writing   bool // a sender is writing; there is only one at a time
@@ -84,18 +84,18 @@ func (c *conn) recordClientInfo(to *deviceRecord, program string) {
 	}
 }
 
-// Person implements room.Subscriber.
+// Person implements engine.Subscriber.
 func (c *conn) Person() string { return c.person }
 
-// Revision implements room.Subscriber.
+// Revision implements engine.Subscriber.
 func (c *conn) Revision() int { return c.revision }
 
-// Deliver implements room.Subscriber. If the queue is full or the person's quota is exceeded, it closes the
+// Deliver implements engine.Subscriber. If the queue is full or the person's quota is exceeded, it closes the
 // connection; the client then reconnects and resumes. A frame of any size is accepted into an empty queue.
-func (c *conn) Deliver(f *room.Frame) { c.deliver(f, false) }
+func (c *conn) Deliver(f *engine.Frame) { c.deliver(f, false) }
 
 // deliver queues a frame. An urgent frame moves the connection ahead of those waiting for broadcasts.
-func (c *conn) deliver(f *room.Frame, urgent bool) {
+func (c *conn) deliver(f *engine.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closeCode != 0 {
@@ -120,7 +120,7 @@ func (c *conn) scheduleWrite(urgent bool) {
 }
 
 // releaseQuota returns a frame's bytes to the person's quota.
-func (c *conn) releaseQuota(f *room.Frame) { c.chargeQuota(-f.Weight()) }
+func (c *conn) releaseQuota(f *engine.Frame) { c.chargeQuota(-f.Weight()) }
 
 // chargeQuota adds n to the person's queued bytes and returns the total. It returns 0 if n is 0, as for a shared
 // frame.
@@ -132,14 +132,14 @@ func (c *conn) chargeQuota(n int64) int64 {
 	return c.quota.queuedBytes.Add(n)
 }
 
-// Send implements notebook.Subscriber. It sends an urgent message to this connection only.
+// Send implements privatenotes.Subscriber. It sends an urgent message to this connection only.
 func (c *conn) Send(m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {
 		c.closeWith(websocket.CloseInternalServerErr) // cannot happen: all bodies are valid JSON
 		return
 	}
-	c.deliver(room.NewFrame(data, nil), true)
+	c.deliver(engine.NewFrame(data, nil), true)
 }
 
 // closeWith starts closing the connection. The first code wins.
@@ -225,11 +225,11 @@ func (c *conn) beginWrite() bool {
 }
 
 // pingFrame is a sentinel that stands for a ping.
-var pingFrame = new(room.Frame)
+var pingFrame = new(engine.Frame)
 
 // nextFrame returns the next frame to write, pings first, and whether another is ready to follow. After it returns nil
 // without ended, the next Deliver schedules a new sender.
-func (c *conn) nextFrame() (f *room.Frame, more, ended bool) {
+func (c *conn) nextFrame() (f *engine.Frame, more, ended bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
@@ -246,7 +246,7 @@ func (c *conn) nextFrame() (f *room.Frame, more, ended bool) {
 	return f, c.queue.len() > 0 && c.queue.all[0].Ready(), false
 }
 
-func (c *conn) send(f *room.Frame) error {
+func (c *conn) send(f *engine.Frame) error {
 	data, prepared := f.Content() // may block while encoding
 	if c.ctx.Err() != nil {
 		c.netConn.setCloseDeadline() // renew the deadline: a timed-out write would also lose the close frame
@@ -274,7 +274,7 @@ func (c *conn) sendClose() {
 	}
 }
 
-// Prepare encodes a WebSocket frame once for all connections. Use it as room.Options.Prepare.
+// Prepare encodes a WebSocket frame once for all connections. Use it as engine.Options.Prepare.
 func Prepare(data []byte) any {
 	p, err := websocket.NewPreparedMessage(websocket.TextMessage, data)
 	if err != nil {

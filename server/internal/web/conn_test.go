@@ -15,10 +15,10 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // pipeConn is a socket of a hub over a line that holds nothing: a write waits until the peer reads.
@@ -102,7 +102,7 @@ func (c *conn) over() bool {
 // deliverRange delivers numbered messages.
 func (p pipeConn) deliverRange(from, to int) {
 	for i := from; i < to; i++ {
-		p.Deliver(room.NewFrame([]byte(strconv.Itoa(i)), nil))
+		p.Deliver(engine.NewFrame([]byte(strconv.Itoa(i)), nil))
 	}
 }
 
@@ -150,7 +150,7 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 		p.writing = true // a sender has the message, and waits for its content
 		p.closeWith(protocol.CloseRestart)
 		time.Sleep(2 * closeTimeout)
-		go func() { _ = p.send(room.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
+		go func() { _ = p.send(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
 		p.expectRange(t, 0, 1)
 		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseRestart) {
 			t.Error(err)
@@ -200,8 +200,8 @@ func TestLongMessagesKeepOrder(t *testing.T) {
 		synctest.Wait()
 		long := bytes.Repeat([]byte("họp "), maxCoalescedBytes)
 		p.deliverRange(1, 5)
-		p.Deliver(room.NewFrame(long, nil))
-		p.Deliver(room.NewFrame(long, Prepare(long)))
+		p.Deliver(engine.NewFrame(long, nil))
+		p.Deliver(engine.NewFrame(long, Prepare(long)))
 		p.deliverRange(5, 9)
 		p.expectRange(t, 0, 5)
 		for range 2 {
@@ -233,7 +233,7 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 func TestQueuedBytesAreBounded(t *testing.T) {
 	h := newHub(100)
 	data := make([]byte, protocol.MaxServerMessage)
-	large := room.NewFrame(data, nil)
+	large := engine.NewFrame(data, nil)
 	fill := func(c *conn, most int) (taken int) {
 		for ; taken < most && !c.ended(); taken++ {
 			c.Deliver(large)
@@ -256,7 +256,7 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 		t.Errorf("somebody else has no room after %d messages", n)
 	}
 	for range protocol.MaxQueuedMessages - fits {
-		one.Deliver(room.NewFrame(data, "of all")) // is there once for everybody
+		one.Deliver(engine.NewFrame(data, "of all")) // is there once for everybody
 	}
 	if one.ended() {
 		t.Error("ended by messages that are there for all")

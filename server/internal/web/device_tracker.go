@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/server/internal/drawer"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/protocol"
 )
 
@@ -31,7 +31,7 @@ type deviceRecord struct {
 
 // deviceTracker tracks devices by session ID. The data is diagnostic only and may be lost.
 type deviceTracker struct {
-	store drawer.Store
+	store kvstore.Store
 	now   func() time.Time
 
 	fileMu sync.Mutex // held while the file is read or written
@@ -43,7 +43,7 @@ type deviceTracker struct {
 	dirty     bool
 }
 
-func newDeviceTracker(d drawer.Store, now func() time.Time) *deviceTracker {
+func newDeviceTracker(d kvstore.Store, now func() time.Time) *deviceTracker {
 	return &deviceTracker{store: d, now: now, bySession: map[string]deviceRecord{}, savedAt: now()}
 }
 
@@ -127,7 +127,7 @@ func (h *deviceTracker) save(ctx context.Context, last bool) error {
 	if err != nil {
 		return err
 	}
-	return h.store.Put(ctx, drawer.File{Name: deviceFile, At: now.UTC().Truncate(time.Second), Data: data})
+	return h.store.Put(ctx, kvstore.File{Name: deviceFile, At: now.UTC().Truncate(time.Second), Data: data})
 }
 
 // userAgentSystems maps User-Agent substrings to operating systems. The first match wins.

@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"phonghop/server/internal/drawer"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/protocol"
 )
 
@@ -63,11 +63,11 @@ func TestAutoRenewedCertificateWarning(t *testing.T) {
 }
 
 // hangingStore is a store whose database has gone away.
-type hangingStore struct{ drawer.Store }
+type hangingStore struct{ kvstore.Store }
 
-func (hangingStore) Open(ctx context.Context, _ string) (drawer.File, bool, error) {
+func (hangingStore) Open(ctx context.Context, _ string) (kvstore.File, bool, error) {
 	<-ctx.Done()
-	return drawer.File{}, false, ctx.Err()
+	return kvstore.File{}, false, ctx.Err()
 }
 
 func TestDeviceSaveTimesOut(t *testing.T) {
@@ -84,7 +84,7 @@ func TestDeviceSaveTimesOut(t *testing.T) {
 
 // What is remembered of devices is bounded, is written seldom, and outlives the server.
 func TestDevicesAreRemembered(t *testing.T) {
-	store := drawer.NewMemoryStore()
+	store := kvstore.NewMemoryStore()
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 	clock := func() time.Time { return now }
 	h := newDeviceTracker(store, clock)

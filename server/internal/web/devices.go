@@ -4,9 +4,9 @@ import (
 	"errors"
 	"net/http"
 
-	"phonghop/server/internal/account"
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // devices lists a person's sessions for administrators.

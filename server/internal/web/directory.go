@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"slices"
 
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"phonghop/server/internal/official"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -55,7 +55,7 @@ func (a requestedDoc) isVisible(id string, who caller) bool {
 
 // reanchored moves each edit to the passage that now has its source text. Passage IDs are positional, so inserting a
 // paragraph changes them.
-func (c passageEdits) reanchored(now []official.Passage) passageEdits {
+func (c passageEdits) reanchored(now []decree30.Passage) passageEdits {
 	says := map[string]string{}
 	for _, p := range now {
 		says[p.ID] = p.Text
@@ -88,7 +88,7 @@ func (c passageEdits) reanchored(now []official.Passage) passageEdits {
 func sectionOf(id string) string { return id[:strings.LastIndexByte(id, '/')+1] }
 
 // current returns the edits whose source text is unchanged.
-func (c passageEdits) current(now []official.Passage) passageEdits {
+func (c passageEdits) current(now []decree30.Passage) passageEdits {
 	out := maps.Clone(c)
 	for _, p := range now {
 		if x, changed := out[p.ID]; changed && x.Source != p.Text {

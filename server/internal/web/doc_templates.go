@@ -5,15 +5,15 @@ import (
 	"net/http"
 	"strings"
 
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/official"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
 )
 
 // templateKeyPrefix plus the document kind is the key of a custom DOCX template.
-const templateKeyPrefix = drawer.TemplatePrefix
+const templateKeyPrefix = kvstore.TemplatePrefix
 
 // listTemplates lists the document kinds that have a custom template.
 func (s *Server) listTemplates(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
@@ -57,10 +57,10 @@ func (s *Server) saveTemplate(w http.ResponseWriter, r *http.Request, who caller
 	if err != nil {
 		return 0, nil, err
 	}
-	if official.ValidateTemplate(data) != nil {
+	if decree30.ValidateTemplate(data) != nil {
 		return 0, nil, invalid("form")
 	}
-	return http.StatusNoContent, nil, s.KV.Put(r.Context(), drawer.File{Name: name, Title: title, By: who.id(), At: s.Now(), Data: data})
+	return http.StatusNoContent, nil, s.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: who.id(), At: s.Now(), Data: data})
 }
 
 // deleteTemplate removes a custom template, leaving only the standard layout.

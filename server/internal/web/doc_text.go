@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/official"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
 )
 
@@ -41,7 +41,7 @@ func (c passageEdits) texts() map[string]string {
 
 // editsKey returns the storage key of a document's edits.
 func editsKey(of, paper string, item meeting.ItemID) string {
-	return drawer.PassagePrefix + of + "/" + paper + "/" + string(item)
+	return kvstore.PassagePrefix + of + "/" + paper + "/" + string(item)
 }
 
 func (s *Server) loadEdits(r *http.Request, paper string, item meeting.ItemID) (passageEdits, error) {
@@ -72,7 +72,7 @@ func (s *Server) docText(_ http.ResponseWriter, r *http.Request, who caller) (in
 func (s *Server) docTextOf(a requestedDoc, all passageEdits, who caller) protocol.ReportText {
 	out := protocol.ReportText{Passages: []protocol.Passage{}, MayChange: a.canEdit(who)}
 	people, left := s.Registry.Roster().State().People, maps.Clone(all)
-	take := func(id string, as official.PassageKind, source string) {
+	take := func(id string, as decree30.PassageKind, source string) {
 		p := protocol.Passage{ID: id, Style: string(as), Text: source, CanAppend: as.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
 		if c, changed := left[id]; changed {
 			p.Text, p.Source, p.SourceChanged, p.At, p.By = c.Text, source, c.Source != source, c.At, people[roster.PersonID(c.By)].Name
@@ -84,7 +84,7 @@ func (s *Server) docTextOf(a requestedDoc, all passageEdits, who caller) protoco
 	for _, x := range a.Passages() {
 		take(x.ID, x.Kind, x.Text)
 		if added := protocol.AppendedPassageID(x.ID); left[added].Text != "" {
-			take(added, official.KindText, "")
+			take(added, decree30.KindText, "")
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(left)) {
@@ -139,7 +139,7 @@ func (s *Server) editDocText(w http.ResponseWriter, r *http.Request, who caller)
 		if len(kept) > protocol.MaxPassages || len(data) > protocol.MaxEditedSize {
 			return 0, nil, newProblem(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
-		err = s.KV.Put(r.Context(), drawer.File{Name: editsKey(r.PathValue("meeting"), a.name, a.item), By: who.id(), At: s.Now(), Data: data})
+		err = s.KV.Put(r.Context(), kvstore.File{Name: editsKey(r.PathValue("meeting"), a.name, a.item), By: who.id(), At: s.Now(), Data: data})
 		if err != nil {
 			return 0, nil, err
 		}
@@ -169,7 +169,7 @@ func (s *Server) applyEdit(a requestedDoc, all passageEdits, who caller, c proto
 		return all, nil // already applied
 	case c.ETag != p.ETag:
 		return nil, newProblem(http.StatusConflict, string(meeting.Changed), "passage")
-	case p.Style == string(official.KindTable) && !c.Undo && body != "":
+	case p.Style == string(decree30.KindTable) && !c.Undo && body != "":
 		return nil, invalid("id") // a table can only be omitted
 	case c.Undo || body == source:
 		delete(next, c.ID)
@@ -189,5 +189,5 @@ func findPassage(all []protocol.Passage, id string) (protocol.Passage, bool) {
 	if !added || at < 0 || !all[at].CanAppend {
 		return protocol.Passage{}, false
 	}
-	return protocol.Passage{ID: id, Style: string(official.KindText)}, true
+	return protocol.Passage{ID: id, Style: string(decree30.KindText)}, true
 }

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // upload streams an uploaded file to storage, buffering only a few kilobytes. A slow client is not cut off while it

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // The people of the examples in SPEC.md.

@@ -13,9 +13,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/sqlite"
+	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 

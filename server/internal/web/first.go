@@ -7,9 +7,9 @@ import (
 	"strings"
 	"sync"
 
-	"phonghop/server/internal/backup/sheet"
+	"phonghop/server/internal/ops/backup/sheet"
 	"phonghop/shared/discovery"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 // Setup is the first-run page, on which the installer names the room and its first secretary. It serves only the local

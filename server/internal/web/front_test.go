@@ -11,7 +11,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/pin"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -76,7 +76,7 @@ func TestOtherSitesChangeNothing(t *testing.T) {
 func TestOtherSitesOpenNoSocket(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Delegate)
-	dialer := websocket.Dialer{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}
+	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	for name, with := range map[string]func() (query string, header http.Header){
 		"cookie": func() (string, http.Header) { return "", http.Header{"Cookie": {"__Host-phonghop=" + d.token}} },
 		"ticket": func() (string, http.Header) {

@@ -7,16 +7,16 @@ import (
 	"net/http"
 	"strings"
 
-	"phonghop/server/internal/official"
-	"phonghop/server/internal/report"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // meetingDocKinds lists the generated documents of a meeting, with their file names.
 var meetingDocKinds = map[string]struct {
 	file  string
-	write func(report.MeetingData) (official.Document, error)
+	write func(report.MeetingData) (decree30.Document, error)
 }{
 	protocol.ReportMinutes:     {"Biên bản", report.MeetingData.Minutes},
 	protocol.ReportConclusions: {"Thông báo kết luận", report.MeetingData.ConclusionNotice},
@@ -36,7 +36,7 @@ func (s *Server) meetingForDocs(r *http.Request, who caller) (meeting.State, err
 
 // requestedDoc is a generated document before manual edits, with the parameters it was requested with.
 type requestedDoc struct {
-	official.Document
+	decree30.Document
 	state      meeting.State
 	name, file string // document kind and file name
 	item       meeting.ItemID
@@ -89,7 +89,7 @@ func (s *Server) meetingDoc(w http.ResponseWriter, r *http.Request, who caller) 
 	paper := as.WithEdits(edits.texts())
 	write, mime := paper.PDF, "application/pdf"
 	if form == "docx" {
-		write, mime = paper.DOCX, official.ContentType
+		write, mime = paper.DOCX, decree30.ContentType
 	}
 	if r.URL.Query().Has("own") {
 		own, ok, err := s.KV.Open(r.Context(), templateKeyPrefix+name)
@@ -99,7 +99,7 @@ func (s *Server) meetingDoc(w http.ResponseWriter, r *http.Request, who caller) 
 		if !ok || form != "docx" {
 			return 0, nil, errNotFound
 		}
-		write = func(w io.Writer) error { return official.Fill(w, own.Data, paper.Fields()) }
+		write = func(w io.Writer) error { return decree30.Fill(w, own.Data, paper.Fields()) }
 	}
 	done, err := s.acquireDocSlot(r)
 	if err != nil {
@@ -107,7 +107,7 @@ func (s *Server) meetingDoc(w http.ResponseWriter, r *http.Request, who caller) 
 	}
 	defer done()
 	var out bytes.Buffer
-	if err := write(&out); errors.Is(err, official.ErrTemplate) {
+	if err := write(&out); errors.Is(err, decree30.ErrTemplate) {
 		return 0, nil, invalid("form") // the template has no field of this document
 	} else if err != nil {
 		return 0, nil, err

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"net/http"
 
-	"phonghop/server/internal/account"
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // reportGuessing writes an alert to both logs and notifies the administrators' devices.

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // tryPIN signs in and returns the code of the refusal, "" for none.

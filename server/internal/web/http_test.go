@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 func TestOpenRoutes(t *testing.T) {
@@ -184,7 +184,7 @@ func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	desk, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.MeetingStream("m1")})
 	s.until(protocol.TypeStream)
-	r.AccountStore().FailNext(room.ErrFull)
+	r.AccountStore().FailNext(engine.ErrFull)
 	desk.refused("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
 	if code := s.closed(); code != protocol.CloseSignIn {
 		t.Errorf("the socket was closed with %d", code)

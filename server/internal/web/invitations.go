@@ -6,14 +6,14 @@ import (
 	"slices"
 
 	"phonghop/assets/lists"
-	"phonghop/server/internal/invite"
-	"phonghop/server/internal/outbox"
-	"phonghop/server/internal/report"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/notify/invite"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
-	"phonghop/shared/workday"
 )
 
 // contacts returns everyone's contact details to administrators.
@@ -60,7 +60,7 @@ func (s *Server) reportSession(state meeting.State) report.MeetingData {
 type invitationState struct {
 	invite.Invitation
 	people   []invite.Status
-	emails   []outbox.Delivery
+	emails   []mailqueue.Delivery
 	contacts map[roster.PersonID]roster.Contact
 }
 
@@ -116,7 +116,7 @@ func (s *Server) invitationStatus(c invitationState) protocol.Invitations {
 		if p.Last.State != "" {
 			line.Outdated = p.LastRevision.Sequence != c.Revision.Sequence && !p.LastRevision.Cancelled
 		}
-		if p.Last.State == outbox.Sent && p.LastRevision.Cancelled {
+		if p.Last.State == mailqueue.Sent && p.LastRevision.Cancelled {
 			line.State = protocol.EmailWithdrawn
 		}
 		out.People = append(out.People, line)
@@ -146,7 +146,7 @@ func (s *Server) sendInvitations(w http.ResponseWriter, r *http.Request, who cal
 		return 0, nil, newProblem(http.StatusConflict, string(meeting.BadState), string(phase))
 	case !text.ValidID(body.ID):
 		return 0, nil, invalid("id")
-	case slices.ContainsFunc(c.emails, func(l outbox.Delivery) bool { return l.Mailing == body.ID }):
+	case slices.ContainsFunc(c.emails, func(l mailqueue.Delivery) bool { return l.Mailing == body.ID }):
 		return http.StatusOK, s.invitationStatus(c), nil // a retry of the same request
 	}
 	if body.Withdraw {

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/outbox/smtptest"
+	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // setUpInvitations is a secretary with a published meeting, and people with and without addresses.

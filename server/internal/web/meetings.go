@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/server/internal/room"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -54,8 +54,8 @@ func (s *Server) command(w http.ResponseWriter, r *http.Request, who caller) (in
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), commandTimeout)
 	defer cancel()
-	res, err := s.submit(ctx, r.PathValue("meeting"), room.Command{
-		Key:     room.CommandKey{Person: who.id(), Client: body.Client, Command: body.Command},
+	res, err := s.submit(ctx, r.PathValue("meeting"), engine.Command{
+		Key:     engine.CommandKey{Person: who.id(), Client: body.Client, Command: body.Command},
 		Actor:   meeting.Actor{Person: who.person.ID},
 		Payload: cmd,
 	})
@@ -66,11 +66,11 @@ func (s *Server) command(w http.ResponseWriter, r *http.Request, who caller) (in
 }
 
 // submit executes a command and waits until it is durable. A refusal is returned as an error.
-func (s *Server) submit(ctx context.Context, id string, c room.Command) (room.Result, error) {
-	answered := make(chan room.Result, 1)
-	c.OnResult = func(res room.Result) { answered <- res }
+func (s *Server) submit(ctx context.Context, id string, c engine.Command) (engine.Result, error) {
+	answered := make(chan engine.Result, 1)
+	c.OnResult = func(res engine.Result) { answered <- res }
 	if err := s.Registry.Submit(ctx, id, c); err != nil {
-		return room.Result{}, err
+		return engine.Result{}, err
 	}
 	select {
 	case res := <-answered:
@@ -79,6 +79,6 @@ func (s *Server) submit(ctx context.Context, id string, c room.Command) (room.Re
 		}
 		return res, nil
 	case <-ctx.Done():
-		return room.Result{}, ctx.Err()
+		return engine.Result{}, ctx.Err()
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"net/http"
 	"slices"
 
-	"phonghop/server/internal/report"
-	"phonghop/server/internal/room"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 
@@ -17,7 +17,7 @@ import (
 var errNotOpened = newProblem(http.StatusConflict, string(meeting.BadState), string(meeting.Prepared))
 
 // loadOpinionPoll returns the data for the documents of a written opinion poll.
-func (s *Server) loadOpinionPoll(r *http.Request, who caller) (room.VoteReport, error) {
+func (s *Server) loadOpinionPoll(r *http.Request, who caller) (engine.VoteReport, error) {
 	sheet, ok, err := s.Registry.VoteReport(r.Context(), who.id(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
 		return sheet, err
@@ -32,7 +32,7 @@ func (s *Server) loadOpinionPoll(r *http.Request, who caller) (room.VoteReport, 
 	return sheet, nil
 }
 
-func (s *Server) opinionOf(sheet room.VoteReport) report.Opinion {
+func (s *Server) opinionOf(sheet engine.VoteReport) report.Opinion {
 	if sheet.Result == nil {
 		sheet.Result = &poll.Result{}
 	}

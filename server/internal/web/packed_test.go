@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 func TestPackedIsGzip(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 

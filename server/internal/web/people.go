@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/server/internal/account"
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
 )
 

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"net/http"
 
-	"phonghop/server/internal/report"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // pinHandouts generates a PDF with one handout per person for PINs that an administrator has just set. Nothing is

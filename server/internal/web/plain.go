@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/workday"
 )
 
 // No-script reader for browsers that cannot run the client. It shows the agenda and document pages using only links

@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -31,7 +31,7 @@ func newNoScriptBrowser(t *testing.T, r *servertest.Room) *noScriptBrowser {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tr := &http.Transport{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}
+	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
 	return &noScriptBrowser{t, r.URL, &http.Client{Transport: tr, Jar: jar}}
 }

@@ -15,7 +15,7 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
 )
 
 // values are a profile's keys with what stands behind each, those of what it

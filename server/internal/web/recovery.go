@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"net/http"
 
-	"phonghop/server/internal/backup/sheet"
+	"phonghop/server/internal/ops/backup/sheet"
 )
 
 // Recovery gives access to the key that decrypts the backups, for as long as the

@@ -9,12 +9,12 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/server/internal/account"
+	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/room"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // problem is an error that is sent to the client, with its HTTP status.
@@ -114,7 +114,7 @@ func (s *Server) problemOf(r *http.Request, err error) problem {
 			what = "" // the detail contains local paths
 		}
 		return *newProblem(statusOf(string(ofFile.Code)), string(ofFile.Code), what)
-	case errors.Is(err, room.ErrFull):
+	case errors.Is(err, engine.ErrFull):
 		return *newProblem(http.StatusInsufficientStorage, protocol.CodeStorageFull, "")
 	case errors.As(err, &tooLarge):
 		return *newProblem(http.StatusRequestEntityTooLarge, protocol.CodeTooLarge, fmt.Sprintf("more than %d bytes", tooLarge.Limit))

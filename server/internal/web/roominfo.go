@@ -12,8 +12,8 @@ import (
 	"strings"
 	"sync"
 
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // compressedSuffix is the common end of a frequently requested response, compressed once. The part that varies comes

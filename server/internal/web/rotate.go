@@ -7,8 +7,8 @@ import (
 	"os"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/export"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/document/annotate"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -33,7 +33,7 @@ func (s *Server) rotatePages(w http.ResponseWriter, r *http.Request, who caller)
 	err = s.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
 		return s.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
 	}, func(ctx context.Context, made *os.File) error {
-		signed, err := export.IsSigned(made)
+		signed, err := annotate.IsSigned(made)
 		if err != nil {
 			return err
 		}

@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
-	"phonghop/shared/workday"
 )
 
 // setRule adds or changes a voting rule.

@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/workday"
 )
 
 func TestRulesOfTheCommittee(t *testing.T) { // [T5]

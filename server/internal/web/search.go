@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -32,7 +32,7 @@ func (s *Server) search(_ http.ResponseWriter, r *http.Request, who caller) (int
 	if err != nil {
 		return 0, nil, err
 	}
-	hashes, of := make([]string, len(all)), map[string]room.ReadableFile{}
+	hashes, of := make([]string, len(all)), map[string]engine.ReadableFile{}
 	for i, d := range all {
 		hashes[i], of[d.Hash] = d.Hash, d
 	}
@@ -73,7 +73,7 @@ func parseOffset(asked url.Values) (int, error) {
 }
 
 // unsearchedDocuments lists the documents with pages that are scanned or not yet indexed.
-func (s *Server) unsearchedDocuments(r *http.Request, all []room.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
+func (s *Server) unsearchedDocuments(r *http.Request, all []engine.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := s.Documents.Coverage(r.Context(), hashes)
 	if err != nil {
 		return nil, err

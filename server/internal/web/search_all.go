@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -26,9 +26,9 @@ func (s *Server) searchAllMeetings(_ http.ResponseWriter, r *http.Request, who c
 	out := protocol.MeetingSearchResponse{Exact: q.Exact(), Meetings: []protocol.MeetingMatch{}}
 	var in []meetingPages
 	passed := 0
-	err = s.Registry.Search(r.Context(), who.id(), wanted, func(m room.SearchableMeeting) bool {
+	err = s.Registry.Search(r.Context(), who.id(), wanted, func(m engine.SearchableMeeting) bool {
 		one := protocol.MeetingMatch{Meeting: m.Summary, Hits: m.FindText(q, protocol.MaxMeetingHits)}
-		with := meetingPages{SearchableMeeting: m, of: map[string]room.ReadableFile{}}
+		with := meetingPages{SearchableMeeting: m, of: map[string]engine.ReadableFile{}}
 		for _, d := range m.Documents() {
 			if n := pages[d.Hash]; n > 0 {
 				one.Pages += n
@@ -59,7 +59,7 @@ func (s *Server) searchAllMeetings(_ http.ResponseWriter, r *http.Request, who c
 }
 
 // parseSearchQuery parses the phrase, filter and offset of a search.
-func parseSearchQuery(asked url.Values) (q text.Query, w room.MeetingFilter, from int, err error) {
+func parseSearchQuery(asked url.Values) (q text.Query, w engine.MeetingFilter, from int, err error) {
 	w.Kind = asked.Get("kind")
 	some := w.Kind != ""
 	for name, phrase := range map[string]*text.Query{"q": &q, "unit": &w.Unit} {
@@ -88,9 +88,9 @@ func parseSearchQuery(asked url.Values) (q text.Query, w room.MeetingFilter, fro
 
 // meetingPages holds the documents of a meeting that contain the phrase.
 type meetingPages struct {
-	room.SearchableMeeting
+	engine.SearchableMeeting
 	hashes []string
-	of     map[string]room.ReadableFile
+	of     map[string]engine.ReadableFile
 }
 
 // addPageHits adds the first matching pages to a meeting's results.

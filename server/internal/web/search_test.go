@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 

@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"net/url"
 
-	"phonghop/server/internal/report"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
-	"phonghop/shared/workday"
 )
 
 // Query parameters of a join link that checks a participant in to a meeting [J5].

@@ -9,13 +9,13 @@ import (
 	"strconv"
 	"time"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/report"
-	"phonghop/server/internal/signin"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 	"phonghop/shared/text"
-	"phonghop/shared/workday"
 )
 
 // Lines of the sign-in log in one JSON page, and in one CSV export.
@@ -114,8 +114,8 @@ func (s *Server) signIns(w http.ResponseWriter, r *http.Request, who caller) (in
 }
 
 // signInQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
-func signInQuery(asked url.Values) (q signin.Query, err error) {
-	q = signin.Query{Person: asked.Get("person"), Refused: asked.Get("refused") == "1", Limit: signInsPageSize}
+func signInQuery(asked url.Values) (q audit.Query, err error) {
+	q = audit.Query{Person: asked.Get("person"), Refused: asked.Get("refused") == "1", Limit: signInsPageSize}
 	if before := asked.Get("before"); before != "" {
 		if q.Before, err = strconv.ParseInt(before, 10, 64); err != nil || q.Before <= 0 {
 			return q, invalid("before")

@@ -12,9 +12,9 @@ import (
 	"golang.org/x/time/rate"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/notebook"
-	"phonghop/server/internal/room"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -159,7 +159,7 @@ func closeCode(err error) int {
 	switch {
 	case errors.As(err, &code):
 		return int(code)
-	case errors.Is(err, room.ErrClosed):
+	case errors.Is(err, engine.ErrClosed):
 		return protocol.CloseRestart
 	}
 	return websocket.CloseGoingAway
@@ -306,11 +306,11 @@ func (d *socketSession) command(ctx context.Context, m protocol.Message) error {
 	if name.Private {
 		return d.noteCommand(ctx, m, name.Meeting, cmd, refuse)
 	}
-	err = d.server.Registry.Submit(ctx, name.Meeting, room.Command{
-		Key:     room.CommandKey{Person: d.conn.person, Client: d.client, Command: m.Command},
+	err = d.server.Registry.Submit(ctx, name.Meeting, engine.Command{
+		Key:     engine.CommandKey{Person: d.conn.person, Client: d.client, Command: m.Command},
 		Actor:   meeting.Actor{Person: meeting.PersonID(d.conn.person)},
 		Payload: cmd, After: m.After,
-		OnResult: func(res room.Result) {
+		OnResult: func(res engine.Result) {
 			if res.Code != "" {
 				refuse(res.Code, res.What)
 				return
@@ -318,7 +318,7 @@ func (d *socketSession) command(ctx context.Context, m protocol.Message) error {
 			d.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: res.Positions})
 		},
 	})
-	if err == nil || errors.Is(err, room.ErrClosed) || ctx.Err() != nil {
+	if err == nil || errors.Is(err, engine.ErrClosed) || ctx.Err() != nil {
 		return err
 	}
 	d.server.Log.Error("cannot submit command", "err", err)
@@ -328,8 +328,8 @@ func (d *socketSession) command(ctx context.Context, m protocol.Message) error {
 
 // noteCommand executes a command on the user's private notes.
 func (d *socketSession) noteCommand(ctx context.Context, m protocol.Message, id string, cmd meeting.Command, refuse func(code, what string)) error {
-	positions, err := d.server.Notes.Submit(ctx, notebook.Command{
-		BookID: notebook.BookID{Person: d.conn.person, Meeting: id}, Client: d.client, Command: m.Command, Payload: cmd, After: m.After,
+	positions, err := d.server.Notes.Submit(ctx, privatenotes.Command{
+		BookID: privatenotes.BookID{Person: d.conn.person, Meeting: id}, Client: d.client, Command: m.Command, Payload: cmd, After: m.After,
 	})
 	var refused *meeting.Refusal
 	switch {
@@ -337,11 +337,11 @@ func (d *socketSession) noteCommand(ctx context.Context, m protocol.Message, id 
 		d.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: positions})
 	case errors.As(err, &refused):
 		refuse(string(refused.Code), refused.What)
-	case errors.Is(err, room.ErrFull):
+	case errors.Is(err, engine.ErrFull):
 		refuse(protocol.CodeStorageFull, "")
-	case errors.Is(err, notebook.ErrOutOfOrder):
+	case errors.Is(err, privatenotes.ErrOutOfOrder):
 		refuse(protocol.CodeUnavailable, "after")
-	case errors.Is(err, room.ErrClosed), ctx.Err() != nil:
+	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
 		return err
 	default:
 		d.server.Log.Error("cannot save private note", "err", err)

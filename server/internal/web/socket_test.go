@@ -12,10 +12,10 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
-	"phonghop/shared/pin"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
 )
 
@@ -198,7 +198,7 @@ func TestSocketTickets(t *testing.T) { // [M2]
 	for _, used := range []string{ticket.Ticket, "nonsense"} {
 		d.refused("GET", "/v1/socket?ticket="+used, nil, http.StatusServiceUnavailable, protocol.CodeUnavailable)
 	}
-	dialer := websocket.Dialer{TLSClientConfig: pin.ClientConfig(pin.New(r.Fingerprint))}
+	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	_, resp, err := dialer.Dial("wss"+r.URL[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + d.token}, "Origin": {"https://evil.example"}})
 	if err == nil || resp == nil || resp.StatusCode != http.StatusForbidden {
 		t.Errorf("a foreign page opened a socket: %v", err)
@@ -228,7 +228,7 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
 	s.until(protocol.TypeStream)
 	c := chair.connect()
-	for want, failure := range map[string]error{protocol.CodeStorageFull: room.ErrFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
+	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
 		r.Log().FailNext(failure)
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
 		if m := c.until(protocol.TypeRefused); m.Code != want {

@@ -4,17 +4,17 @@ import (
 	"bytes"
 	"net/http"
 
-	"phonghop/server/internal/official"
-	"phonghop/server/internal/report"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // parseTaskQuery reads the task query from the URL.
-func parseTaskQuery(r *http.Request) room.TaskQuery {
+func parseTaskQuery(r *http.Request) engine.TaskQuery {
 	q := r.URL.Query()
-	return room.TaskQuery{Meeting: q.Get("meeting"), IncludeFinished: q.Has("over"), Review: q.Has("review"), Kind: q.Get("kind")}
+	return engine.TaskQuery{Meeting: q.Get("meeting"), IncludeFinished: q.Has("over"), Review: q.Has("review"), Kind: q.Get("kind")}
 }
 
 // taskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
@@ -32,7 +32,7 @@ func (s *Server) taskList(w http.ResponseWriter, r *http.Request, who caller) (i
 	case "pdf":
 		write, mime = list.Document().PDF, "application/pdf"
 	case "docx":
-		write, mime = list.Document().DOCX, official.ContentType
+		write, mime = list.Document().DOCX, decree30.ContentType
 	default:
 		return 0, nil, invalid("form")
 	}

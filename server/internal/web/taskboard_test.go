@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // Secretaries look through what came out of their meetings, but for items that they

@@ -8,12 +8,12 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/invite"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/invite"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // calendarKeyPrefix plus a person ID is the storage key of that person's calendar secret.
@@ -66,7 +66,7 @@ func (s *Server) newTaskCalendar(_ http.ResponseWriter, r *http.Request, who cal
 		return 0, nil, err
 	}
 	key := rand.Text()
-	err = s.KV.Put(r.Context(), drawer.File{Name: calendarKeyPrefix + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
+	err = s.KV.Put(r.Context(), kvstore.File{Name: calendarKeyPrefix + who.id(), Title: generationTag(generation), By: who.id(), At: s.Now(), Data: []byte(key)})
 	return http.StatusOK, calendarOf(who.id(), key), err
 }
 
@@ -85,7 +85,7 @@ func (s *Server) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any,
 	if _, here := state.People[who]; !here || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return 0, nil, errNotFound
 	}
-	all, err := s.Registry.Tasks().Board(r.Context(), who, room.TaskQuery{OnlyOwn: true})
+	all, err := s.Registry.Tasks().Board(r.Context(), who, engine.TaskQuery{OnlyOwn: true})
 	if err != nil {
 		return 0, nil, err
 	}

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 
-	"phonghop/server/internal/room"
-	"phonghop/shared/meeting"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // taskCommand executes a task command, which must be sent on the user's own task stream.
@@ -26,11 +26,11 @@ func (d *socketSession) taskCommand(ctx context.Context, m protocol.Message, ref
 		}
 		return nil
 	}
-	r, err := d.server.Registry.Tasks().Do(ctx, room.TaskCommand{
-		Key: room.CommandKey{Person: d.conn.person, Client: d.client, Command: m.Command}, Payload: cmd, After: m.After,
+	r, err := d.server.Registry.Tasks().Do(ctx, engine.TaskCommand{
+		Key: engine.CommandKey{Person: d.conn.person, Client: d.client, Command: m.Command}, Payload: cmd, After: m.After,
 	})
 	switch {
-	case errors.Is(err, room.ErrClosed), ctx.Err() != nil:
+	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
 		return err
 	case err != nil:
 		d.server.Log.Error("cannot submit task command", "err", err)

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // taskCommand gives a command on one's own tasks and waits for its answer.

@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/server/internal/official"
-	"phonghop/server/internal/report"
-	"phonghop/server/internal/room"
-	"phonghop/shared/meeting"
-	"phonghop/shared/workday"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 )
 
 // voteReport sends the official record of a vote, as PDF, DOCX, CSV or JSON, to those who may see its result. It is in
@@ -36,7 +36,7 @@ func (s *Server) voteReport(w http.ResponseWriter, r *http.Request, who caller) 
 	case "", "pdf":
 		form, kind, err = "pdf", "application/pdf", vote.PDF(&out)
 	case "docx":
-		kind, err = official.ContentType, vote.DOCX(&out)
+		kind, err = decree30.ContentType, vote.DOCX(&out)
 	case "csv":
 		kind, err = "text/csv; charset=utf-8", vote.CSV(&out)
 	case "json":
@@ -62,7 +62,7 @@ func sendDownload(w http.ResponseWriter, kind, name string, data []byte) {
 }
 
 // voteReportOf builds the input for a vote's record.
-func (s *Server) voteReportOf(sheet room.VoteReport) report.Vote {
+func (s *Server) voteReportOf(sheet engine.VoteReport) report.Vote {
 	named := func(id meeting.PersonID) report.Person {
 		p := sheet.People[id]
 		return report.Person{Name: p.Name, Position: p.Position}

@@ -9,11 +9,11 @@ import (
 	"net/http"
 	"strings"
 
-	"phonghop/server/internal/ballotbox"
-	"phonghop/server/internal/room"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/ballot"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -22,7 +22,7 @@ import (
 const maxConcurrentBallots = 4096
 
 // vote returns the vote in the path as the caller may see it.
-func (s *Server) vote(r *http.Request, who caller) (room.VoteView, error) {
+func (s *Server) vote(r *http.Request, who caller) (engine.VoteView, error) {
 	sight, ok, err := s.Registry.Vote(r.Context(), who.id(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err == nil && !ok {
 		err = errNotFound
@@ -31,7 +31,7 @@ func (s *Server) vote(r *http.Request, who caller) (room.VoteView, error) {
 }
 
 func voteName(r *http.Request) string {
-	return room.VoteName(r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), meeting.VoteID(r.PathValue("vote")))
+	return engine.VoteName(r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), meeting.VoteID(r.PathValue("vote")))
 }
 
 func (s *Server) voteView(_ http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
@@ -103,9 +103,9 @@ func (s *Server) recordParticipation(r *http.Request, who caller) error {
 	ctx, cancel := context.WithTimeout(r.Context(), commandTimeout)
 	defer cancel()
 	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
-	_, err := s.submit(ctx, r.PathValue("meeting"), room.Command{
+	_, err := s.submit(ctx, r.PathValue("meeting"), engine.Command{
 		// Each attempt has its own key; a repeated TakeBallot is a no-op.
-		Key:   room.CommandKey{Person: who.id(), Client: "ballot", Command: rand.Text()},
+		Key:   engine.CommandKey{Person: who.id(), Client: "ballot", Command: rand.Text()},
 		Actor: meeting.Actor{Person: who.person.ID}, Payload: cmd,
 	})
 	return err

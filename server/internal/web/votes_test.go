@@ -21,10 +21,10 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/ballot"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 const votes = "/v1/meetings/m1/items/open/votes/"

@@ -13,28 +13,28 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"phonghop/server/internal/account"
-	"phonghop/server/internal/ballotbox"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/drawer"
-	"phonghop/server/internal/export"
-	"phonghop/server/internal/notebook"
-	"phonghop/server/internal/outbox"
-	"phonghop/server/internal/room"
-	"phonghop/server/internal/signin"
+	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/protocol"
 )
 
 // Config holds a Server's dependencies. A field is required unless its comment describes a nil value or a default.
 type Config struct {
-	Registry  *room.Registry
+	Registry  *engine.Registry
 	Accounts  *account.Service
-	SignIns   *signin.Log
-	KV        drawer.Store
+	SignIns   *audit.Log
+	KV        kvstore.Store
 	Documents *document.Service
 	Ballots   *ballotbox.Service // nil disables secret votes
-	Notes     *notebook.Service
-	Mail      *outbox.Service
+	Notes     *privatenotes.Service
+	Mail      *mailqueue.Service
 	Annotator Annotator
 
 	// Directory holds the people of all rooms of a cluster. It is nil on a single server.
@@ -98,7 +98,7 @@ type Config struct {
 // Annotator writes a modified copy of a PDF, with annotations added or pages rotated. It returns a *document.Refusal
 // if the file cannot be rewritten.
 type Annotator interface {
-	Annotate(ctx context.Context, file, out string, strokes []export.Stroke) error
+	Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }

@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // agendaRow holds the display data of one agenda row.
@@ -28,17 +28,17 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 	used, planned := wholeMinutes(i.Used), wholeMinutes(i.Planned)
 	switch {
 	case used > 0 && planned > 0:
-		r.Subtitle = words.T("agenda.minutes_used", used, planned)
+		r.Subtitle = i18n.T("agenda.minutes_used", used, planned)
 	case used > 0:
-		r.Subtitle = words.T("agenda.minutes", used)
+		r.Subtitle = i18n.T("agenda.minutes", used)
 	case planned > 0:
-		r.Subtitle = words.T("agenda.minutes", planned)
+		r.Subtitle = i18n.T("agenda.minutes", planned)
 	}
 	if i.State != meeting.Waiting {
-		r.Subtitle = joinWithDot(words.T(i.StateKey), r.Subtitle)
+		r.Subtitle = joinWithDot(i18n.T(i.StateKey), r.Subtitle)
 	}
 	if i.Reason != "" {
-		r.Subtitle += "\n" + words.T("chair.reason") + ": " + i.Reason
+		r.Subtitle += "\n" + i18n.T("chair.reason") + ": " + i.Reason
 	}
 	return r
 }
@@ -63,21 +63,21 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	if !v.Exists {
 		return nil
 	}
-	head := words.T("agenda.title")
+	head := i18n.T("agenda.title")
 	if total := wholeMinutes(v.PlannedTotal); total > 0 {
-		head = joinWithDot(head, words.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
+		head = joinWithDot(head, i18n.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
 	}
 	s.currentCard = nil
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.Secondary))}
 	if len(v.Items) == 0 {
-		objects = append(objects, widget.NewText(words.T("agenda.empty"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("agenda.empty"), widget.StyleSecondary))
 	}
 	for _, i := range v.Items {
 		r := newAgendaRow(i)
 		data := widget.CardData{Badge: widget.Badge{Text: r.Number, Current: r.Current, Done: r.Done}, Title: r.Title, Subtitle: r.Subtitle,
 			Selected: r.Current, Compact: true}
 		if r.Restricted && i.Title != "" {
-			data.Chips = []*widget.Chip{widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)}
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)}
 		}
 		var card fyne.CanvasObject = widget.NewCard(data, func() { s.openItem(r.ID) })
 		if r.Sub {

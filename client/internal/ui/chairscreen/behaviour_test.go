@@ -9,12 +9,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // findAll returns the visible objects of type T on the canvas, or in its top dialog if one is open.
@@ -77,7 +77,7 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 }
 
 // withConsole runs f with a console on a test canvas, inside a synctest bubble.
-func withConsole(t *testing.T, view running.ChairView, f func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas)) {
+func withConsole(t *testing.T, view chair.ChairView, f func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
 		uitest.App(theme.Options{Mode: theme.Light})
 		r := &fakeActions{view: view}
@@ -95,82 +95,82 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 	const third = longTitle
 	for _, c := range []struct {
 		name string
-		view running.ChairView
+		view chair.ChairView
 		do   func(t *testing.T, c fyne.Canvas)
 		want string
 	}{
-		{"next", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.next_item", 3)) }, "do next i3"},
-		{"open", publishedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.open_meeting")) }, "do open "},
+		{"next", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
+		{"open", publishedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.open_meeting")) }, "do open "},
 		{"open with few", noQuorumView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("chair.open_meeting"))
-			press(t, c, words.T("attendance.open_anyway"))
+			press(t, c, i18n.T("chair.open_meeting"))
+			press(t, c, i18n.T("attendance.open_anyway"))
 		}, "do open "},
-		{"undo opening", justOpenedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.undo")) }, "undo opening"},
-		{"undo", justLeftItemView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.undo")) }, "go back"},
-		{"take the chair", deputyView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("alone.preside")) }, "pass chair to tuan"},
-		{"recall", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("presenter.bring_back")) }, "recall"},
-		{"take", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("presenter.take")) }, "give minh"},
-		{"wish", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.invite")) }, "give bao"},
-		{"decline", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.decline")) }, "decline bao"},
+		{"undo opening", justOpenedView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.undo")) }, "undo opening"},
+		{"undo", justLeftItemView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.undo")) }, "go back"},
+		{"take the chair", deputyView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
+		{"recall", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("presenter.bring_back")) }, "recall"},
+		{"take", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("presenter.take")) }, "give minh"},
+		{"wish", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.invite")) }, "give bao"},
+		{"decline", sittingView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.decline")) }, "decline bao"},
 		{"give", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("presenter.give"))
+			press(t, c, i18n.T("presenter.give"))
 			openCard(t, c, "Nguyễn Quốc Bảo")
 		}, "give bao"},
-		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("reader.next")) }, "show d1 page 5"},
-		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("reader.previous")) }, "show d1 page 3"},
-		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, words.T("chair.stop_acting")) }, "allow lan false"},
+		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("reader.next")) }, "show d1 page 5"},
+		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("reader.previous")) }, "show d1 page 3"},
+		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { press(t, c, i18n.T("chair.stop_acting")) }, "allow lan false"},
 		{"pause", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("chair.pause"))
-			openCard(t, c, words.T("chair.pause_open"))
+			press(t, c, i18n.T("chair.pause"))
+			openCard(t, c, i18n.T("chair.pause_open"))
 		}, "pause"},
 		{"pause until", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("chair.pause"))
-			openCard(t, c, words.T("chair.pause_minutes", 15, words.Clock(breakEnd(sittingView().Now, 15).Local())))
+			press(t, c, i18n.T("chair.pause"))
+			openCard(t, c, i18n.T("chair.pause_minutes", 15, i18n.Clock(breakEnd(sittingView().Now, 15).Local())))
 		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
 		{"prolong", breakView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("chair.prolong_short"))
-			openCard(t, c, words.T("chair.prolong_until", words.Clock(breakEnd(sittingView().Now, 15).Local())))
+			press(t, c, i18n.T("chair.prolong_short"))
+			openCard(t, c, i18n.T("chair.prolong_until", i18n.Clock(breakEnd(sittingView().Now, 15).Local())))
 		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
 		{"wall", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("common.more"))
-			press(t, c, words.T("chair.wall_choose"))
-			openCard(t, c, words.T("chair.wall_agenda"))
+			press(t, c, i18n.T("common.more"))
+			press(t, c, i18n.T("chair.wall_choose"))
+			openCard(t, c, i18n.T("chair.wall_agenda"))
 		}, "wall agenda"},
 		{"seats on the wall", withSeats(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("common.more"))
-			press(t, c, words.T("chair.wall_choose"))
-			openCard(t, c, words.T("chair.wall_seats"))
+			press(t, c, i18n.T("common.more"))
+			press(t, c, i18n.T("chair.wall_choose"))
+			openCard(t, c, i18n.T("chair.wall_seats"))
 		}, "wall seats"},
 		{"jump", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, third)
-			press(t, c, words.T("chair.start_item", 3))
+			press(t, c, i18n.T("chair.start_item", 3))
 		}, "start i3"},
 		{"suspend", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, sittingView().Items[1].Title)
-			press(t, c, words.T("chair.suspend_item"))
+			press(t, c, i18n.T("chair.suspend_item"))
 		}, "suspend i2"},
 		{"end item", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, sittingView().Items[1].Title)
-			press(t, c, words.T("chair.end_item", 2))
+			press(t, c, i18n.T("chair.end_item", 2))
 		}, "end i2"},
 		{"end sitting", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("common.more"))
-			press(t, c, words.T("chair.end_sitting"))
-			press(t, c, words.T("chair.end_sitting"))
+			press(t, c, i18n.T("common.more"))
+			press(t, c, i18n.T("chair.end_sitting"))
+			press(t, c, i18n.T("chair.end_sitting"))
 		}, "end sitting"},
 		{"close", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("common.more"))
-			press(t, c, words.T("chair.close_meeting"))
-			press(t, c, words.T("chair.close_meeting"))
+			press(t, c, i18n.T("common.more"))
+			press(t, c, i18n.T("chair.close_meeting"))
+			press(t, c, i18n.T("chair.close_meeting"))
 		}, "close"},
 		{"pass chair", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("common.more"))
-			press(t, c, words.T("chair.hand_over"))
+			press(t, c, i18n.T("common.more"))
+			press(t, c, i18n.T("chair.hand_over"))
 			openCard(t, c, "Trần Anh Tuấn")
-			press(t, c, words.T("chair.hand_over"))
+			press(t, c, i18n.T("chair.hand_over"))
 		}, "pass chair to tuan"},
 		{"allow", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			press(t, c, words.T("common.more"))
+			press(t, c, i18n.T("common.more"))
 			findAll[*widget.Choice](c)[0].OnSelected(1)
 		}, "allow lan true"},
 	} {
@@ -189,15 +189,15 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 func TestReasonIsKeptWhenRefused(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
-		press(t, c, words.T("chair.withdraw"))
-		press(t, c, words.T("chair.withdraw"))
+		press(t, c, i18n.T("chair.withdraw"))
+		press(t, c, i18n.T("chair.withdraw"))
 		if len(r.commands) != 0 || s.stack.Depth() != 2 {
 			t.Fatalf("withdrew without a reason: %q", r.commands)
 		}
 		r.code = "bad_state"
 		field := findAll[*widget.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
-		press(t, c, words.T("chair.withdraw"))
+		press(t, c, i18n.T("chair.withdraw"))
 		if field.Text() != "cơ quan trình xin rút" || s.stack.Depth() != 2 {
 			t.Error("what was typed is gone after a refusal")
 		}
@@ -213,14 +213,14 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 // A tap meant for the old label must not trigger the new action.
 func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, words.T("chair.next_item", 3))
+		press(t, c, i18n.T("chair.next_item", 3))
 		r.view.Next.Args, r.view.Next.Item = []string{"4"}, "i4"
 		s.Refresh()
-		test.Tap(findButton(t, c, words.T("chair.next_item", 4)))
+		test.Tap(findButton(t, c, i18n.T("chair.next_item", 4)))
 		if len(r.commands) != 1 {
 			t.Errorf("a press right after the change was taken: %q", r.commands)
 		}
-		press(t, c, words.T("chair.next_item", 4))
+		press(t, c, i18n.T("chair.next_item", 4))
 		if len(r.commands) != 2 {
 			t.Errorf("the button stayed dead: %q", r.commands)
 		}
@@ -229,15 +229,15 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 
 func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	v := sittingView()
-	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
+	v.Next = chair.Step{Kind: chair.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
 	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
-		press(t, c, words.T("chair.close_meeting"))
-		press(t, c, words.T("common.cancel"))
+		press(t, c, i18n.T("chair.close_meeting"))
+		press(t, c, i18n.T("common.cancel"))
 		if len(r.commands) != 0 {
 			t.Fatalf("asked for %q", r.commands)
 		}
-		press(t, c, words.T("chair.close_meeting"))
-		press(t, c, words.T("chair.close_meeting"))
+		press(t, c, i18n.T("chair.close_meeting"))
+		press(t, c, i18n.T("chair.close_meeting"))
 		if !slices.Equal(r.commands, []string{"do close "}) {
 			t.Errorf("asked for %q", r.commands)
 		}
@@ -247,11 +247,11 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 func TestRefusalIsShown(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
 		r.code = "conflict"
-		press(t, c, words.T("presenter.bring_back"))
+		press(t, c, i18n.T("presenter.bring_back"))
 		if n := len(findAll[*widget.Banner](c)); n != 1 {
 			t.Errorf("%d banners", n)
 		}
-		press(t, c, words.T("common.close"))
+		press(t, c, i18n.T("common.close"))
 		if n := len(findAll[*widget.Banner](c)); n != 0 {
 			t.Error("the refusal stays after it was closed")
 		}
@@ -261,8 +261,8 @@ func TestRefusalIsShown(t *testing.T) {
 // Transient banners appear and disappear while the console is open.
 func TestBannersFollowView(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		for name, now := range map[string]running.ChairView{"opened": justOpenedView(), "left": justLeftItemView()} {
-			for _, v := range []running.ChairView{now, sittingView()} {
+		for name, now := range map[string]chair.ChairView{"opened": justOpenedView(), "left": justLeftItemView()} {
+			for _, v := range []chair.ChairView{now, sittingView()} {
 				r.view = v
 				s.Refresh()
 				want := map[bool]int{true: 1}[v.CanUndoOpening || v.Undo.ID != ""]
@@ -297,7 +297,7 @@ func TestNavigationCallbacks(t *testing.T) {
 	defer s.Close()
 	w := test.NewTempWindow(t, s.Object())
 	w.Resize(fyne.NewSize(1280, 800))
-	test.Tap(findButton(t, w.Canvas(), words.T("chair.read")))
+	test.Tap(findButton(t, w.Canvas(), i18n.T("chair.read")))
 	test.Tap(findAll[*widget.IconButton](w.Canvas())[0])
 	if left != 1 || read != "i2" {
 		t.Errorf("left %d times, read %q", left, read)

@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // currentConclusion returns the conclusion of the running item.
@@ -27,9 +27,9 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 		return nil
 	}
 	item := s.view.Current
-	state := widget.NewChip(words.T("conclusion.open"), widget.ChipNotice)
+	state := widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice)
 	if !is.Approved.IsZero() {
-		state = widget.NewChip(words.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check)
+		state = widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check)
 	}
 	text := is.Text
 	if r := []rune(text); len(r) > maxConclusionPreviewRunes {
@@ -37,18 +37,18 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApprove {
-		buttons = append(buttons, widget.NewButton(words.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.handleResult(s.actions.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.actions.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
 	}
 	if s.options.OnConclusion != nil {
-		buttons = append(buttons, widget.NewButton(words.T("conclusion.read"), widget.Plain, func() { s.options.OnConclusion(item) }))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.Plain, func() { s.options.OnConclusion(item) }))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, widget.Flow(theme.Gap, widget.NewText(words.T("conclusion.title"), widget.StyleStrong.Colored(theme.Secondary)), state),
+	return widget.NewPanel(widget.Column(theme.Gap, widget.Flow(theme.Gap, widget.NewText(i18n.T("conclusion.title"), widget.StyleStrong.Colored(theme.Secondary)), state),
 		widget.NewText(text, widget.StyleBody), widget.Flow(theme.Gap, buttons...)))
 }

@@ -7,15 +7,15 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/shared/domain/meeting"
 )
 
 // withConclusion returns a sitting whose running item has a conclusion that awaits approval.
-func withConclusion() running.ChairView {
+func withConclusion() chair.ChairView {
 	v := sittingView()
 	v.CanApprove = true
 	v.Items[1].Conclusion = agenda.Conclusion{Number: 3, By: "Đỗ Thị Lan", At: time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),
@@ -28,16 +28,16 @@ func TestProjectAndApproveConclusion(t *testing.T) {
 	r := &fakeActions{view: withConclusion()}
 	read := meeting.ItemID("")
 	s, c := showConsole(t, r, Options{OnConclusion: func(i meeting.ItemID) { read = i }}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
-	press(t, c, words.T("conclusion.show"))
-	press(t, c, words.T("conclusion.approve"))
-	press(t, c, words.T("conclusion.read"))
+	press(t, c, i18n.T("conclusion.show"))
+	press(t, c, i18n.T("conclusion.approve"))
+	press(t, c, i18n.T("conclusion.read"))
 	if want := []string{"wall conclusion", "approve 3 of i2"}; !slices.Equal(r.commands, want) || read != "i2" {
 		t.Errorf("%q, read %q", r.commands, read)
 	}
 	r.view.ProjectorMode = meeting.ProjectorConclusion
 	s.Refresh()
 	r.commands = nil
-	press(t, c, words.T("conclusion.hide"))
+	press(t, c, i18n.T("conclusion.hide"))
 	if want := []string{"wall "}; !slices.Equal(r.commands, want) {
 		t.Errorf("%q", r.commands)
 	}

@@ -7,17 +7,17 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // extremeView returns a sitting with the given number of items, 500-character titles (some a single word) and names of
 // maximum length.
-func extremeView(items int) running.ChairView {
+func extremeView(items int) chair.ChairView {
 	v := longAgendaView()
 	titles := []string{strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10)), strings.Repeat("ượng", 125)}
 	name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
@@ -53,15 +53,15 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		{"sitting", 200, func(*Screen) {}},
 		{"refused", 9, func(s *Screen) { s.handleResult("conflict") }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
-		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, words.T("chair.postpone"), nil) }},
+		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
 		{"more", 9, (*Screen).openMore},
 		{"presenter", 9, (*Screen).pickPresenter},
 		{"close", 9, (*Screen).confirmClose},
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
-				words.SetLanguage(d.Language)
-				defer words.SetLanguage(words.Vietnamese)
+				i18n.SetLanguage(d.Language)
+				defer i18n.SetLanguage(i18n.Vietnamese)
 				s, c := showConsole(t, &fakeActions{view: extremeView(p.items)}, Options{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
 				d.CheckLayout(t, c, s.Refresh)

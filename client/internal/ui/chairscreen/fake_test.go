@@ -4,21 +4,21 @@ import (
 	"fmt"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/attending"
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // fakeActions is a fake controller. It returns a fixed view, records commands and answers with a preset code.
 type fakeActions struct {
 	uitest.FakeDraftStore
-	view     running.ChairView
+	view     chair.ChairView
 	commands []string
 	code     string
 	// upright is true if the projector shows only a part of the page.
@@ -33,8 +33,8 @@ func (r *fakeActions) record(format string, args ...any) string {
 	return r.code
 }
 
-func (r *fakeActions) Chair(string) running.ChairView { return r.view }
-func (r *fakeActions) PerformStep(_ string, st running.Step) string {
+func (r *fakeActions) Chair(string) chair.ChairView { return r.view }
+func (r *fakeActions) PerformStep(_ string, st chair.Step) string {
 	return r.record("do %s %s", st.Kind, st.Item)
 }
 func (r *fakeActions) Pause(_ string, until time.Time) string {
@@ -100,9 +100,9 @@ func newItemRow(id, number, title string, state meeting.ItemState, used, planned
 }
 
 // sittingView returns a meeting whose second item is running.
-func sittingView() running.ChairView {
+func sittingView() chair.ChairView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
-	v := running.ChairView{Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
+	v := chair.ChairView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
 			PhaseKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), Presiding: "Nguyễn Văn Minh", Current: "i2", IsChair: true,
 			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{Link: session.Live}}}
@@ -119,9 +119,9 @@ func sittingView() running.ChairView {
 	v.Items[4].TitleKey, v.Items[4].Restricted, v.Items[4].Readable, v.Items[4].Documents = "state.restricted", true, false, nil
 	v.Presenting = agenda.PresentingView{Document: "Tờ trình 12/TTr-STC", Pages: 27, Presenter: "Lê Thu Hà",
 		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
-	v.Next = running.Step{Kind: running.StepNext, Key: "chair.next_item", Args: []string{"3"}, Item: "i3", Enabled: true}
+	v.Next = chair.Step{Kind: chair.StepNext, Key: "chair.next_item", Args: []string{"3"}, Item: "i3", Enabled: true}
 	v.Followers = session.Followers{Following: 15, NotFollowing: 2}
-	v.PresenterRequests = []running.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
+	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
 	v.Chairs = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
 	v.Presenters = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
@@ -132,16 +132,16 @@ func sittingView() running.ChairView {
 }
 
 // breakView returns a meeting in a break that ends in five minutes.
-func breakView() running.ChairView {
+func breakView() chair.ChairView {
 	v := sittingView()
 	v.Phase, v.PhaseKey, v.Resumes = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
 	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
-	v.Next = running.Step{Kind: running.StepResume, Key: "chair.resume", Enabled: true}
+	v.Next = chair.Step{Kind: chair.StepResume, Key: "chair.resume", Enabled: true}
 	return v
 }
 
 // publishedView returns a meeting that is published but not opened.
-func publishedView() running.ChairView {
+func publishedView() chair.ChairView {
 	v := sittingView()
 	v.Phase, v.PhaseKey, v.Current, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
@@ -150,20 +150,20 @@ func publishedView() running.ChairView {
 	for i := range v.Items {
 		v.Items[i].Used, v.Items[i].Current, v.Items[i].State, v.Items[i].StateKey, v.Items[i].Reason = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
-	v.Next = running.Step{Kind: running.StepOpen, Key: "chair.open_meeting", Enabled: true}
+	v.Next = chair.Step{Kind: chair.StepOpen, Key: "chair.open_meeting", Enabled: true}
 	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecall, v.CanPassChair = false, false, false, false, false
 	return v
 }
 
 // noQuorumView returns a meeting that is not opened and has no quorum.
-func noQuorumView() running.ChairView {
+func noQuorumView() chair.ChairView {
 	v := publishedView()
 	v.Quorum.Present = 11
 	return v
 }
 
 // longAgendaView returns a sitting with 40 long-titled items, whose running item is over time.
-func longAgendaView() running.ChairView {
+func longAgendaView() chair.ChairView {
 	v := sittingView()
 	v.Title = longTitle
 	v.Items[1].Used, v.Items[1].Title = 47*time.Minute, longTitle
@@ -171,14 +171,14 @@ func longAgendaView() running.ChairView {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
 	for n := range 12 {
-		v.PresenterRequests = append(v.PresenterRequests, running.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
+		v.PresenterRequests = append(v.PresenterRequests, chair.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
 	}
 	v.Status.Link = session.Offline
 	return v
 }
 
 // deputyView returns the view of a user who may preside but is not presiding.
-func deputyView() running.ChairView {
+func deputyView() chair.ChairView {
 	v := sittingView()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanPassChair = true, false
@@ -187,21 +187,21 @@ func deputyView() running.ChairView {
 }
 
 // justLeftItemView returns the view just after the chair moved to the next item.
-func justLeftItemView() running.ChairView {
+func justLeftItemView() chair.ChairView {
 	v := sittingView()
-	v.Undo = running.UndoTarget{ID: "i1", Number: "1"}
+	v.Undo = chair.UndoTarget{ID: "i1", Number: "1"}
 	return v
 }
 
 // justOpenedView returns the view just after the sitting was opened.
-func justOpenedView() running.ChairView {
+func justOpenedView() chair.ChairView {
 	v := sittingView()
 	v.CanUndoOpening = true
 	return v
 }
 
 // actingSecretaryView returns the view of a secretary who acts and presents for the chair.
-func actingSecretaryView() running.ChairView {
+func actingSecretaryView() chair.ChairView {
 	v := sittingView()
 	v.OnBehalf, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
@@ -210,7 +210,7 @@ func actingSecretaryView() running.ChairView {
 }
 
 // withSeats returns a sitting that has a seating plan.
-func withSeats() running.ChairView {
+func withSeats() chair.ChairView {
 	v := sittingView()
 	v.HasSeats = true
 	return v

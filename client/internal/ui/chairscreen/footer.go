@@ -6,19 +6,19 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // footer is the bottom bar of the console: the primary button for the next step, and the break and "more" buttons.
 type footer struct {
 	fynewidget.BaseWidget
 	screen     *Screen
-	step       running.Step
+	step       chair.Step
 	next       *widget.Button
 	pause      *widget.Button
 	more       *widget.Button
@@ -37,20 +37,20 @@ func newFooter(s *Screen) *footer {
 }
 
 // update applies the view. It reuses the primary button, which ignores taps briefly after its label changes.
-func (f *footer) update(v running.ChairView) {
+func (f *footer) update(v chair.ChairView) {
 	f.step = v.Next
 	f.next.Hidden = v.Next.Kind == ""
 	if !f.next.Hidden {
 		f.next.SetLabel(stepLabel(v.Next))
 	}
 	f.next.SetEnabled(v.Next.Enabled)
-	icon, label := icons.Pause, words.T("chair.pause")
+	icon, label := icons.Pause, i18n.T("chair.pause")
 	if v.CanExtendBreak {
-		icon, label = icons.Clock, words.T("chair.prolong_short")
+		icon, label = icons.Clock, i18n.T("chair.prolong_short")
 	}
 	f.pause.SetIcon(icon)
 	f.pause.SetLabel(label)
-	f.more.SetLabel(words.T("common.more"))
+	f.more.SetLabel(i18n.T("common.more"))
 	f.pause.Hidden = !v.CanPause && !v.CanExtendBreak
 	f.more.Hidden = !hasMoreActions(v)
 	f.hint.SetText(stepHint(v))
@@ -58,27 +58,27 @@ func (f *footer) update(v running.ChairView) {
 }
 
 // stepLabel returns the label of the primary button for a step. It does not include the item title.
-func stepLabel(st running.Step) string {
+func stepLabel(st chair.Step) string {
 	if st.Pending {
-		return words.T("chair.under_way")
+		return i18n.T("chair.under_way")
 	}
 	args := make([]any, len(st.Args))
 	for i, a := range st.Args {
 		args[i] = a
 	}
-	return words.T(st.Key, args...)
+	return i18n.T(st.Key, args...)
 }
 
 // stepHint returns the text beside the primary button: the title of the next item, or why the button is disabled.
-func stepHint(v running.ChairView) string {
+func stepHint(v chair.ChairView) string {
 	if v.Next.Kind == "" || v.Next.Pending {
 		return ""
 	}
 	if !v.Next.Enabled {
 		if v.Phase == meeting.Draft {
-			return words.T("chair.not_published_help")
+			return i18n.T("chair.not_published_help")
 		}
-		return words.T("chair.step_not_live")
+		return i18n.T("chair.step_not_live")
 	}
 	for _, i := range v.Items {
 		if i.ID == v.Next.Item {
@@ -91,7 +91,7 @@ func stepHint(v running.ChairView) string {
 func (f *footer) runNextStep() {
 	s, st := f.screen, f.step
 	do := func() { s.handleResult(s.actions.PerformStep(s.id, st)) }
-	if st.Kind == running.StepOpen && !s.view.Quorum.Met() {
+	if st.Kind == chair.StepOpen && !s.view.Quorum.Met() {
 		s.confirm(noQuorumQuestion(s.view.Quorum), do)
 		return
 	}
@@ -110,29 +110,29 @@ func (f *footer) runNextStep() {
 
 // noQuorumQuestion asks for confirmation before a sitting is opened without a quorum. The members may be present but
 // not yet recorded.
-func noQuorumQuestion(q attending.Quorum) widget.Confirmation {
-	rule := words.T("attendance.no_rule")
+func noQuorumQuestion(q rollcall.Quorum) widget.Confirmation {
+	rule := i18n.T("attendance.no_rule")
 	if q.Source != "" {
-		rule = words.T("attendance.rule", q.Source)
+		rule = i18n.T("attendance.rule", q.Source)
 	}
-	return widget.Confirmation{Title: words.T("attendance.few", q.Present, q.Members), Help: words.T("attendance.needed", q.Needed) + ". " + rule + ".",
-		Yes: words.T("attendance.open_anyway"), No: words.T("attendance.wait")}
+	return widget.Confirmation{Title: i18n.T("attendance.few", q.Present, q.Members), Help: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
+		Yes: i18n.T("attendance.open_anyway"), No: i18n.T("attendance.wait")}
 }
 
-func stepConfirmation(st running.Step) widget.Confirmation {
-	q := widget.Confirmation{Title: stepLabel(st) + "?", Yes: stepLabel(st), No: words.T("common.cancel")}
+func stepConfirmation(st chair.Step) widget.Confirmation {
+	q := widget.Confirmation{Title: stepLabel(st) + "?", Yes: stepLabel(st), No: i18n.T("common.cancel")}
 	switch st.Kind {
-	case running.StepClose:
+	case chair.StepClose:
 		return closeQuestion()
-	case running.StepPublish:
-		q.Title = words.T("desk.publish_ask")
+	case chair.StepPublish:
+		q.Title = i18n.T("desk.publish_ask")
 	}
 	return q
 }
 
 func closeQuestion() widget.Confirmation {
-	return widget.Confirmation{Title: words.T("chair.close_ask"), Help: words.T("chair.close_help"), Yes: words.T("chair.close_meeting"),
-		No: words.T("common.cancel"), Destructive: true}
+	return widget.Confirmation{Title: i18n.T("chair.close_ask"), Help: i18n.T("chair.close_help"), Yes: i18n.T("chair.close_meeting"),
+		No: i18n.T("common.cancel"), Destructive: true}
 }
 
 // footerLayout holds the computed sizes of the footer. Wide screens use one row; narrow screens stack the hint, the

@@ -7,13 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // maxGuestNames limits the names shown per guest group. The guest list page shows all of them.
@@ -34,7 +34,7 @@ var guestSteps = map[attendance.Presence]guestStep{
 }
 
 // guestGroup returns the group of a guest. A guest who has left counts as outside.
-func guestGroup(g attending.GuestRow) attendance.Presence {
+func guestGroup(g rollcall.GuestRow) attendance.Presence {
 	if g.As == attendance.Left {
 		return ""
 	}
@@ -47,43 +47,43 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 	if len(v.Rows) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("guests.title", v.Number), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.Number), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, group := range []attendance.Presence{"", attendance.Called, attendance.Present} {
-		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g attending.GuestRow) bool { return guestGroup(g) != group })
+		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g rollcall.GuestRow) bool { return guestGroup(g) != group })
 		if len(in) == 0 {
 			continue
 		}
 		step := guestSteps[group]
-		objects = append(objects, widget.NewText(words.T(step.namesKey, guestNames(in)), widget.StyleBody))
+		objects = append(objects, widget.NewText(i18n.T(step.namesKey, guestNames(in)), widget.StyleBody))
 		if v.CanCall {
 			objects = append(objects, s.guestButton(step, in...))
 		}
 	}
 	if v.CanCall && len(v.Rows) > 1 {
-		objects = append(objects, widget.NewButton(words.T("guests.each"), widget.Plain, s.openGuests))
+		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.Plain, s.openGuests))
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
 // guestButton returns the button that advances the given guests to the next state.
-func (s *Screen) guestButton(step guestStep, in ...attending.GuestRow) fyne.CanvasObject {
+func (s *Screen) guestButton(step guestStep, in ...rollcall.GuestRow) fyne.CanvasObject {
 	who := make([]meeting.PersonID, len(in))
 	for i, g := range in {
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(words.T(step.buttonKey), widget.Outlined, func() { s.handleResult(s.actions.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
+	button := widget.NewButton(i18n.T(step.buttonKey), widget.Outlined, func() { s.handleResult(s.actions.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
 	return widget.Flow(theme.Gap, button)
 }
 
-func guestNames(in []attending.GuestRow) string {
+func guestNames(in []rollcall.GuestRow) string {
 	var names []string
 	for _, g := range in[:min(len(in), maxGuestNames)] {
 		names = append(names, g.Name)
 	}
 	out := strings.Join(names, ", ")
 	if n := len(in) - len(names); n > 0 {
-		out = words.T("guests.and_more", out, n)
+		out = i18n.T("guests.and_more", out, n)
 	}
 	return out
 }
@@ -97,6 +97,6 @@ func (s *Screen) openGuests() {
 			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(joinWithDot(g.Position, g.Unit), widget.StyleSecondary),
 				s.guestButton(guestSteps[guestGroup(g)], g)), widget.Divider())
 		}
-		return pane.FormLayout(words.T("guests.title", v.Number), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("guests.title", v.Number), s.back, nil, objects...)
 	})
 }

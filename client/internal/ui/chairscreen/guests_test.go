@@ -8,22 +8,22 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
-func guestRow(id, name, position string, as attendance.Presence) attending.GuestRow {
-	return attending.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, As: as}
+func guestRow(id, name, position string, as attendance.Presence) rollcall.GuestRow {
+	return rollcall.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, As: as}
 }
 
 // withGuests returns a sitting with two guests outside, one called and one in the room.
-func withGuests() running.ChairView {
+func withGuests() chair.ChairView {
 	v := sittingView()
-	v.Guests = attending.GuestsView{Item: "i2", Number: "2", CanCall: true, Rows: []attending.GuestRow{
+	v.Guests = rollcall.GuestsView{Item: "i2", Number: "2", CanCall: true, Rows: []rollcall.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),
 		guestRow("cho", "Đỗ Văn Chờ", "Phó Giám đốc Công ty Cấp nước", attendance.Left),
 		guestRow("den", "Nguyễn Hoàng Phương Thảo", "Trưởng phòng Tài chính", attendance.Called),

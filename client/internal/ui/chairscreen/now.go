@@ -6,14 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // currentItem returns the running item, if there is one.
@@ -29,7 +29,7 @@ func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 func (s *Screen) currentItemModel() any {
 	item, ok := s.currentItem()
 	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, wholeMinutes(item.Used), item.Planned,
-		s.view.Phase, s.view.Next.Kind == running.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
+		s.view.Phase, s.view.Next.Kind == chair.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
 }
 
 // buildCurrentItem shows the number, title, reporter and elapsed time of the running item.
@@ -38,9 +38,9 @@ func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	if !ok {
 		return s.buildIdle()
 	}
-	head := []fyne.CanvasObject{widget.NewText(words.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.Accent))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.Accent))}
 	if item.Restricted {
-		head = append(head, widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
+		head = append(head, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(theme.Gap, head...), widget.NewText(itemTitle(item), widget.StyleHeading)}
 	if by := reportedBy(item); by != "" {
@@ -58,12 +58,12 @@ func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
 	}
 	if planned == 0 {
 		return []fyne.CanvasObject{widget.Flow(10, widget.NewText(strconv.Itoa(used), widget.StyleFigure),
-			widget.NewText(words.T("chair.minutes_no_plan"), widget.StyleLead.Colored(theme.Secondary)))}
+			widget.NewText(i18n.T("chair.minutes_no_plan"), widget.StyleLead.Colored(theme.Secondary)))}
 	}
 	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleFigure.Colored(map[bool]fyne.ThemeColorName{true: theme.Notice}[used > planned])),
-		widget.NewText(words.T("chair.of_minutes", planned), widget.StyleLead.Colored(theme.Secondary))}
+		widget.NewText(i18n.T("chair.of_minutes", planned), widget.StyleLead.Colored(theme.Secondary))}
 	if used > planned {
-		line = append(line, widget.NewChip(words.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
+		line = append(line, widget.NewChip(i18n.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
 	}
 	bar := widget.NewProgressBar()
 	bar.Set(float32(used)/float32(planned), color)
@@ -77,25 +77,25 @@ func (s *Screen) buildIdle() fyne.CanvasObject {
 	icon := icons.Clock
 	switch {
 	case !v.Exists && v.UnavailableCode != "":
-		return widget.EmptyState(icons.Info, words.Refusal(v.UnavailableCode), "", nil)
+		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableCode), "", nil)
 	case !v.Exists:
-		return widget.EmptyState(icons.Clock, words.T("common.loading"), "", nil)
+		return widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil)
 	case v.Phase == meeting.Draft:
-		title, help, icon = words.T("chair.not_published"), words.T("chair.not_published_help"), icons.Send
+		title, help, icon = i18n.T("chair.not_published"), i18n.T("chair.not_published_help"), icons.Send
 	case v.Phase == meeting.Published:
-		title, help = words.T("chair.not_opened"), s.whenAndWhere()
+		title, help = i18n.T("chair.not_opened"), s.whenAndWhere()
 	case v.Phase == meeting.Paused:
-		title, icon = words.T("projector.paused"), icons.Pause
+		title, icon = i18n.T("projector.paused"), icons.Pause
 	case v.Phase == meeting.Adjourned:
-		title, help = words.T("chair.adjourned"), words.T("chair.adjourned_help")
+		title, help = i18n.T("chair.adjourned"), i18n.T("chair.adjourned_help")
 	case v.Phase == meeting.Closed:
-		title, help, icon = words.T("projector.closed"), words.T("chair.close_help"), icons.CircleCheck
+		title, help, icon = i18n.T("projector.closed"), i18n.T("chair.close_help"), icons.CircleCheck
 	case len(v.Items) == 0:
-		title, icon = words.T("agenda.empty"), icons.List
-	case v.Next.Kind == running.StepClose:
-		title, help, icon = words.T("chair.all_done"), words.T("chair.all_done_help"), icons.CircleCheck
+		title, icon = i18n.T("agenda.empty"), icons.List
+	case v.Next.Kind == chair.StepClose:
+		title, help, icon = i18n.T("chair.all_done"), i18n.T("chair.all_done_help"), icons.CircleCheck
 	default:
-		title, help, icon = words.T("chair.between_items"), words.T("chair.between_items_help"), icons.List
+		title, help, icon = i18n.T("chair.between_items"), i18n.T("chair.between_items_help"), icons.List
 	}
 	return widget.NewPanel(widget.EmptyState(icon, title, help, nil))
 }
@@ -106,8 +106,8 @@ func (s *Screen) buildAttendance() fyne.CanvasObject {
 	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.options.OnAttendance == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: words.T("attendance.title"),
-		Subtitle: words.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), Chevron: true}, s.options.OnAttendance)
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: i18n.T("attendance.title"),
+		Subtitle: i18n.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), Chevron: true}, s.options.OnAttendance)
 }
 
 func (s *Screen) whenAndWhere() string {
@@ -115,7 +115,7 @@ func (s *Screen) whenAndWhere() string {
 	out := ""
 	if !v.Starts.IsZero() {
 		at := v.Starts.Local()
-		out = words.Clock(at) + " · " + words.Date(at)
+		out = i18n.Clock(at) + " · " + i18n.Date(at)
 	}
 	if v.Place != "" && out != "" {
 		out += "\n"
@@ -126,7 +126,7 @@ func (s *Screen) whenAndWhere() string {
 // itemTitle returns the title of an item, or a placeholder if the title is hidden from the user.
 func itemTitle(i agenda.ItemRow) string {
 	if i.Title == "" && i.TitleKey != "" {
-		return words.T(i.TitleKey)
+		return i18n.T(i.TitleKey)
 	}
 	return i.Title
 }
@@ -150,21 +150,21 @@ func (s *Screen) buildPresentation() fyne.CanvasObject {
 		return nil
 	}
 	p := v.Presenting
-	who := words.T("presenter.nobody")
+	who := i18n.T("presenter.nobody")
 	if p.Presenter != "" {
-		who = words.T("presenter.is", p.Presenter)
+		who = i18n.T("presenter.is", p.Presenter)
 	}
 	if p.IsMe && v.OnBehalf == "" {
-		who = words.T("presenter.you_turn")
+		who = i18n.T("presenter.you_turn")
 	}
 	objects := []fyne.CanvasObject{
-		widget.NewText(words.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.Secondary)),
+		widget.NewText(i18n.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.Secondary)),
 		widget.NewText(s.projectorText(), widget.StyleLead)}
 	if seen := s.audienceText(); seen != "" {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
 	objects = append(objects, widget.Flow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
-		widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
+		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
 	if turn := s.pageButtons(); turn != nil {
 		objects = append(objects, turn)
 	}
@@ -176,22 +176,22 @@ func (s *Screen) projectorText() string {
 	p := s.view.Presenting
 	switch {
 	case s.view.RestrictedNow || s.view.HiddenFromProjector:
-		return words.T("state.restricted_now")
+		return i18n.T("state.restricted_now")
 	case projectorModeLabel(s.view.ProjectorMode) != "":
 		return projectorModeLabel(s.view.ProjectorMode)
 	case s.isVoteOnProjector():
-		return words.T("vote.chair.votes")
+		return i18n.T("vote.chair.votes")
 	case p.Document == "":
-		return words.T("projector.no_page")
+		return i18n.T("projector.no_page")
 	}
-	return words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages)
+	return i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages)
 }
 
 // isVoteOnProjector reports whether the projector shows a vote instead of the page, which lasts from the question to
 // the result.
 func (s *Screen) isVoteOnProjector() bool {
 	switch s.view.Next.Kind {
-	case running.StepOpenVote, running.StepCloseVote, running.StepCounting, running.StepAnnounce:
+	case chair.StepOpenVote, chair.StepCloseVote, chair.StepCounting, chair.StepAnnounce:
 		return s.view.ProjectorMode != meeting.ProjectorPage
 	}
 	return false
@@ -204,7 +204,7 @@ func (s *Screen) audienceText() string {
 	if !s.view.HiddenFromProjector || s.view.RestrictedNow || p.Document == "" {
 		return ""
 	}
-	return words.T("chair.audience_sees", words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages))
+	return i18n.T("chair.audience_sees", i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages))
 }
 
 // pageButtons returns the page buttons if the user is the presenter, otherwise nil.
@@ -221,8 +221,8 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 		}
 	}
 	page := p.Position.Place.Page
-	back := widget.NewButton(words.T("reader.previous"), widget.Outlined, turn(page-1)).WithIcon(icons.ChevronLeft)
-	on := widget.NewButton(words.T("reader.next"), widget.Outlined, turn(page+1)).WithIcon(icons.ChevronRight)
+	back := widget.NewButton(i18n.T("reader.previous"), widget.Outlined, turn(page-1)).WithIcon(icons.ChevronLeft)
+	on := widget.NewButton(i18n.T("reader.next"), widget.Outlined, turn(page+1)).WithIcon(icons.ChevronRight)
 	back.SetEnabled(page > 1)
 	on.SetEnabled(page < p.Pages)
 	objects := []fyne.CanvasObject{back, on}
@@ -249,12 +249,12 @@ func (s *Screen) projectorOffset() float64 {
 
 // scrollButton returns the button that scrolls the projector down the page, or from the end back to the top.
 func (s *Screen) scrollButton() fyne.CanvasObject {
-	const end = 1 - reading.ProjectorViewportHeight
+	const end = 1 - reader.ProjectorViewportHeight
 	key, icon, to := "chair.wall_down", icons.ArrowDown, min(s.projectorOffset()+0.3, end)
 	if s.projectorOffset() >= end {
 		key, icon, to = "chair.wall_top", icons.ArrowUp, 0
 	}
-	return widget.NewButton(words.T(key), widget.Outlined, func() {
+	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		s.projectorScroll = projectorScroll{s.view.Presenting.Position, to}
 		s.actions.ScrollProjector(s.id, to)
 		s.Refresh()
@@ -266,27 +266,27 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.Current
 	var buttons []fyne.CanvasObject
 	if v.CanRecall {
-		buttons = append(buttons, widget.NewButton(words.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.actions.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.actions.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanHoldFollowers {
 		key := "presenter.hold"
 		if v.FollowersHeld {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, func() { s.handleResult(s.actions.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.actions.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
 	if !v.RestrictedNow {
-		buttons = append(buttons, widget.NewButton(words.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
 	}
 	if containsPerson(v.Presenters, v.Me.Person) {
-		take := words.T("presenter.take")
+		take := i18n.T("presenter.take")
 		if v.HasPresented {
-			take = words.T("presenter.take_back")
+			take = i18n.T("presenter.take_back")
 		}
 		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
 	if len(v.Presenters) > 0 {
-		buttons = append(buttons, widget.NewButton(words.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
 	}
 	return widget.Flow(10, buttons...)
 }
@@ -306,16 +306,16 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 	if !v.Exists || v.Current == "" {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("chair.wishes", len(v.PresenterRequests)), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.wishes", len(v.PresenterRequests)), widget.StyleStrong.Colored(theme.Secondary))}
 	if len(v.PresenterRequests) == 0 {
-		objects = append(objects, widget.NewText(words.T("chair.no_wishes"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("chair.no_wishes"), widget.StyleSecondary))
 	}
 	for i, w := range v.PresenterRequests {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(words.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, w.Person)) })
-		decline := widget.NewButton(words.T("chair.decline"), widget.Plain, func() { s.handleResult(s.actions.DeclinePresenterRequest(s.id, w.Person)) })
+		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, w.Person)) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.handleResult(s.actions.DeclinePresenterRequest(s.id, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.Flow(8, give, decline)))

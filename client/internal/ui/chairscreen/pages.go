@@ -7,14 +7,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // push opens a page on top of the others. See pane.Stack.PushModel.
@@ -48,7 +48,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 		r := newAgendaRow(i)
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
-			objects = append(objects, widget.Flow(8, widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
+			objects = append(objects, widget.Flow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock)))
 		}
 		for _, line := range []string{reportedBy(i), r.Subtitle} {
 			if line != "" {
@@ -56,7 +56,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 			}
 		}
 		objects = append(objects, s.itemButtons(i)...)
-		return pane.FormLayout(words.T("agenda.item", i.Number), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("agenda.item", i.Number), s.back, nil, objects...)
 	})
 }
 
@@ -74,31 +74,31 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
 	}
 	if i.Readable && len(i.Documents) > 0 {
-		add(words.T("chair.read"), widget.Outlined, icons.BookOpen, func() { s.openDocuments(i.ID) })
+		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, func() { s.openDocuments(i.ID) })
 	}
 	if !s.canRunMeeting() && v.Phase != meeting.Published {
 		return out
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.Current {
-		start := widget.NewButton(words.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
+		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.Current {
-		add(words.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.actions.SuspendItem(s.id, i.ID)) })
+		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.actions.SuspendItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(words.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.actions.EndItem(s.id, i.ID)) })
+		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.actions.EndItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(words.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.actions.ReinstateItem(s.id, i.ID)) })
+		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.actions.ReinstateItem(s.id, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
-			add(words.T("chair.postpone"), widget.Outlined, icons.Calendar, func() { s.askReason(i, words.T("chair.postpone"), s.actions.PostponeItem) })
+			add(i18n.T("chair.postpone"), widget.Outlined, icons.Calendar, func() { s.askReason(i, i18n.T("chair.postpone"), s.actions.PostponeItem) })
 		}
 		if i.State != meeting.Withdrawn {
-			add(words.T("chair.withdraw"), widget.Danger, icons.X, func() { s.askReason(i, words.T("chair.withdraw"), s.actions.WithdrawItem) })
+			add(i18n.T("chair.withdraw"), widget.Danger, icons.X, func() { s.askReason(i, i18n.T("chair.withdraw"), s.actions.WithdrawItem) })
 		}
 	}
 	return out
@@ -106,38 +106,38 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 
 // askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
 func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) string) {
-	field := widget.NewTextField(words.T("chair.reason"), words.T("chair.reason_hint"))
+	field := widget.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.actions, "reason/"+s.id+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
-			field.SetError(words.T("chair.reason_needed"))
+			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
 		if len([]rune(reason)) > meeting.MaxReason {
-			field.SetError(words.Refusal("too_long"))
+			field.SetError(i18n.Refusal("too_long"))
 			return
 		}
 		if code := drop(s.id, i.ID, reason); code != "" {
-			field.SetError(words.Refusal(code))
+			field.SetError(i18n.Refusal(code))
 			return
 		}
 		typed.Discard()
 		s.closePagesWithResult("")
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.back() }), widget.NewButton(word, widget.Filled, submit))
-	page := pane.FormLayout(word, s.back, foot, widget.NewText(words.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
-		widget.NewText(words.T("chair.drop_help"), widget.StyleSecondary), field)
+	foot := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.back() }), widget.NewButton(word, widget.Filled, submit))
+	page := pane.FormLayout(word, s.back, foot, widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
+		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field)
 	s.stack.Push(pane.Page{Object: page, Focus: field.Focusable()})
 }
 
-func hasMoreActions(v running.ChairView) bool {
+func hasMoreActions(v chair.ChairView) bool {
 	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || canDelegate(v))
 }
 
 // canDelegate reports whether the user may choose which secretaries act for the chair.
-func canDelegate(v running.ChairView) bool {
+func canDelegate(v chair.ChairView) bool {
 	return v.IsChair && v.OnBehalf == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
@@ -150,37 +150,37 @@ func (s *Screen) openMore() {
 		v := s.view
 		var objects []fyne.CanvasObject
 		if v.Presiding != "" {
-			objects = append(objects, widget.NewText(words.T("meetings.chair", v.Presiding), widget.StyleHeading))
+			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.Presiding), widget.StyleHeading))
 		}
 		if v.CanPassChair {
-			objects = append(objects, widget.NewButton(words.T("chair.hand_over"), widget.Outlined, s.pickChair).WithIcon(icons.UserCheck))
+			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.Outlined, s.pickChair).WithIcon(icons.UserCheck))
 		}
 		if v.CanSetProjectorMode {
-			objects = append(objects, widget.NewButton(words.T("chair.wall_choose"), widget.Outlined, s.pickProjectorMode).WithIcon(icons.Presentation))
+			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.Outlined, s.pickProjectorMode).WithIcon(icons.Presentation))
 		}
 		if canDelegate(v) {
 			objects = append(objects, s.buildDelegation())
 		}
 		if v.CanEndSitting {
-			objects = append(objects, widget.NewButton(words.T("chair.end_sitting"), widget.Outlined, s.confirmEndSitting).WithIcon(icons.Clock))
+			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.Outlined, s.confirmEndSitting).WithIcon(icons.Clock))
 		}
 		if v.CanClose {
-			objects = append(objects, widget.NewButton(words.T("chair.close_meeting"), widget.Danger, s.confirmClose).WithIcon(icons.Square))
+			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.Danger, s.confirmClose).WithIcon(icons.Square))
 		}
 		if v.CanEndSitting && v.CanClose {
-			objects = append(objects, widget.NewText(words.T("chair.end_or_close"), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("chair.end_or_close"), widget.StyleSecondary))
 		}
-		return pane.FormLayout(words.T("chair.title"), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("chair.title"), s.back, nil, objects...)
 	})
 }
 
 // buildDelegation lists the secretaries, each with a switch that lets them act for the chair.
 func (s *Screen) buildDelegation() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(words.T("chair.secretaries"), widget.StyleStrong),
-		widget.NewText(words.T("chair.secretaries_help"), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.secretaries"), widget.StyleStrong),
+		widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.Acting, p.ID)
-		choice := widget.NewChoice([]string{words.T("chair.acting_off"), words.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
+		choice := widget.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
 			s.handleResult(s.actions.AllowActing(s.id, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
@@ -190,7 +190,7 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 }
 
 func (s *Screen) confirmEndSitting() {
-	s.confirm(widget.Confirmation{Title: words.T("chair.end_sitting_ask"), Help: words.T("chair.end_sitting_help"), Yes: words.T("chair.end_sitting"), No: words.T("common.cancel")},
+	s.confirm(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), Help: i18n.T("chair.end_sitting_help"), Yes: i18n.T("chair.end_sitting"), No: i18n.T("common.cancel")},
 		func() { s.closePagesWithResult(s.actions.EndSitting(s.id)) })
 }
 
@@ -203,17 +203,17 @@ func (s *Screen) pickPresenter() {
 	if i, ok := s.currentItem(); ok {
 		reporter = i.ReporterID
 	}
-	s.pickPerson(words.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
+	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
 		func(id meeting.PersonID) { s.closePagesWithResult(s.actions.GivePresenter(s.id, id)) })
 }
 
 func (s *Screen) pickChair() {
-	s.pickPerson(words.T("chair.hand_over"), "", func() []device.PersonRow { return s.view.Chairs }, func(id meeting.PersonID) {
+	s.pickPerson(i18n.T("chair.hand_over"), "", func() []device.PersonRow { return s.view.Chairs }, func(id meeting.PersonID) {
 		at := slices.IndexFunc(s.view.Chairs, func(p device.PersonRow) bool { return p.ID == id })
 		if at < 0 {
 			return
 		}
-		s.confirm(widget.Confirmation{Title: words.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: words.T("chair.hand_over"), No: words.T("common.cancel")},
+		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: i18n.T("chair.hand_over"), No: i18n.T("common.cancel")},
 			func() { s.closePagesWithResult(s.actions.PassChair(s.id, id)) })
 	})
 }
@@ -225,7 +225,7 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 		for _, p := range people() {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), Chevron: true}
 			if p.ID == reporter {
-				data.Chips = []*widget.Chip{widget.NewChip(words.T("desk.item_presenter"), widget.ChipAccent)}
+				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("desk.item_presenter"), widget.ChipAccent)}
 			}
 			objects = append(objects, widget.NewCard(data, func() { picked(p.ID) }))
 		}

@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // projectorChoices lists the projector modes with their translation keys and icons.
@@ -30,7 +30,7 @@ var projectorChoices = []struct {
 func projectorModeLabel(w meeting.ProjectorView) string {
 	for _, c := range projectorChoices {
 		if c.show == w && w != meeting.ProjectorAuto && w != meeting.ProjectorPage {
-			return words.T(c.key)
+			return i18n.T(c.key)
 		}
 	}
 	return ""
@@ -46,13 +46,13 @@ func (s *Screen) pickProjectorMode() {
 			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Number == 0 {
 				continue
 			}
-			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: words.T(c.key)}
+			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: i18n.T(c.key)}
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
 			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.actions.SetProjectorMode(s.id, c.show)) }))
 		}
-		return pane.FormLayout(words.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(words.T("chair.wall_choose_help"), widget.StyleSecondary))...)
+		return pane.FormLayout(i18n.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
 }
 
@@ -62,27 +62,27 @@ var breakMinutes = []int{10, 15, 30, 60}
 // pickBreak opens a page for choosing the length of a break. During a break it changes the end time.
 func (s *Screen) pickBreak() {
 	prolong := s.view.CanExtendBreak
-	title := words.T("chair.pause_ask")
+	title := i18n.T("chair.pause_ask")
 	if prolong {
-		title = words.T("chair.prolong")
+		title = i18n.T("chair.prolong")
 	}
 	s.push(func() (any, bool) {
 		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanPause)
 	}, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(words.T("chair.pause_help"), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.actions.Pause(s.id, until)) }))
 		}
 		for _, n := range breakMinutes {
 			until := breakEnd(s.view.Now, n)
-			length := words.T("chair.pause_minutes", n, words.Clock(until.Local()))
+			length := i18n.T("chair.pause_minutes", n, i18n.Clock(until.Local()))
 			if prolong {
-				length = words.T("chair.prolong_until", words.Clock(until.Local()))
+				length = i18n.T("chair.prolong_until", i18n.Clock(until.Local()))
 			}
 			offer(icons.Clock, length, until)
 		}
 		if !prolong {
-			offer(icons.Pause, words.T("chair.pause_open"), time.Time{})
+			offer(icons.Pause, i18n.T("chair.pause_open"), time.Time{})
 		}
 		return pane.FormLayout(title, s.back, nil, objects...)
 	})

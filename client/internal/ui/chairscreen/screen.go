@@ -10,22 +10,22 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // Actions is the part of the controller that the console uses. Each returned string is a refusal code; "" means that
 // the command was accepted.
 type Actions interface {
 	pane.DraftStore
-	Chair(meeting string) running.ChairView
-	PerformStep(meeting string, step running.Step) string
+	Chair(meeting string) chair.ChairView
+	PerformStep(meeting string, step chair.Step) string
 	// Pause starts a break that lasts until the given server time. A zero time means that the end is unknown.
 	Pause(meeting string, until time.Time) string
 	SetProjectorMode(meeting string, show meeting.ProjectorView) string
@@ -93,7 +93,7 @@ type Screen struct {
 	actions     Actions
 	id          string
 	options     Options
-	view        running.ChairView
+	view        chair.ChairView
 	lastRefusal string // refusal code of the last command
 	// scrolledTo is the item to which the agenda was last scrolled automatically. After that, the user controls the
 	// scrolling.
@@ -220,20 +220,20 @@ func (s *Screen) buildTop() fyne.CanvasObject {
 	if v.Exists {
 		chips = append(chips, phaseChip(v))
 	}
-	objects := []fyne.CanvasObject{widget.NewTopBar(words.T("common.back"), s.leave, v.Title, chips...)}
+	objects := []fyne.CanvasObject{widget.NewTopBar(i18n.T("common.back"), s.leave, v.Title, chips...)}
 	if v.OnBehalf != "" {
-		how := words.T("chair.acting_for", v.OnBehalf)
+		how := i18n.T("chair.acting_for", v.OnBehalf)
 		if v.IsCovering {
-			how = words.T("chair.covers", v.OnBehalf)
+			how = i18n.T("chair.covers", v.OnBehalf)
 		}
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, words.T("chair.stop_acting"), s.stopActing)))
+		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, how, i18n.T("chair.stop_acting"), s.stopActing)))
 	}
 	if by := v.CoveringSecretary; by.ID != "" {
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, words.T("chair.covered_by", by.Name), words.T("chair.stop_cover"),
+		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
 			func() { s.handleResult(s.actions.AllowActing(s.id, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
-		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, words.T("meetings.chair", v.Presiding), words.T("alone.preside"),
+		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.Presiding), i18n.T("alone.preside"),
 			func() { s.handleResult(s.actions.PassChair(s.id, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
@@ -243,16 +243,16 @@ func (s *Screen) buildTop() fyne.CanvasObject {
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if s.view.Status.Link == session.Offline {
-		objects = append(objects, widget.NewBanner(widget.BannerOffline, words.T("chair.offline"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("chair.offline"), "", nil))
 	}
 	if s.lastRefusal != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(s.lastRefusal), words.T("common.close"), func() { s.handleResult("") }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(s.lastRefusal), i18n.T("common.close"), func() { s.handleResult("") }))
 	}
 	if back := s.view.Undo; back.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.left_item", back.Number), words.T("chair.undo"), func() { s.handleResult(s.actions.ReturnToItem(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.actions.ReturnToItem(s.id)) }))
 	}
 	if s.view.CanUndoOpening {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("chair.opened"), words.T("chair.undo"), func() { s.handleResult(s.actions.UndoOpening(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.handleResult(s.actions.UndoOpening(s.id)) }))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -274,21 +274,21 @@ func (s *Screen) openDocuments(item meeting.ItemID) {
 
 func (s *Screen) stopActing() { s.handleResult(s.actions.AllowActing(s.id, s.view.Me.Person, false)) }
 
-func phaseChip(v running.ChairView) *widget.Chip {
+func phaseChip(v chair.ChairView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
-		return widget.NewChip(words.T("state.live_for", formatHoursMinutes(sinceOpened(v))), widget.ChipLive)
+		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(sinceOpened(v))), widget.ChipLive)
 	case meeting.Paused:
-		word := words.T(v.PhaseKey)
+		word := i18n.T(v.PhaseKey)
 		if !v.Resumes.IsZero() {
-			word = words.T("meetings.paused_until", words.Clock(v.Resumes.Local()))
+			word = i18n.T("meetings.paused_until", i18n.Clock(v.Resumes.Local()))
 		}
 		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
 	}
-	return widget.NewChip(words.T(v.PhaseKey), widget.ChipNeutral)
+	return widget.NewChip(i18n.T(v.PhaseKey), widget.ChipNeutral)
 }
 
-func sinceOpened(v running.ChairView) time.Duration {
+func sinceOpened(v chair.ChairView) time.Duration {
 	if v.OpenedAt.IsZero() {
 		return 0
 	}

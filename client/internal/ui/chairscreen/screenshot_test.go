@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
 )
 
 func showConsole(t *testing.T, r *fakeActions, leads Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
@@ -30,48 +30,48 @@ func TestScreenshots(t *testing.T) {
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
 		name     string
-		view     func() running.ChairView
+		view     func() chair.ChairView
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Screen)
 	}{
-		{"sitting", sittingView, tablet, words.Vietnamese, light, nil},
-		{"sitting-en-dark", sittingView, tablet, words.English, theme.Options{Mode: theme.Dark}, nil},
-		{"sitting-200", sittingView, tablet, words.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, nil},
-		{"sitting-upright", sittingView, upright, words.Vietnamese, light, nil},
-		{"sitting-phone", sittingView, phone, words.Vietnamese, light, nil},
-		{"before", publishedView, tablet, words.Vietnamese, light, nil},
-		{"few", noQuorumView, tablet, words.Vietnamese, light, nil},
-		{"few-asks-phone", noQuorumView, phone, words.Vietnamese, light, func(s *Screen) { s.footer.runNextStep() }},
-		{"overfull", longAgendaView, tablet, words.Vietnamese, light, nil},
-		{"overfull-upright-en", longAgendaView, upright, words.English, light, nil},
-		{"behalf", actingSecretaryView, tablet, words.Vietnamese, light, nil},
-		{"arriving", func() running.ChairView { return running.ChairView{} }, tablet, words.Vietnamese, light, nil},
-		{"item", sittingView, tablet, words.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
-		{"item-phone-en", sittingView, phone, words.English, light, func(s *Screen) { s.openItem("i2") }},
-		{"reason-phone", sittingView, phone, words.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, words.T("chair.postpone"), nil) }},
-		{"more", sittingView, tablet, words.Vietnamese, light, (*Screen).openMore},
-		{"more-phone", sittingView, phone, words.Vietnamese, light, (*Screen).openMore},
-		{"guests", withGuests, tablet, words.Vietnamese, light, nil},
-		{"guests-phone-en-dark", withGuests, phone, words.English, theme.Options{Mode: theme.Dark}, nil},
-		{"guests-each-200", withGuests, tablet, words.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuests},
-		{"guests-each-phone", withGuests, phone, words.Vietnamese, light, (*Screen).openGuests},
-		{"left", justLeftItemView, tablet, words.Vietnamese, light, nil},
-		{"left-phone-en", justLeftItemView, phone, words.English, light, nil},
-		{"deputy", deputyView, tablet, words.Vietnamese, light, nil},
-		{"item-postponed", sittingView, tablet, words.Vietnamese, light, func(s *Screen) { s.openItem("i4") }},
-		{"conclusion", withConclusion, tablet, words.Vietnamese, light, nil},
-		{"conclusion-phone-en-dark", withConclusion, phone, words.English, theme.Options{Mode: theme.Dark}, nil},
-		{"wall", sittingView, tablet, words.Vietnamese, light, (*Screen).pickProjectorMode},
-		{"break", sittingView, tablet, words.Vietnamese, light, (*Screen).pickBreak},
-		{"break-phone-en", sittingView, phone, words.English, light, (*Screen).pickBreak},
-		{"in-break", breakView, tablet, words.Vietnamese, light, nil},
-		{"in-break-phone", breakView, phone, words.Vietnamese, light, nil},
-		{"prolong-phone", breakView, phone, words.Vietnamese, light, (*Screen).pickBreak},
-		{"presenter", sittingView, upright, words.Vietnamese, light, (*Screen).pickPresenter},
-		{"refused", sittingView, tablet, words.Vietnamese, light, func(s *Screen) { s.handleResult("conflict") }},
-		{"close", sittingView, tablet, words.Vietnamese, light, (*Screen).confirmClose},
+		{"sitting", sittingView, tablet, i18n.Vietnamese, light, nil},
+		{"sitting-en-dark", sittingView, tablet, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"sitting-200", sittingView, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, nil},
+		{"sitting-upright", sittingView, upright, i18n.Vietnamese, light, nil},
+		{"sitting-phone", sittingView, phone, i18n.Vietnamese, light, nil},
+		{"before", publishedView, tablet, i18n.Vietnamese, light, nil},
+		{"few", noQuorumView, tablet, i18n.Vietnamese, light, nil},
+		{"few-asks-phone", noQuorumView, phone, i18n.Vietnamese, light, func(s *Screen) { s.footer.runNextStep() }},
+		{"overfull", longAgendaView, tablet, i18n.Vietnamese, light, nil},
+		{"overfull-upright-en", longAgendaView, upright, i18n.English, light, nil},
+		{"behalf", actingSecretaryView, tablet, i18n.Vietnamese, light, nil},
+		{"arriving", func() chair.ChairView { return chair.ChairView{} }, tablet, i18n.Vietnamese, light, nil},
+		{"item", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
+		{"item-phone-en", sittingView, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
+		{"reason-phone", sittingView, phone, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
+		{"more", sittingView, tablet, i18n.Vietnamese, light, (*Screen).openMore},
+		{"more-phone", sittingView, phone, i18n.Vietnamese, light, (*Screen).openMore},
+		{"guests", withGuests, tablet, i18n.Vietnamese, light, nil},
+		{"guests-phone-en-dark", withGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"guests-each-200", withGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuests},
+		{"guests-each-phone", withGuests, phone, i18n.Vietnamese, light, (*Screen).openGuests},
+		{"left", justLeftItemView, tablet, i18n.Vietnamese, light, nil},
+		{"left-phone-en", justLeftItemView, phone, i18n.English, light, nil},
+		{"deputy", deputyView, tablet, i18n.Vietnamese, light, nil},
+		{"item-postponed", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i4") }},
+		{"conclusion", withConclusion, tablet, i18n.Vietnamese, light, nil},
+		{"conclusion-phone-en-dark", withConclusion, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"wall", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickProjectorMode},
+		{"break", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickBreak},
+		{"break-phone-en", sittingView, phone, i18n.English, light, (*Screen).pickBreak},
+		{"in-break", breakView, tablet, i18n.Vietnamese, light, nil},
+		{"in-break-phone", breakView, phone, i18n.Vietnamese, light, nil},
+		{"prolong-phone", breakView, phone, i18n.Vietnamese, light, (*Screen).pickBreak},
+		{"presenter", sittingView, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
+		{"refused", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.handleResult("conflict") }},
+		{"close", sittingView, tablet, i18n.Vietnamese, light, (*Screen).confirmClose},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			s, c := showConsole(t, &fakeActions{view: p.view()}, Options{OnAttendance: func() {}}, o, size)

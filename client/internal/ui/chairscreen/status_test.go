@@ -7,8 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 func containsText(c fyne.Canvas, text string) bool {
@@ -20,8 +20,8 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 	v := sittingView()
 	v.Items[1].Restricted, v.HiddenFromProjector = true, true
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		what := words.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
-		if !containsText(c, words.T("state.restricted_now")) || !containsText(c, words.T("chair.audience_sees", what)) {
+		what := i18n.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
+		if !containsText(c, i18n.T("state.restricted_now")) || !containsText(c, i18n.T("chair.audience_sees", what)) {
 			t.Error("the panel does not tell what the screen shows, or what those inside see")
 		}
 		if slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == what }) {
@@ -35,7 +35,7 @@ func TestPendingStepIsNotRepeated(t *testing.T) {
 	v := sittingView()
 	v.Next.Pending, v.Next.Enabled = true, false
 	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
-		press(t, c, words.T("chair.under_way"))
+		press(t, c, i18n.T("chair.under_way"))
 		if len(r.commands) > 0 {
 			t.Errorf("taken again: %q", r.commands)
 		}
@@ -46,7 +46,7 @@ func TestFormerPresenterTakesRoleBack(t *testing.T) {
 	v := sittingView()
 	v.HasPresented = true
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, words.T("presenter.take_back"))
+		press(t, c, i18n.T("presenter.take_back"))
 		if !slices.Equal(r.commands, []string{"give minh"}) {
 			t.Errorf("asked for %q", r.commands)
 		}
@@ -57,7 +57,7 @@ func TestTheReporterIsMarkedAmongThePresenters(t *testing.T) {
 	v := sittingView()
 	v.Items[1].ReporterID = "bao"
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, words.T("presenter.give"))
+		press(t, c, i18n.T("presenter.give"))
 		for _, card := range findAll[*widget.Card](c) {
 			if marked := len(card.Data().Chips) == 1; marked != (card.Data().Title == "Nguyễn Quốc Bảo") {
 				t.Errorf("%s: marked %t", card.Data().Title, marked)
@@ -68,8 +68,8 @@ func TestTheReporterIsMarkedAmongThePresenters(t *testing.T) {
 
 func TestEndSittingAndCloseAreExplained(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		press(t, c, words.T("common.more"))
-		if !containsText(c, words.T("chair.end_or_close")) {
+		press(t, c, i18n.T("common.more"))
+		if !containsText(c, i18n.T("chair.end_or_close")) {
 			t.Error("the difference is not told")
 		}
 	})
@@ -83,7 +83,7 @@ func TestConsoleScrollsProjector(t *testing.T) {
 		r.upright = true
 		s.Refresh()
 		for _, key := range []string{"chair.wall_down", "chair.wall_down", "chair.wall_down", "chair.wall_top"} {
-			press(t, c, words.T(key))
+			press(t, c, i18n.T(key))
 		}
 		if want := []string{"wall from 0.30", "wall from 0.60", "wall from 0.65", "wall from 0.00"}; !slices.Equal(r.commands, want) {
 			t.Errorf("%q, want %q", r.commands, want)
@@ -91,7 +91,7 @@ func TestConsoleScrollsProjector(t *testing.T) {
 		r.upright = false // slides fit without scrolling
 		s.Refresh()
 		for _, b := range findAll[*widget.Button](c) {
-			if b.Label() == words.T("chair.wall_down") {
+			if b.Label() == i18n.T("chair.wall_down") {
 				t.Error("a button that does nothing")
 			}
 		}

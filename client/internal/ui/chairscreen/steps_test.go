@@ -8,12 +8,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 func hasExactText(c fyne.Canvas, words string) bool {
@@ -24,14 +24,14 @@ func hasExactText(c fyne.Canvas, words string) bool {
 func TestAfterLastItemOnlyCloseIsOffered(t *testing.T) {
 	v := sittingView()
 	v.Current = ""
-	v.Next = running.Step{Kind: running.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
+	v.Next = chair.Step{Kind: chair.StepClose, Key: "chair.close_meeting", Confirm: true, Enabled: true}
 	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		if !hasExactText(c, words.T("chair.all_done")) || hasExactText(c, words.T("chair.between_items")) {
+		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
-		r.view.Next = running.Step{Kind: running.StepStart, Key: "chair.start_item", Args: []string{"3"}, Enabled: true}
+		r.view.Next = chair.Step{Kind: chair.StepStart, Key: "chair.start_item", Args: []string{"3"}, Enabled: true}
 		s.Refresh()
-		if !hasExactText(c, words.T("chair.between_items")) {
+		if !hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")
 		}
 	})
@@ -51,14 +51,14 @@ func (confirmingSection) Question(vote meeting.VoteID) (widget.Confirmation, boo
 func TestVoteStepConfirmationShowsCounts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		v := sittingView()
-		v.Next = running.Step{Kind: running.StepCloseVote, Key: "vote.chair.close", Vote: "v7", Confirm: true, Enabled: true}
+		v.Next = chair.Step{Kind: chair.StepCloseVote, Key: "vote.chair.close", Vote: "v7", Confirm: true, Enabled: true}
 		r := &fakeActions{view: v}
 		s, c := showConsole(t, r, Options{Votes: confirmingSection{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 		page := s.view.Presenting
-		if at := words.T("agenda.presenting_what", page.Document, page.Position.Place.Page, page.Pages); page.Document == "" || hasExactText(c, at) || !hasExactText(c, words.T("vote.chair.votes")) {
+		if at := i18n.T("agenda.presenting_what", page.Document, page.Position.Place.Page, page.Pages); page.Document == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
 			t.Errorf("the big screen shows the vote, and the console says %q", at)
 		}
-		press(t, c, words.T("vote.chair.close"))
+		press(t, c, i18n.T("vote.chair.close"))
 		if !hasExactText(c, "2/4 v7") {
 			t.Error("the chair ends a vote without its figures")
 		}

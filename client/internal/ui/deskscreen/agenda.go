@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // agendaRow holds the data shown in one row of the agenda.
@@ -29,12 +29,12 @@ type agendaRow struct {
 	StateKey   string
 }
 
-func agendaRows(v preparing.EditorView) []agendaRow {
+func agendaRows(v admin.EditorView) []agendaRow {
 	uploads, failed := map[meeting.ItemID]int{}, map[meeting.ItemID]int{}
 	for _, u := range v.Uploads {
 		switch u.Stage {
-		case preparing.UploadDone:
-		case preparing.UploadFailed:
+		case admin.UploadDone:
+		case admin.UploadFailed:
 			failed[u.Item]++
 		default:
 			uploads[u.Item]++
@@ -45,8 +45,8 @@ func agendaRows(v preparing.EditorView) []agendaRow {
 		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: itemTitle(i), Documents: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
 			Uploads: uploads[i.ID], Failed: failed[i.ID]}
 		minutes := ""
-		if m := preparing.ItemFormOf(i).Minutes; m > 0 {
-			minutes = words.T("agenda.minutes", m)
+		if m := admin.ItemFormOf(i).Minutes; m > 0 {
+			minutes = i18n.T("agenda.minutes", m)
 		}
 		r.Subtitle = joinWithDot(i.Reporter, i.Unit, minutes)
 		if i.State != meeting.Waiting {
@@ -59,7 +59,7 @@ func agendaRows(v preparing.EditorView) []agendaRow {
 
 func itemTitle(i agenda.ItemRow) string {
 	if i.Title == "" && i.TitleKey != "" {
-		return words.T(i.TitleKey)
+		return i18n.T(i.TitleKey)
 	}
 	return i.Title
 }
@@ -70,13 +70,13 @@ func (d *desk) buildAgenda() fyne.CanvasObject {
 	if !v.Exists {
 		return nil
 	}
-	head := widget.Row(theme.Gap, 0, widget.NewText(words.T("agenda.title"), widget.StyleHeading))
+	head := widget.Row(theme.Gap, 0, widget.NewText(i18n.T("agenda.title"), widget.StyleHeading))
 	if v.CanEdit {
-		head.Add(widget.NewButton(words.T("desk.add_item"), widget.Outlined, d.addItem).WithIcon(icons.Plus))
+		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.Outlined, d.addItem).WithIcon(icons.Plus))
 	}
 	objects := append([]fyne.CanvasObject{head}, d.review.button()...)
 	if len(v.Items) == 0 {
-		return widget.Column(10, append(objects, widget.NewText(words.T("desk.agenda_empty_help"), widget.StyleSecondary))...)
+		return widget.Column(10, append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))...)
 	}
 	return widget.Column(10, append(append(objects, d.urgentCards()...), d.tree)...)
 }
@@ -101,11 +101,11 @@ type treeModel struct {
 
 // displaySettings is the current language and text scale.
 type displaySettings struct {
-	language words.Language
+	language i18n.Language
 	scale    float32
 }
 
-func currentDisplaySettings() displaySettings { return displaySettings{words.Current(), theme.Scale()} }
+func currentDisplaySettings() displaySettings { return displaySettings{i18n.Current(), theme.Scale()} }
 
 // refreshTree updates the agenda rows and reports whether they changed.
 func (d *desk) refreshTree() bool {
@@ -140,7 +140,7 @@ func (d *desk) moveItem(id meeting.ItemID, to dropTarget) {
 	}
 	code := move(to)()
 	if code == "" {
-		d.recordStep(undoStep{description: words.T("desk.did_move", i.Number), undo: move(from), redo: move(to)})
+		d.recordStep(undoStep{description: i18n.T("desk.did_move", i.Number), undo: move(from), redo: move(to)})
 	}
 	d.showResult(code)
 }
@@ -171,7 +171,7 @@ func (d *desk) removeItem(i agenda.ItemRow) {
 	remove := func() string { return a.RemoveItem(d.id, i.ID) }
 	code := remove()
 	if code == "" {
-		d.recordStep(undoStep{description: words.T("desk.did_remove", i.Number), redo: remove, undo: func() string {
+		d.recordStep(undoStep{description: i18n.T("desk.did_remove", i.Number), redo: remove, undo: func() string {
 			if code := a.RestoreItem(d.id, i.ID, meeting.ItemID(place.parent), meeting.ItemID(place.before)); code != "" {
 				return code
 			}
@@ -192,23 +192,23 @@ func (r agendaRow) chips() []*widget.Chip {
 		chips = append(chips, widget.NewChip(text, kind).WithIcon(icon))
 	}
 	if r.StateKey != "" {
-		add(words.T(r.StateKey), widget.ChipNeutral, "")
+		add(i18n.T(r.StateKey), widget.ChipNeutral, "")
 	}
 	if r.Restricted {
-		add(words.T("state.restricted"), widget.ChipNotice, icons.Lock)
+		add(i18n.T("state.restricted"), widget.ChipNotice, icons.Lock)
 	}
 	switch {
 	case r.Failed > 0:
-		add(words.T("desk.failed_short", r.Failed), widget.ChipNotice, icons.TriangleAlert)
+		add(i18n.T("desk.failed_short", r.Failed), widget.ChipNotice, icons.TriangleAlert)
 	case r.Uploads > 0:
-		add(words.T("desk.sending_short", r.Uploads), widget.ChipAccent, icons.Upload)
+		add(i18n.T("desk.sending_short", r.Uploads), widget.ChipAccent, icons.Upload)
 	}
 	if r.Readable {
 		kind := widget.ChipNeutral
 		if r.Documents == 0 {
 			kind = widget.ChipNotice
 		}
-		add(words.Number(r.Documents), kind, icons.FileText)
+		add(i18n.Number(r.Documents), kind, icons.FileText)
 	}
 	return chips
 }

@@ -9,19 +9,19 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // fileAssignment is a file and the agenda item that it will be uploaded to.
 type fileAssignment struct {
-	file preparing.File
+	file admin.File
 	item meeting.ItemID // "" if the file is not uploaded
 	// replaces is the document of which this file is a new version, or "".
 	replaces meeting.DocumentID
@@ -60,7 +60,7 @@ type assignPage struct {
 
 // openAssignPage shows the item of each file before uploading. Unmatched files go to the item other or, if that is "",
 // stay unassigned. rejected holds the names of unsupported files.
-func (d *desk) openAssignPage(files []preparing.File, other meeting.ItemID, rejected []string) {
+func (d *desk) openAssignPage(files []admin.File, other meeting.ItemID, rejected []string) {
 	x := &assignPage{desk: d, rejected: rejected, overLimit: max(len(files)-maxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
 	x.matchFiles(files[:min(len(files), maxFiles)], other)
 	x.list = newSortableList(d.screen.lifecycle, func() *widget.Scroll { return nil })
@@ -70,13 +70,13 @@ func (d *desk) openAssignPage(files []preparing.File, other meeting.ItemID, reje
 		}
 	}
 	x.refresh()
-	x.page = pane.FormLayout(words.T("desk.files_sort"), d.screen.back, x.footer.Object(), x.header.Object(), x.list)
+	x.page = pane.FormLayout(i18n.T("desk.files_sort"), d.screen.back, x.footer.Object(), x.header.Object(), x.list)
 	d.screen.stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, Focus: x.uploadButton})
 }
 
 // matchFiles finds the item for each file. A file with the same name and size as an earlier one is not uploaded unless
 // the user assigns it.
-func (x *assignPage) matchFiles(files []preparing.File, other meeting.ItemID) {
+func (x *assignPage) matchFiles(files []admin.File, other meeting.ItemID) {
 	find := newFileMatcher(x.desk.view.Items, x.desk.screen.listEntries(roster.ListDocuments))
 	sizes := map[string][]int64{}
 	for _, f := range files {
@@ -144,16 +144,16 @@ func (x *assignPage) refresh() bool {
 }
 
 func (x *assignPage) buildHeader(uncertain int) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(words.T("desk.files_help"), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.files_help"), widget.StyleSecondary)}
 	if len(x.rejected) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejected), "", nil))
 	}
 	if x.overLimit > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("desk.files_over", words.Number(maxFiles), words.Number(x.overLimit)), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.Number(maxFiles), i18n.Number(x.overLimit)), "", nil))
 	}
 	if uncertain > 0 && uncertain < len(x.files) && len(x.files) > maxFilesWithoutFilter {
 		at := map[bool]int{true: 1}[x.onlyUncertain]
-		objects = append(objects, widget.NewChoice([]string{words.T("desk.files_all", words.Number(len(x.files))), words.T("desk.files_odd", words.Number(uncertain))}, at, func(n int) {
+		objects = append(objects, widget.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(uncertain))}, at, func(n int) {
 			x.onlyUncertain = n == 1
 			x.desk.screen.Refresh()
 		}))
@@ -163,26 +163,26 @@ func (x *assignPage) buildHeader(uncertain int) fyne.CanvasObject {
 
 func (x *assignPage) buildFooter(sent int) fyne.CanvasObject {
 	x.uploadButton = widget.NewButton("", widget.Filled, x.upload).WithIcon(icons.Upload).WithPressGuard() // the key press that opened the page must not start the upload
-	x.uploadButton.SetLabel(words.N("desk.files_send", sent))
+	x.uploadButton.SetLabel(i18n.N("desk.files_send", sent))
 	x.uploadButton.SetEnabled(sent > 0)
-	return widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, x.desk.screen.back), x.uploadButton)
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, x.desk.screen.back), x.uploadButton)
 }
 
 func (x *assignPage) card(f fileAssignment) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: words.T("desk.file_none"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: i18n.T("desk.file_none"), Chevron: true}
 	if f.unmatched {
-		data.Badge.Icon, data.Subtitle = icons.Info, words.T("desk.file_unknown")
+		data.Badge.Icon, data.Subtitle = icons.Info, i18n.T("desk.file_unknown")
 	}
 	size := ""
 	if f.file.Size >= 0 {
-		size = words.Bytes(f.file.Size)
+		size = i18n.Bytes(f.file.Size)
 	}
 	chip := func(word string, kind widget.ChipKind) {
-		data.Chips = append(data.Chips, widget.NewChip(words.T(word), kind))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T(word), kind))
 	}
 	if i, ok := x.findItem(f.item); ok {
 		data.Badge = widget.Badge{Text: i.Number}
-		data.Subtitle = joinNonEmpty("\n", words.T("desk.item_line", i.Number, truncateTitle(itemTitle(i))), joinWithDot(f.file.Kind, size))
+		data.Subtitle = joinNonEmpty("\n", i18n.T("desk.item_line", i.Number, truncateTitle(itemTitle(i))), joinWithDot(f.file.Kind, size))
 		if f.unmatched {
 			chip("desk.file_unknown", widget.ChipNotice)
 		}
@@ -233,7 +233,7 @@ func (x *assignPage) pickItem(n int) {
 	list := newSortableList(s.lifecycle, func() *widget.Scroll { return nil })
 	list.onTap = func(id string) { take(meeting.ItemID(strings.TrimPrefix(id, "-"))) }
 	show := func() {
-		rows := []listRow{{treeNode: treeNode{id: "-"}, card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: words.T("desk.file_none"), Selected: x.files[n].item == "", Compact: true}}}
+		rows := []listRow{{treeNode: treeNode{id: "-"}, card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: i18n.T("desk.file_none"), Selected: x.files[n].item == "", Compact: true}}}
 		for _, i := range d.view.Items {
 			if i.Readable {
 				rows = append(rows, listRow{treeNode: treeNode{id: string(i.ID)}, card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: itemTitle(i), Selected: i.ID == x.files[n].item, Compact: true}})
@@ -243,7 +243,7 @@ func (x *assignPage) pickItem(n int) {
 	}
 	shown := itemSummaries(d.view)
 	show()
-	page := pane.FormLayout(words.T("desk.files_to"), s.back, nil, widget.NewText(x.files[n].file.Name, widget.StyleHeading), list)
+	page := pane.FormLayout(i18n.T("desk.files_to"), s.back, nil, widget.NewText(x.files[n].file.Name, widget.StyleHeading), list)
 	s.stack.Push(pane.Page{Object: page, Refresh: func() bool {
 		if now := itemSummaries(d.view); !slices.Equal(now, shown) {
 			shown = now
@@ -261,7 +261,7 @@ type itemSummary struct {
 	documents     int
 }
 
-func itemSummaries(v preparing.EditorView) []itemSummary {
+func itemSummaries(v admin.EditorView) []itemSummary {
 	out := make([]itemSummary, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = itemSummary{i.ID, i.Number, itemTitle(i), i.Readable, len(i.Documents)}

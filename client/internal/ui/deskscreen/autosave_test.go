@@ -9,9 +9,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // A field is saved when typing pauses or the focus moves. Invalid input is reported when the form is closed.
@@ -31,8 +31,8 @@ func TestFieldsAutosave(t *testing.T) {
 		b.field(1).SetText("Sở Y tế")
 		advanceTime(2 * autosaveDelay)
 		b.wantCalls("change i1: Báo cáo quý|Sở Y tế||discuss|40")
-		b.press(words.T("common.done"))
-		if b.s.stack.Depth() != 1 || !b.showsText(words.T("desk.minutes_bad", meeting.MaxMinutes)) {
+		b.press(i18n.T("common.done"))
+		if b.s.stack.Depth() != 1 || !b.showsText(i18n.T("desk.minutes_bad", meeting.MaxMinutes)) {
 			t.Error("what cannot be saved is not told")
 		}
 		b.s.Back()
@@ -56,18 +56,18 @@ func TestConcurrentItemEdits(t *testing.T) {
 		if written == "Báo cáo khác" {
 			t.Error("what was being written is gone")
 		}
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.wantCalls("change i1: " + written + "|Sở Y tế||discuss|40")
 	})
 	withDesk(t, "m", draftView(), func(b harness) {
-		b.press(words.T("desk.edit_details"))
+		b.press(i18n.T("desk.edit_details"))
 		b.field(2).SetText("Phòng họp C")
 		b.r.view.Form.Title = "Phiên họp của người khác"
 		b.s.Refresh()
 		if got := b.field(0).Text(); got != "Phiên họp của người khác" {
 			t.Errorf("the other's title is not shown: %q", got)
 		}
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.wantCalls("describe Phiên họp của người khác|Phiên họp thường kỳ|Phòng họp C|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
 	})
 }
@@ -86,7 +86,7 @@ func TestCloseSavesPendingInput(t *testing.T) {
 	})
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.editItem(b.r.view.Items[0])
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.s.Close()
 		b.wantCalls()
 	})
@@ -207,14 +207,14 @@ func TestScrollHeightMatchesContent(t *testing.T) {
 func TestConcurrentRoleEdits(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.editParticipant(b.r.view.People[1])
-		b.tapIconButton(words.T("role.secretary"))
+		b.tapIconButton(i18n.T("role.secretary"))
 		b.r.view.People[1].Roles = []meeting.Role{meeting.Chair}
 		b.s.Refresh()
 		advanceTime(2 * autosaveDelay)
 		b.wantCalls("participant tuan [chair secretary] true ")
 		b.r.calls = nil
-		b.tapIconButton(words.T("desk.is_member"))
-		b.press(words.T("common.done"))
+		b.tapIconButton(i18n.T("desk.is_member"))
+		b.press(i18n.T("common.done"))
 		b.wantCalls("participant tuan [chair secretary] false ")
 		b.r.calls = nil
 		b.s.Undo()
@@ -226,9 +226,9 @@ func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.editParticipant(b.r.view.People[3])
 		b.r.code = "last_secretary"
-		b.tapIconButton(words.T("role.secretary"))
-		b.press(words.T("common.done"))
-		if b.s.stack.Depth() != 1 || !b.showsText(words.Refusal("last_secretary")) {
+		b.tapIconButton(i18n.T("role.secretary"))
+		b.press(i18n.T("common.done"))
+		if b.s.stack.Depth() != 1 || !b.showsText(i18n.Refusal("last_secretary")) {
 			t.Error("the refusal is not told")
 		}
 	})
@@ -240,13 +240,13 @@ func TestRosterFormAutosaves(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		b.s.openRoster()
 		b.tapCard("Đỗ Văn Hưng")
-		b.press(words.T("common.edit"))
+		b.press(i18n.T("common.edit"))
 		b.field(1).SetText("Phó Giám đốc")
 		advanceTime(2 * autosaveDelay)
 		b.field(1).SetText("Quyền Giám đốc")
 		advanceTime(2 * autosaveDelay)
 		b.wantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.pending[0]("")
 		b.wantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", "set person hung Đỗ Văn Hưng|Quyền Giám đốc|60|false")
 		if b.s.stack.Depth() != 3 {
@@ -256,7 +256,7 @@ func TestRosterFormAutosaves(t *testing.T) {
 		if b.s.stack.Depth() != 2 {
 			t.Fatal("the form stays")
 		}
-		b.press(words.T("common.undo")) // the button in the footer notice
+		b.press(i18n.T("common.undo")) // the button in the footer notice
 		b.r.pending[2]("")
 		if p, _ := b.s.rosterPerson("hung"); p.Position != "Giám đốc" {
 			t.Errorf("taken back to %q", p.Position)
@@ -280,9 +280,9 @@ func TestConcurrentRosterEdits(t *testing.T) {
 		if got := b.field(3).Text(); got != "7" {
 			t.Errorf("the other's change is not shown: %q", got)
 		}
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.pending[0]("network")
-		if b.s.stack.Depth() != 2 || !b.showsText(words.Refusal("network")) {
+		if b.s.stack.Depth() != 2 || !b.showsText(i18n.Refusal("network")) {
 			t.Fatal("it is not told that it is not saved")
 		}
 		b.s.Back()
@@ -297,7 +297,7 @@ func TestConcurrentRosterEdits(t *testing.T) {
 func TestRoomNameAutosaveAndUndo(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		b.s.openRoster()
-		b.press(words.T("desk.name_room"))
+		b.press(i18n.T("desk.name_room"))
 		b.field(0).SetText("")
 		advanceTime(2 * autosaveDelay)
 		b.field(0).SetText("Phòng họp B")
@@ -307,9 +307,9 @@ func TestRoomNameAutosaveAndUndo(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		was := b.r.people.Room
 		b.s.openRoster()
-		b.press(words.T("desk.name_room"))
+		b.press(i18n.T("desk.name_room"))
 		b.field(0).SetText("Phòng họp B")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.pending[0]("")
 		b.s.Undo()
 		b.r.pending[1]("")

@@ -8,11 +8,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // FileBrowser lists folders on devices that have no native dialog for selecting several files.
@@ -38,7 +38,7 @@ type Listing struct {
 
 // FileEntry is a supported file in a Listing.
 type FileEntry struct {
-	File     preparing.File
+	File     admin.File
 	Modified time.Time // time of the last change
 }
 
@@ -48,7 +48,7 @@ type browsePage struct {
 	source    FileBrowser
 	multiple  bool
 	selectAll bool // select all files when a folder is opened
-	onChosen  func([]preparing.File)
+	onChosen  func([]admin.File)
 
 	listing   Listing
 	busy      bool
@@ -61,7 +61,7 @@ type browsePage struct {
 
 // pickFiles lets the user choose files. chosen is called with the selection, which may be empty, unless the user
 // leaves the page.
-func (s *Screen) pickFiles(many bool, chosen func([]preparing.File)) {
+func (s *Screen) pickFiles(many bool, chosen func([]admin.File)) {
 	if b := s.files.Browser(); b != nil {
 		s.browse(&browsePage{source: b, multiple: many, onChosen: chosen})
 		return
@@ -70,7 +70,7 @@ func (s *Screen) pickFiles(many bool, chosen func([]preparing.File)) {
 }
 
 // pickFolder is like pickFiles, but selects all files of a folder.
-func (s *Screen) pickFolder(chosen func([]preparing.File)) {
+func (s *Screen) pickFolder(chosen func([]admin.File)) {
 	if b := s.files.Browser(); b != nil {
 		s.browse(&browsePage{source: b, multiple: true, selectAll: true, onChosen: chosen})
 		return
@@ -82,7 +82,7 @@ func (s *Screen) browse(x *browsePage) {
 	x.screen = s
 	x.list = newSortableList(s.lifecycle, func() *widget.Scroll { return nil })
 	x.list.onTap = x.onTap
-	x.addButton = widget.NewButton(words.T("desk.add_documents"), widget.Filled, x.confirm).WithIcon(icons.Check)
+	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Filled, x.confirm).WithIcon(icons.Check)
 	folder := s.lastFolder
 	if places := x.source.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
@@ -128,25 +128,25 @@ func (x *browsePage) build() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.Flow(8, places...)}
 	switch {
 	case x.busy:
-		objects = append(objects, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case x.failed:
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("files.failed"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("files.failed"), "", nil))
 		fallthrough
 	default:
 		objects = append(objects, widget.NewText(x.listing.Path, widget.StyleStrong), x.list)
 		if len(x.listing.Files) == 0 {
-			objects = append(objects, widget.NewText(words.T("files.none"), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("files.none"), widget.StyleSecondary))
 		}
 		if x.listing.Truncated {
-			objects = append(objects, widget.NewText(words.T("files.more"), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("files.more"), widget.StyleSecondary))
 		}
 	}
 	s := x.screen
-	buttons := []fyne.CanvasObject{widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.Outlined, s.back)}
 	if x.multiple {
-		buttons = append(buttons, widget.NewButton(words.T("files.all"), widget.Outlined, x.toggleAll), x.addButton)
+		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.Outlined, x.toggleAll), x.addButton)
 	}
-	return pane.FormLayout(words.T("files.choose"), s.back, widget.Flow(theme.Gap, buttons...), objects...)
+	return pane.FormLayout(i18n.T("files.choose"), s.back, widget.Flow(theme.Gap, buttons...), objects...)
 }
 
 // refresh updates the rows and the add button.
@@ -157,13 +157,13 @@ func (x *browsePage) refresh() {
 		rows = append(rows, listRow{treeNode: treeNode{id: id}, card: card})
 	}
 	if x.listing.Parent != "" {
-		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: words.T("files.up"), Chevron: true})
+		row("up", widget.CardData{Badge: widget.Badge{Icon: icons.ArrowUp}, Title: i18n.T("files.up"), Chevron: true})
 	}
 	for n, p := range x.listing.Folders {
 		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, Chevron: true})
 	}
 	for n, f := range x.listing.Files {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: joinWithDot(words.Bytes(f.File.Size), words.ShortDate(f.Modified)), Selected: x.selected[n]}
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: joinWithDot(i18n.Bytes(f.File.Size), i18n.ShortDate(f.Modified)), Selected: x.selected[n]}
 		if x.selected[n] {
 			card.Badge = widget.Badge{Done: true}
 		}
@@ -171,7 +171,7 @@ func (x *browsePage) refresh() {
 	}
 	x.list.setRows(rows, false, false)
 	count := len(x.selectedFiles())
-	x.addButton.SetLabel(words.N("desk.files_send", count))
+	x.addButton.SetLabel(i18n.N("desk.files_send", count))
 	x.addButton.SetEnabled(count > 0)
 }
 
@@ -203,8 +203,8 @@ func (x *browsePage) toggleAll() {
 	x.refresh()
 }
 
-func (x *browsePage) selectedFiles() []preparing.File {
-	var out []preparing.File
+func (x *browsePage) selectedFiles() []admin.File {
+	var out []admin.File
 	for n, f := range x.listing.Files {
 		if x.selected[n] {
 			out = append(out, f.File)

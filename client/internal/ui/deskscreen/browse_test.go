@@ -7,15 +7,15 @@ import (
 	"testing/synctest"
 	"time"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // fakeBrowser is a FileBrowser with a few folders.
 type fakeBrowser struct{}
 
 func (fakeBrowser) Roots() []Folder {
-	return []Folder{{words.T("files.downloads"), "/tai"}, {words.T("files.documents"), "/tai/lieu"}, {"USB", "/usb"}}
+	return []Folder{{i18n.T("files.downloads"), "/tai"}, {i18n.T("files.documents"), "/tai/lieu"}, {"USB", "/usb"}}
 }
 
 func (fakeBrowser) List(folder string) (Listing, error) {
@@ -23,11 +23,11 @@ func (fakeBrowser) List(folder string) (Listing, error) {
 	switch folder {
 	case "/tai":
 		l.Folders = []Folder{{"Kỳ họp tháng 11", "/tai/lieu"}}
-		l.Files = []FileEntry{{preparing.File{Name: "Giấy mời.pdf", Size: 120_000}, meetingStart}}
+		l.Files = []FileEntry{{admin.File{Name: "Giấy mời.pdf", Size: 120_000}, meetingStart}}
 	case "/tai/lieu":
 		l.Parent = "/tai"
 		for n := range 4 {
-			l.Files = append(l.Files, FileEntry{preparing.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, meetingStart.Add(time.Duration(n) * time.Hour)})
+			l.Files = append(l.Files, FileEntry{admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, meetingStart.Add(time.Duration(n) * time.Hour)})
 		}
 	default:
 		return l, os.ErrPermission
@@ -44,7 +44,7 @@ func TestBrowse(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.files = fakeFilesWithBrowser{}
 		b.tapCard("Đề án chuyển đổi số")
-		b.press(words.T("desk.add_documents"))
+		b.press(i18n.T("desk.add_documents"))
 		synctest.Wait()
 		b.tapCard("Kỳ họp tháng 11")
 		synctest.Wait()
@@ -52,17 +52,17 @@ func TestBrowse(t *testing.T) {
 		b.tapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf")
 		b.tapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf") // deselect it again
 		b.tapCard("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
-		b.press(words.N("desk.files_send", 2))
+		b.press(i18n.N("desk.files_send", 2))
 		b.wantCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
 		// The chooser reopens in the last folder. An unreadable folder shows an error, and navigation still works.
-		b.press(words.T("desk.add_documents"))
+		b.press(i18n.T("desk.add_documents"))
 		synctest.Wait()
 		b.press("USB")
 		synctest.Wait()
-		if !b.showsText(words.T("files.failed")) {
+		if !b.showsText(i18n.T("files.failed")) {
 			t.Error("a folder that cannot be read is not told")
 		}
-		b.tapCard(words.T("files.up"))
+		b.tapCard(i18n.T("files.up"))
 		synctest.Wait()
 		if !b.showsText("Giấy mời.pdf") {
 			t.Error("the way up leads nowhere")
@@ -74,7 +74,7 @@ func TestADocumentIsReplacedByOneFile(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.files = fakeFilesWithBrowser{}
 		b.s.desk.openDocument("i2", "b")
-		b.press(words.T("desk.replace"))
+		b.press(i18n.T("desk.replace"))
 		synctest.Wait()
 		b.tapCard("Giấy mời.pdf")
 		b.wantCalls("replace b of i2 by Giấy mời.pdf")

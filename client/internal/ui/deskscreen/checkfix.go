@@ -3,16 +3,16 @@ package deskscreen
 import (
 	"slices"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // openFix navigates to the place where a failed check can be fixed. It always causes a visible change.
-func (d *desk) openFix(c preparing.PublishCheck) {
+func (d *desk) openFix(c admin.PublishCheck) {
 	switch {
 	case c.Key == "desk.lacking_audience" && len(c.Items) > 0:
 		d.chooseAudience(c.Items[0])
@@ -70,19 +70,19 @@ func (d *desk) chooseReporter(id meeting.ItemID) {
 	s := d.screen
 	p := newPersonPicker(d.candidates(false), nil)
 	p.onPick = func(who meeting.PersonID) {
-		want := preparing.ItemFormOf(i)
+		want := admin.ItemFormOf(i)
 		want.Reporter = who
-		set := func(now, want preparing.ItemForm) func() string {
+		set := func(now, want admin.ItemForm) func() string {
 			return func() string { return d.setItem(id, now, want) }
 		}
-		code := set(preparing.ItemFormOf(i), want)()
+		code := set(admin.ItemFormOf(i), want)()
 		if code == "" {
-			d.recordStep(undoStep{description: words.T("desk.did_item", i.Number), undo: set(want, preparing.ItemFormOf(i)), redo: set(preparing.ItemFormOf(i), want)})
+			d.recordStep(undoStep{description: i18n.T("desk.did_item", i.Number), undo: set(want, admin.ItemFormOf(i)), redo: set(admin.ItemFormOf(i), want)})
 		}
 		s.back()
 		d.showResult(code)
 	}
-	p.header = widget.NewText(joinWithDot(words.T("agenda.item", i.Number), itemTitle(i)), widget.StyleHeading)
-	cancel := widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back)
-	s.stack.Push(p.page(words.T("desk.item_presenter"), s.back, cancel, words.T("desk.nobody_yet")))
+	p.header = widget.NewText(joinWithDot(i18n.T("agenda.item", i.Number), itemTitle(i)), widget.StyleHeading)
+	cancel := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, s.back)
+	s.stack.Push(p.page(i18n.T("desk.item_presenter"), s.back, cancel, i18n.T("desk.nobody_yet")))
 }

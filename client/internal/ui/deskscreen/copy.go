@@ -11,19 +11,19 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // openCopySourceList lists the meetings that can be copied, past ones first.
 func (s *Screen) openCopySourceList() {
 	s.push(func() (any, bool) { v := s.actions.Meetings(); v.Status = agenda.Status{}; return v, true }, func() fyne.CanvasObject {
 		v := s.actions.Meetings()
-		objects := []fyne.CanvasObject{widget.NewText(words.T("desk.copy_from_help"), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)}
 		rows := secretaryMeetings(slices.Concat(v.Past, v.Running, v.Coming))
 		for _, m := range rows[:min(len(rows), maxListRows)] {
 			objects = append(objects, s.meetingCard(m, func() {
@@ -32,9 +32,9 @@ func (s *Screen) openCopySourceList() {
 			}))
 		}
 		if len(rows) == 0 {
-			objects = append(objects, widget.EmptyState(icons.Calendar, words.T("meetings.none"), "", nil))
+			objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil))
 		}
-		return pane.FormLayout(words.T("desk.copy_from"), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("desk.copy_from"), s.back, nil, objects...)
 	})
 }
 
@@ -48,7 +48,7 @@ func (d *desk) copyMeeting() {
 // occurrence. Saving opens the desk of the new meeting.
 func (s *Screen) openCopyForm(from agenda.MeetingRow) {
 	s.actions.OpenMeeting(from.ID)
-	m := preparing.MeetingForm{Kind: from.Kind, Place: from.Place, Address: s.actions.MeetingEditor(from.ID).Form.Address}
+	m := admin.MeetingForm{Kind: from.Kind, Place: from.Place, Address: s.actions.MeetingEditor(from.ID).Form.Address}
 	m.Title, m.Starts = nextOccurrence(from.Title, from.Starts, s.now())
 	if !from.Ends.IsZero() {
 		m.Ends = from.Ends.AddDate(0, 0, daysBetween(from.Starts, m.Starts))
@@ -80,8 +80,8 @@ func (s *Screen) openCopyForm(from agenda.MeetingRow) {
 		s.desk.showResult(code)
 		return ""
 	}
-	head := []fyne.CanvasObject{iconLine(icons.Copy, words.T("desk.copy_of", from.Title)), what.part.Object()}
-	x.form.open(words.T("desk.new_meeting"), words.T("desk.create"), append(head, x.objects()...)...)
+	head := []fyne.CanvasObject{iconLine(icons.Copy, i18n.T("desk.copy_of", from.Title)), what.part.Object()}
+	x.form.open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects()...)...)
 	x.form.submitButton.SetEnabled(ready)
 }
 
@@ -104,18 +104,18 @@ func (x *copySummary) refresh() (ready, built bool) {
 	built = x.part.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
-			return widget.NewBanner(widget.BannerError, words.Refusal(gone), "", nil)
+			return widget.NewBanner(widget.BannerError, i18n.Refusal(gone), "", nil)
 		case !ok:
-			return widget.NewText(words.T("common.loading"), widget.StyleSecondary)
+			return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(words.T("desk.copy_count", n.People, n.Items), widget.StyleBody)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.People, n.Items), widget.StyleBody)}
 		if n.Documents > 0 {
-			x.documents.labels[0] = words.N("desk.copy_documents", n.Documents)
+			x.documents.labels[0] = i18n.N("desk.copy_documents", n.Documents)
 			x.documents.redraw()
 			objects = append(objects, widget.Flow(6, x.documents.buttons[0]))
 		}
 		if n.Skipped > 0 {
-			objects = append(objects, widget.NewText(words.N("desk.copy_left", n.Skipped), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.Skipped), widget.StyleSecondary))
 		}
 		return widget.NewPanel(widget.Column(theme.Gap, objects...))
 	})

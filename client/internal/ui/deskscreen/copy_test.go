@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 func TestNextOccurrence(t *testing.T) {
@@ -33,14 +33,14 @@ func TestNextOccurrence(t *testing.T) {
 // The form has the earlier meeting's details with the date advanced. Documents are copied only on request.
 func TestCopyFromTheList(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
-		b.press(words.T("desk.from_earlier"))
+		b.press(i18n.T("desk.from_earlier"))
 		b.tapCard("Phiên họp thường kỳ tháng 10")
 		if got := b.field(0).Text(); got != "Phiên họp thường kỳ tháng 11" {
 			t.Errorf("title: %q", got)
 		}
-		b.tapIconButton(words.N("desk.copy_documents", 4))
+		b.tapIconButton(i18n.N("desk.copy_documents", 4))
 		b.field(1).SetText("Phiên họp thường kỳ")
-		b.press(words.T("desk.create"))
+		b.press(i18n.T("desk.create"))
 		b.wantCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|true", "leave o", "open new")
 		if b.s.desk == nil || b.s.desk.id != "new" || b.s.stack.Depth() != 1 {
 			t.Errorf("the new desk is not open: %d pages", b.s.stack.Depth())
@@ -51,18 +51,18 @@ func TestCopyFromTheList(t *testing.T) {
 // The source desk stays open below the new one. Nothing can be copied until the source has loaded.
 func TestCopyThisMeeting(t *testing.T) {
 	withDesk(t, "m", publishedView(), func(b harness) {
-		b.tapCard(words.T("desk.copy_this"))
-		b.press(words.T("desk.create"))
+		b.tapCard(i18n.T("desk.copy_this"))
+		b.press(i18n.T("desk.create"))
 		b.wantCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|false", "open new")
 		b.s.Back()
 		if b.s.desk != b.s.rootDesk {
 			t.Error("the desk below is not the one that is open now")
 		}
 		b.r.calls = nil
-		b.tapCard(words.T("desk.copy_this"))
+		b.tapCard(i18n.T("desk.copy_this"))
 		b.r.view.Exists = false
 		b.s.stack.Refresh()
-		b.press(words.T("desk.create"))
+		b.press(i18n.T("desk.create"))
 		b.wantCalls("open m")
 	})
 }
@@ -70,9 +70,9 @@ func TestCopyThisMeeting(t *testing.T) {
 // If nothing was copied, the form stays open. A partial copy is opened and shows the refusal.
 func TestRefusedCopy(t *testing.T) {
 	withDesk(t, "m", publishedView(), func(b harness) {
-		b.tapCard(words.T("desk.copy_this"))
+		b.tapCard(i18n.T("desk.copy_this"))
 		b.r.code = "too_many"
-		b.press(words.T("desk.create"))
+		b.press(i18n.T("desk.create"))
 		if b.s.desk.id != "new" || b.s.desk.refusalCode != "too_many" {
 			t.Errorf("desk %s says %q", b.s.desk.id, b.s.desk.refusalCode)
 		}

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/text"
 )
 
@@ -98,7 +98,7 @@ func (d calendarDay) at(minutes int) time.Time {
 func (s *Screen) makeDateInput(in *input) {
 	in.validate = func(text string) string {
 		if _, ok := parseDay(text, s.now()); !ok {
-			return words.T("desk.date_bad")
+			return i18n.T("desk.date_bad")
 		}
 		return ""
 	}
@@ -110,7 +110,7 @@ func (s *Screen) makeDateInput(in *input) {
 
 func validateClock(s string) string {
 	if _, ok := parseClock(s); !ok {
-		return words.T("desk.time_bad")
+		return i18n.T("desk.time_bad")
 	}
 	return ""
 }
@@ -119,14 +119,14 @@ func formatDay(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return words.ShortDate(t.Local())
+	return i18n.ShortDate(t.Local())
 }
 
 func formatClock(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return words.Clock(t.Local())
+	return i18n.Clock(t.Local())
 }
 
 // formatTimeRange formats the time of a meeting, such as "08:00 - 11:30 · Thứ Hai, 23/11/2026". It shows both dates if
@@ -137,11 +137,11 @@ func formatTimeRange(from, to time.Time) string {
 	}
 	from = from.Local()
 	if to.IsZero() {
-		return words.Clock(from) + " · " + words.Date(from)
+		return i18n.Clock(from) + " · " + i18n.Date(from)
 	}
 	to = to.Local()
-	if words.ShortDate(from) == words.ShortDate(to) {
-		return words.Clock(from) + " - " + words.Clock(to) + " · " + words.Date(from)
+	if i18n.ShortDate(from) == i18n.ShortDate(to) {
+		return i18n.Clock(from) + " - " + i18n.Clock(to) + " · " + i18n.Date(from)
 	}
-	return words.Clock(from) + " · " + words.Date(from) + " -\n" + words.Clock(to) + " · " + words.Date(to)
+	return i18n.Clock(from) + " · " + i18n.Date(from) + " -\n" + i18n.Clock(to) + " · " + i18n.Date(to)
 }

@@ -10,47 +10,47 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/roster"
-	"phonghop/shared/workday"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 )
 
 // maxDaysTextLen is the maximum length of a list of days, in characters.
 const maxDaysTextLen = 1000
 
 // yearCards returns one card per year with its days off. A card opens the holiday decree of that year.
-func (s *Screen) yearCards(v preparing.RulesView) []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(words.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
+func (s *Screen) yearCards(v admin.RulesView) []fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, y := range v.Years {
 		mark, source := icons.Calendar, y.Source
 		switch {
 		case !y.Known:
-			mark, source = icons.TriangleAlert, words.T("days_off.unknown")
+			mark, source = icons.TriangleAlert, i18n.T("days_off.unknown")
 		case !y.Entered:
-			source = words.T("days_off.built")
+			source = i18n.T("days_off.built")
 		}
 		var open func()
 		if v.CanEdit {
 			open = func() { s.editDaysOff(y) }
 		}
-		lines := joinNonEmpty("\n", source, words.T("days_off.off_are", formatDays(y.Off)))
+		lines := joinNonEmpty("\n", source, i18n.T("days_off.off_are", formatDays(y.Off)))
 		if len(y.Worked) > 0 {
-			lines = joinNonEmpty("\n", lines, words.T("days_off.worked_are", formatDays(y.Worked)))
+			lines = joinNonEmpty("\n", lines, i18n.T("days_off.worked_are", formatDays(y.Worked)))
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: words.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: i18n.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
 	}
 	return objects
 }
 
 // editDaysOff opens the form for a year's holiday decree, prefilled with the days currently in effect.
-func (s *Screen) editDaysOff(y preparing.YearRow) {
+func (s *Screen) editDaysOff(y admin.YearRow) {
 	f := newForm(s, "days-off", strconv.Itoa(y.Year))
-	source := f.addInput(words.T("days_off.source"), words.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
-	off := f.addInput(words.T("days_off.off"), words.T("days_off.hint"), formatDays(y.Off), true, maxDaysTextLen)
-	worked := f.addInput(words.T("days_off.worked"), words.T("days_off.worked_hint"), formatDays(y.Worked), false, maxDaysTextLen)
+	source := f.addInput(i18n.T("days_off.source"), i18n.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
+	off := f.addInput(i18n.T("days_off.off"), i18n.T("days_off.hint"), formatDays(y.Off), true, maxDaysTextLen)
+	worked := f.addInput(i18n.T("days_off.worked"), i18n.T("days_off.worked_hint"), formatDays(y.Worked), false, maxDaysTextLen)
 	counted := widget.NewText("", widget.StyleStrong.Colored(theme.Accent))
 	read := func() workday.Schedule {
 		n := workday.Schedule{Source: source.value()}
@@ -59,7 +59,7 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 		return n
 	}
 	tell := func(string) {
-		counted.SetText(words.T("days_off.counted", strconv.Itoa(y.Year), countWorkingDays(y.Year, read())))
+		counted.SetText(i18n.T("days_off.counted", strconv.Itoa(y.Year), countWorkingDays(y.Year, read())))
 		if f.refresh != nil {
 			f.refresh()
 		}
@@ -68,7 +68,7 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 		in.field.OnChanged = tell
 		in.validate = func(text string) string {
 			if days, ok := parseDays(text, y.Year); !ok || len(days) > roster.MaxDaysOff {
-				return words.T("days_off.bad", strconv.Itoa(y.Year))
+				return i18n.T("days_off.bad", strconv.Itoa(y.Year))
 			}
 			return ""
 		}
@@ -82,14 +82,14 @@ func (s *Screen) editDaysOff(y preparing.YearRow) {
 		s.actions.SetDaysOff(y.Year, read(), s.formCallback(f, nil))
 		return ""
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("days_off.help"), widget.StyleSecondary), source.field, off.field, worked.field, widget.NewPanel(counted)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.field, off.field, worked.field, widget.NewPanel(counted)}
 	if y.Entered {
-		objects = append(objects, widget.NewButton(words.T("days_off.remove"), widget.Danger, func() {
-			s.confirm(widget.Confirmation{Title: words.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: words.T("days_off.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
+		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.Danger, func() {
+			s.confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: i18n.T("days_off.remove_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
 				func() { s.actions.RemoveDaysOff(y.Year, s.formCallback(f, nil)) })
 		}).WithIcon(icons.Trash2))
 	}
-	f.open(words.T("days_off.year", strconv.Itoa(y.Year)), words.T("common.save"), objects...)
+	f.open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)
 }
 
 // countWorkingDays returns the number of working days in a year, so that the user can check that the decree was parsed

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/workday"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/workday"
 
 	"fyne.io/fyne/v2"
 )
@@ -39,7 +39,7 @@ func TestEnterHolidayDecree(t *testing.T) {
 	fields = fields[len(fields)-3:]
 	save := func() {
 		for _, b := range findAll[*widget.Button](c) {
-			if b.Label() == words.T("common.save") {
+			if b.Label() == i18n.T("common.save") {
 				b.Tapped(nil)
 			}
 		}

@@ -6,14 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // desk is the editor of one meeting in preparation: its overview and checklist, its agenda and the selected item.
@@ -21,7 +21,7 @@ type desk struct {
 	screen      *Screen
 	id          string
 	leave       func()
-	view        preparing.EditorView
+	view        admin.EditorView
 	refusalCode string // of the last command that has no form of its own
 	notice      string // message about the last file drop
 
@@ -147,14 +147,14 @@ func (d *desk) buildTopBar() fyne.CanvasObject {
 				trailing = append(trailing, b)
 			}
 		}
-		add(icons.Undo2, words.T("common.undo"), d.history.canUndo(), d.undoLast)
-		add(icons.Redo2, words.T("common.redo"), d.history.canRedo(), d.redoLast)
-		trailing = append(trailing, widget.NewChip(words.T(v.PhaseKey), kind))
+		add(icons.Undo2, i18n.T("common.undo"), d.history.canUndo(), d.undoLast)
+		add(icons.Redo2, i18n.T("common.redo"), d.history.canRedo(), d.redoLast)
+		trailing = append(trailing, widget.NewChip(i18n.T(v.PhaseKey), kind))
 		if v.Phase == meeting.Draft && v.CanEdit {
-			trailing = append(trailing, widget.NewButton(words.T("desk.publish"), widget.Filled, d.openPublish).WithIcon(icons.Send))
+			trailing = append(trailing, widget.NewButton(i18n.T("desk.publish"), widget.Filled, d.openPublish).WithIcon(icons.Send))
 		}
 	}
-	return widget.NewTopBar(words.T("common.back"), d.leave, v.Title, trailing...)
+	return widget.NewTopBar(i18n.T("common.back"), d.leave, v.Title, trailing...)
 }
 
 // buildFooter builds the status banners and the undo notice. They are at the bottom so that they do not shift a
@@ -163,10 +163,10 @@ func (d *desk) buildFooter() fyne.CanvasObject {
 	objects := connectionBanners(d.view.Status)
 	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
 	if d.refusalCode != "" {
-		add(widget.NewBanner(widget.BannerError, words.Refusal(d.refusalCode), words.T("common.close"), func() { d.showResult("") }))
+		add(widget.NewBanner(widget.BannerError, i18n.Refusal(d.refusalCode), i18n.T("common.close"), func() { d.showResult("") }))
 	}
 	if d.notice != "" {
-		add(widget.NewBanner(widget.BannerNotice, d.notice, words.T("common.close"), func() { d.setNotice("") }))
+		add(widget.NewBanner(widget.BannerNotice, d.notice, i18n.T("common.close"), func() { d.setNotice("") }))
 	}
 	if d.uploads.showsTotal() {
 		add(d.uploads.totalRow)
@@ -184,11 +184,11 @@ func (d *desk) buildFooter() fyne.CanvasObject {
 func connectionBanners(st agenda.Status) []fyne.CanvasObject {
 	switch st.Link {
 	case session.Offline:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, words.T("desk.offline"), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, i18n.T("desk.offline"), "", nil)}
 	case session.Ended:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(st.WhyCode), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(st.WhyCode), "", nil)}
 	case session.Connecting:
-		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(words.T("state.connecting"), widget.ChipNeutral))}
+		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
 	}
 	return nil
 }
@@ -204,30 +204,30 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 	v := d.view
 	switch {
 	case !v.Exists && v.UnavailableCode != "":
-		return widget.EmptyState(icons.Info, words.Refusal(v.UnavailableCode), "", nil)
+		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableCode), "", nil)
 	case !v.Exists:
-		return widget.EmptyState(icons.Clock, words.T("common.loading"), "", nil)
+		return widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil)
 	}
 	when := formatTimeRange(v.Form.Starts, v.Form.Ends)
 	if when == "" {
-		when = words.T("desk.no_time")
+		when = i18n.T("desk.no_time")
 	}
-	facts := []fyne.CanvasObject{widget.NewText(joinWithDot(v.Form.Kind, words.T("desk.summary", len(v.Items), v.Minutes, v.Documents)), widget.StyleSecondary),
+	facts := []fyne.CanvasObject{widget.NewText(joinWithDot(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.Minutes, v.Documents)), widget.StyleSecondary),
 		iconLine(icons.Clock, when)}
 	if v.Form.Place != "" {
 		facts = append(facts, iconLine(icons.MapPin, v.Form.Place))
 	}
 	if v.CanEdit {
-		facts = append(facts, widget.NewButton(words.T("desk.edit_details"), widget.Outlined, d.editMeeting).WithIcon(icons.Pencil))
+		facts = append(facts, widget.NewButton(i18n.T("desk.edit_details"), widget.Outlined, d.editMeeting).WithIcon(icons.Pencil))
 	}
 	var objects []fyne.CanvasObject
 	if !v.Discarded.At.IsZero() {
 		objects = append(objects, d.discardedPanel())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: words.T("desk.people"), Subtitle: d.participantSummary(), Chevron: true}, d.openPeople))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: d.participantSummary(), Chevron: true}, d.openPeople))
 	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("answer.list"), Subtitle: answersText(v.Answers), Chevron: true}, d.openAnswers))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: answersText(v.Answers), Chevron: true}, d.openAnswers))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
 		objects = append(objects, d.emails.card()...)
@@ -243,29 +243,29 @@ func (d *desk) buildOverview() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Chevron: true, Compact: true}, open))
 	}
 	if v.CanEdit {
-		row(words.T("desk.invitation"), icons.Send, d.openInvitation)
+		row(i18n.T("desk.invitation"), icons.Send, d.openInvitation)
 	}
 	if d.screen.actions.Meetings().CanCreate {
-		row(words.T("desk.copy_this"), icons.Copy, d.copyMeeting)
+		row(i18n.T("desk.copy_this"), icons.Copy, d.copyMeeting)
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
 // dueLine shows the deadline for documents, with a warning if the days off of that year are unknown.
-func dueLine(v preparing.EditorView) fyne.CanvasObject {
-	text := words.T("desk.due", words.ShortDate(v.Due), v.DueDays)
+func dueLine(v admin.EditorView) fyne.CanvasObject {
+	text := i18n.T("desk.due", i18n.ShortDate(v.Due), v.DueDays)
 	if v.Overdue {
-		text = words.T("desk.overdue", words.ShortDate(v.Due), v.DueDays)
+		text = i18n.T("desk.overdue", i18n.ShortDate(v.Due), v.DueDays)
 	}
 	if v.DueUncertain {
-		text += ". " + words.T("vote.ahead.deadline_lunar")
+		text += ". " + i18n.T("vote.ahead.deadline_lunar")
 	}
 	return iconLine(icons.Clock, text)
 }
 
 func (d *desk) participantSummary() string {
 	v := d.view
-	return words.T("desk.who", v.Members, v.Delegates, v.Guests)
+	return i18n.T("desk.who", v.Members, v.Delegates, v.Guests)
 }
 
 func iconLine(icon icons.Name, text string) fyne.CanvasObject {
@@ -273,26 +273,26 @@ func iconLine(icon icons.Name, text string) fyne.CanvasObject {
 }
 
 // checkCards lists what is missing before the meeting can be published. A card opens the place to fix it.
-func (d *desk) checkCards(list []preparing.PublishCheck) []fyne.CanvasObject {
+func (d *desk) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
 	if len(list) == 0 {
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: words.T("desk.complete"), Compact: true}, nil)}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
 	}
-	objects := []fyne.CanvasObject{labelText(words.T("desk.checks"))}
+	objects := []fyne.CanvasObject{labelText(i18n.T("desk.checks"))}
 	for _, c := range list {
 		sub := ""
 		if c.Blocks {
-			sub = words.T("desk.check_blocks")
+			sub = i18n.T("desk.check_blocks")
 		}
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { d.openFix(c) }))
 	}
 	return objects
 }
 
-func checkText(c preparing.PublishCheck) string {
+func checkText(c admin.PublishCheck) string {
 	if c.N > 0 {
-		return words.N(c.Key, c.N)
+		return i18n.N(c.Key, c.N)
 	}
-	return words.T(c.Key)
+	return i18n.T(c.Key)
 }
 
 // isWide reports whether the layout is wide enough to show the selected item beside the agenda.
@@ -321,6 +321,6 @@ func (d *desk) selectItem(id meeting.ItemID) {
 		return d.itemModel(), ok && d.selected == id
 	}, func() fyne.CanvasObject {
 		i, _ := d.findItem(id)
-		return pane.FormLayout(words.T("agenda.item", i.Number), d.screen.back, nil, d.buildItem())
+		return pane.FormLayout(i18n.T("agenda.item", i.Number), d.screen.back, nil, d.buildItem())
 	})
 }

@@ -7,12 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // minSearchLen is the number of characters of a name that starts a search.
@@ -68,7 +68,7 @@ func (d *directorySearch) cards(people []protocol.DirectoryPerson) fyne.CanvasOb
 	if len(people) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("desk.other_rooms"), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: joinWithDot(p.Person.Position, p.Room)}
 		objects = append(objects, widget.NewCard(data, func() { d.add(p.Person) }))

@@ -6,10 +6,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // directoryPeople returns people of two other rooms. One of them is also in this room.
@@ -55,7 +55,7 @@ func TestSingleRoomSearchesDirectoryOnce(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		typeNewPersonName(b.s, "Ng")
 		b.field(0).SetText("Nguyễn")
-		if !slices.Equal(b.r.searches, []string{"Ng"}) || b.showsText(words.T("desk.other_rooms")) {
+		if !slices.Equal(b.r.searches, []string{"Ng"}) || b.showsText(i18n.T("desk.other_rooms")) {
 			t.Errorf("looked for %q", b.r.searches)
 		}
 	})

@@ -13,8 +13,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/text"
 )
 
@@ -45,10 +45,10 @@ func (d diskBrowser) Roots() []Folder {
 		for _, names := range [][]string{{"files.downloads", "Downloads", "Tải về", "Tải xuống"}, {"files.documents", "Documents", "Tài liệu"},
 			{"files.desktop", "Desktop", "Màn hình nền"}} {
 			for _, name := range names[1:] {
-				add(words.T(names[0]), filepath.Join(d.home, name))
+				add(i18n.T(names[0]), filepath.Join(d.home, name))
 			}
 		}
-		add(words.T("files.home"), d.home)
+		add(i18n.T("files.home"), d.home)
 	}
 	for _, path := range drives(filepath.Base(d.home)) {
 		name := filepath.Base(path)
@@ -100,7 +100,7 @@ func (d diskBrowser) List(folder string) (Listing, error) {
 		case info.IsDir():
 			l.Folders = append(l.Folders, Folder{e.Name(), path})
 		case info.Mode().IsRegular() && isSupportedFile(e.Name()):
-			l.Files = append(l.Files, FileEntry{preparing.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
+			l.Files = append(l.Files, FileEntry{admin.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
 		}
 	}
 	slices.SortStableFunc(l.Folders, func(a, b Folder) int { return cmp.Compare(text.Fold(a.Name), text.Fold(b.Name)) })

@@ -8,26 +8,26 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 func documentDetails(doc agenda.DocumentRow) string {
 	version := ""
 	if doc.Version > 1 {
-		version = words.T("desk.version", doc.Version)
+		version = i18n.T("desk.version", doc.Version)
 	}
 	after := ""
 	if doc.AddedAfterClose {
-		after = words.T("agenda.afterwards")
+		after = i18n.T("agenda.afterwards")
 	}
-	return joinWithDot(after, doc.Kind, words.T("desk.pages_size", words.Number(doc.Pages), words.Bytes(doc.Bytes)), version)
+	return joinWithDot(after, doc.Kind, i18n.T("desk.pages_size", i18n.Number(doc.Pages), i18n.Bytes(doc.Bytes)), version)
 }
 
 func (d *desk) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
@@ -62,7 +62,7 @@ func (d *desk) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.Plain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
 		}
 		objects = append(objects, d.documentButtons(i, doc)...)
-		return pane.FormLayout(joinWithDot(words.T("agenda.item", i.Number), words.T("desk.documents")), s.back, nil, objects...)
+		return pane.FormLayout(joinWithDot(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), s.back, nil, objects...)
 	})
 }
 
@@ -70,7 +70,7 @@ func (d *desk) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 func (d *desk) openSignatures(title string, all []protocol.Signature) {
 	s := d.screen
 	s.push(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		return pane.FormLayout(title, s.back, nil, append([]fyne.CanvasObject{widget.NewText(words.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(all)...)...)
+		return pane.FormLayout(title, s.back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(all)...)...)
 	})
 }
 
@@ -83,17 +83,17 @@ func (d *desk) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fyne.
 		out = append(out, b)
 	}
 	if s.callbacks.OnRead != nil {
-		add(words.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { s.callbacks.OnRead(d.id, i.ID, doc.ID) })
+		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { s.callbacks.OnRead(d.id, i.ID, doc.ID) })
 	}
 	if !d.view.CanEdit && !(d.view.CanAttach && doc.AddedAfterClose) {
 		return out
 	}
-	add(words.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
+	add(i18n.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
 	if d.view.CanEdit {
 		d.contentButtons(i, doc, add)
 	}
-	add(words.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
-		s.confirm(widget.Confirmation{Title: words.T("desk.remove_document_ask", doc.Title), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
+	add(i18n.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
+		s.confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				s.back()
 				d.removeDocument(i.ID, doc)
@@ -105,24 +105,24 @@ func (d *desk) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fyne.
 // contentButtons adds the buttons that change a document's content or position.
 func (d *desk) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, on bool, do func())) {
 	s := d.screen
-	add(words.T("desk.replace"), widget.Outlined, icons.Upload, true, func() {
-		s.pickFiles(false, func(files []preparing.File) {
+	add(i18n.T("desk.replace"), widget.Outlined, icons.Upload, true, func() {
+		s.pickFiles(false, func(files []admin.File) {
 			if len(files) > 0 {
 				s.back()
 				d.replaceDocument(i.ID, doc, files[0])
 			}
 		})
 	})
-	if preparing.IsConvertible(doc.Name) && s.callbacks.Save != nil {
+	if admin.IsConvertible(doc.Name) && s.callbacks.Save != nil {
 		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.Name), "."))
-		add(words.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.saveOriginal(i.ID, doc) })
+		add(i18n.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.saveOriginal(i.ID, doc) })
 	}
-	add(words.T("desk.turn"), widget.Outlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
+	add(i18n.T("desk.turn"), widget.Outlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
 	for _, m := range []struct {
 		n    moveDirection
 		word string
 		icon icons.Name
-	}{{moveUp, words.T("common.up"), icons.ArrowUp}, {moveDown, words.T("common.down"), icons.ArrowDown}} {
+	}{{moveUp, i18n.T("common.up"), icons.ArrowUp}, {moveDown, i18n.T("common.down"), icons.ArrowDown}} {
 		to, ok := stepTarget(documentNodes(i.Documents), string(doc.ID), m.n, true)
 		if len(i.Documents) > 1 {
 			add(m.word, widget.Outlined, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
@@ -146,8 +146,8 @@ func (d *desk) saveOriginal(item meeting.ItemID, doc agenda.DocumentRow) {
 // renameDocument opens an autosaving form for a document's title and kind.
 func (d *desk) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := newForm(d.screen, "document", d.id, string(item), string(doc.ID))
-	title := f.addInput(words.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
-	kind := f.addInput(words.T("desk.document_kind"), words.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
+	title := f.addInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
+	kind := f.addInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
 	f.suggest(kind, d.screen.listEntries(roster.ListDocuments))
 	e := &editSession[documentName]{desk: d, base: documentName{doc.Title, doc.Kind}, merge: mergeDocumentName, equal: sameDocumentName,
 		current: func() (documentName, bool) {
@@ -157,7 +157,7 @@ func (d *desk) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 		set: func(_, want documentName) string {
 			return d.screen.actions.RenameDocument(d.id, item, doc.ID, want.title, want.kind)
 		},
-		describe: func() string { return words.T("desk.did_rename", title.value()) }}
+		describe: func() string { return i18n.T("desk.did_rename", title.value()) }}
 	f.autosave = func() string { return e.save(documentName{title.valueOr(e.base.title), kind.valueOr(e.base.kind)}) }
 	f.onModelChange = func() {
 		if now, ok := e.current(); ok {
@@ -166,5 +166,5 @@ func (d *desk) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 			e.base = now
 		}
 	}
-	f.open(words.T("desk.rename"), words.T("common.done"), title.field, kind.object())
+	f.open(i18n.T("desk.rename"), i18n.T("common.done"), title.field, kind.object())
 }

@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 func (d *desk) newDocumentList() *sortableList {
@@ -76,7 +76,7 @@ func (d *desk) moveDocument(item meeting.ItemID, id meeting.DocumentID, to dropT
 	}
 	code := move(to)()
 	if code == "" {
-		d.recordStep(undoStep{description: words.T("desk.did_document_move", doc.Title), undo: move(from), redo: move(to)})
+		d.recordStep(undoStep{description: i18n.T("desk.did_document_move", doc.Title), undo: move(from), redo: move(to)})
 	}
 	d.showResult(code)
 }
@@ -90,7 +90,7 @@ func (d *desk) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	remove := func() string { return a.RemoveDocument(d.id, item, doc.ID) }
 	code := remove()
 	if code == "" {
-		s := undoStep{description: words.T("desk.did_document_remove", doc.Title), redo: remove}
+		s := undoStep{description: i18n.T("desk.did_document_remove", doc.Title), redo: remove}
 		if known {
 			s.undo = func() string { return a.RestoreDocument(d.id, item, whole, before) }
 		}
@@ -101,8 +101,8 @@ func (d *desk) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 
 // replaceDocument uploads a file as a new version. Undo makes the previous version the latest again, so a version that
 // someone may have seen is never deleted.
-func (d *desk) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f preparing.File) {
-	d.recordStep(*d.startReplace(item, doc.ID, words.T("desk.did_replace", doc.Title), func() string { return d.screen.actions.ReplaceFile(d.id, item, doc.ID, f) }))
+func (d *desk) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f admin.File) {
+	d.recordStep(*d.startReplace(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.screen.actions.ReplaceFile(d.id, item, doc.ID, f) }))
 	d.showResult("")
 }
 
@@ -157,7 +157,7 @@ func (d *desk) uploadFiles(files []fileAssignment) {
 		sent = append(sent, d.startAttach(i.ID, f.file))
 	}
 	if len(sent) > 0 {
-		s := undoStep{description: words.N("desk.did_documents", len(sent))}
+		s := undoStep{description: i18n.N("desk.did_documents", len(sent))}
 		s.undo = func() string { return runAll(sent, func(x *undoStep) func() string { return x.undo }) }
 		s.redo = func() string { return runAll(sent, func(x *undoStep) func() string { return x.redo }) }
 		d.recordStep(s)
@@ -166,7 +166,7 @@ func (d *desk) uploadFiles(files []fileAssignment) {
 }
 
 // startAttach uploads a file as a new document and returns the undo step.
-func (d *desk) startAttach(item meeting.ItemID, f preparing.File) *undoStep {
+func (d *desk) startAttach(item meeting.ItemID, f admin.File) *undoStep {
 	a := d.screen.actions
 	upload := a.AttachFile(d.id, item, f)
 	var whole meeting.Document

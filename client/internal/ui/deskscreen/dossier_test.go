@@ -3,10 +3,10 @@ package deskscreen
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // Contact details are shown in the form, autosaved and can be undone.
@@ -18,9 +18,9 @@ func TestPersonFormEditsContactDetails(t *testing.T) {
 		if !b.showsText("hung@hailam.vn") {
 			t.Error("his page does not say how he is reached")
 		}
-		b.press(words.T("common.edit"))
+		b.press(i18n.T("common.edit"))
 		b.field(5).SetText("0987 654 321")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.pending[0]("")
 		b.s.Undo()
 		b.r.pending[1]("")
@@ -33,12 +33,12 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 		b.r.code = "network"
 		b.s.openRoster()
 		b.tapCard("Đỗ Văn Hưng")
-		b.press(words.T("common.edit"))
+		b.press(i18n.T("common.edit"))
 		if n := len(findAll[*widget.TextField](b.c)); n != 4 {
 			t.Errorf("%d fields", n)
 		}
 		b.field(1).SetText("Phó Giám đốc")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.pending[0]("")
 		b.wantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
 	})

@@ -5,8 +5,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 )
 
 // restart returns a new screen for the same device, as after an app restart.
@@ -31,7 +31,7 @@ func TestNewItemDraftSurvivesRestart(t *testing.T) {
 			t.Fatalf("%q is left of what was written", got)
 		}
 		b.field(0).SetText("Phương án sắp xếp")
-		b.press(words.T("common.add"))
+		b.press(i18n.T("common.add"))
 		if len(b.r.Texts) != 0 {
 			t.Errorf("it is added, and the device keeps %v", b.r.Texts)
 		}
@@ -52,7 +52,7 @@ func TestUnsavedInputSurvivesRestart(t *testing.T) {
 			t.Errorf("%q, %q", title, minutes)
 		}
 		b.field(2).SetText("60")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		if len(b.r.Texts) != 0 {
 			t.Errorf("all is saved, and the device keeps %v", b.r.Texts)
 		}

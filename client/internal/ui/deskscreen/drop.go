@@ -5,9 +5,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // handleDrop handles files dropped on the window. A single file goes to the item shown beside the agenda; several
@@ -17,7 +17,7 @@ func (d *desk) handleDrop(uris []fyne.URI) {
 		return
 	}
 	var rejected []string
-	var files []preparing.File
+	var files []admin.File
 	for _, u := range uris {
 		if isSupportedFile(u.Name()) {
 			files = append(files, fileFromURI(u))
@@ -34,8 +34,8 @@ func (d *desk) handleDrop(uris []fyne.URI) {
 
 // acceptFiles unpacks archives and uploads the files. For several files it first opens the page that assigns them to
 // items.
-func (d *desk) acceptFiles(files []preparing.File, rejected []string, other meeting.ItemID) {
-	d.screen.unpackArchives(files, rejected, func(files []preparing.File, rejected []string, problem string) {
+func (d *desk) acceptFiles(files []admin.File, rejected []string, other meeting.ItemID) {
+	d.screen.unpackArchives(files, rejected, func(files []admin.File, rejected []string, problem string) {
 		d.notice = problem
 		if len(rejected) > 0 {
 			d.notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
@@ -54,9 +54,9 @@ func (d *desk) acceptFiles(files []preparing.File, rejected []string, other meet
 // unsupportedFilesText returns a message that names the first few rejected files.
 func unsupportedFilesText(names []string) string {
 	const named = 5
-	out := words.T("desk.unsupported_drop") + ": " + strings.Join(names[:min(len(names), named)], ", ")
+	out := i18n.T("desk.unsupported_drop") + ": " + strings.Join(names[:min(len(names), named)], ", ")
 	if len(names) > named {
-		out += ", " + words.T("desk.files_others", words.Number(len(names)-named))
+		out += ", " + i18n.T("desk.files_others", i18n.Number(len(names)-named))
 	}
 	return out
 }

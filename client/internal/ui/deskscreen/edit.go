@@ -3,9 +3,9 @@ package deskscreen
 import (
 	"slices"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // editSession tracks the changes made in an autosaving form; they are undone as one step. Undo reverts only the fields
@@ -85,12 +85,12 @@ func mergeField[T comparable](now *T, from, to T, ifUnchanged bool) {
 	}
 }
 
-func sameItem(a, b preparing.ItemForm) bool {
+func sameItem(a, b admin.ItemForm) bool {
 	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.Minutes == b.Minutes &&
 		a.Restricted == b.Restricted && a.Wider == b.Wider && slices.Equal(a.Audience, b.Audience)
 }
 
-func mergeItem(now, from, to preparing.ItemForm, ifUnchanged bool) preparing.ItemForm {
+func mergeItem(now, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
 	mergeField(&now.Title, from.Title, to.Title, ifUnchanged)
 	mergeField(&now.Unit, from.Unit, to.Unit, ifUnchanged)
 	mergeField(&now.Reporter, from.Reporter, to.Reporter, ifUnchanged)
@@ -104,11 +104,11 @@ func mergeItem(now, from, to preparing.ItemForm, ifUnchanged bool) preparing.Ite
 	return now
 }
 
-func sameMeeting(a, b preparing.MeetingForm) bool {
+func sameMeeting(a, b admin.MeetingForm) bool {
 	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.Address == b.Address && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
 }
 
-func mergeMeeting(now, from, to preparing.MeetingForm, ifUnchanged bool) preparing.MeetingForm {
+func mergeMeeting(now, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
 	mergeField(&now.Title, from.Title, to.Title, ifUnchanged)
 	mergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
 	mergeField(&now.Place, from.Place, to.Place, ifUnchanged)

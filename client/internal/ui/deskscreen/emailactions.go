@@ -6,14 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/workday"
 )
 
 // send sends invitation e-mails. The list then shows their delivery status.
@@ -27,14 +27,14 @@ func (l *invitationEmails) send(which protocol.SendInvitations) {
 
 // withdraw withdraws all invitations after a confirmation.
 func (l *invitationEmails) withdraw() {
-	l.desk.screen.confirm(widget.Confirmation{Title: words.T("letters.withdraw_ask"), Help: words.T("letters.withdraw_help"), Yes: words.T("letters.withdraw"), No: words.T("common.cancel"), Destructive: true},
+	l.desk.screen.confirm(widget.Confirmation{Title: i18n.T("letters.withdraw_ask"), Help: i18n.T("letters.withdraw_help"), Yes: i18n.T("letters.withdraw"), No: i18n.T("common.cancel"), Destructive: true},
 		func() { l.send(protocol.SendInvitations{Withdraw: true}) })
 }
 
 // copyText copies the chat version of the invitation to the clipboard.
 func (l *invitationEmails) copyText() {
 	fyne.CurrentApp().Clipboard().SetContent(l.status.Text)
-	l.setNotice(words.T("desk.copied"))
+	l.setNotice(i18n.T("desk.copied"))
 }
 
 func (l *invitationEmails) setNotice(what string) {
@@ -44,7 +44,7 @@ func (l *invitationEmails) setNotice(what string) {
 
 // downloadPhoneList saves the participants' phone list on the device.
 func (l *invitationEmails) downloadPhoneList() {
-	l.desk.downloadFile(words.T("letters.phones_file"), l.desk.screen.actions.PhoneList, l.setNotice)
+	l.desk.downloadFile(i18n.T("letters.phones_file"), l.desk.screen.actions.PhoneList, l.setNotice)
 }
 
 // openPerson shows the delivery status of one person's invitation and the available actions.
@@ -60,9 +60,9 @@ func (l *invitationEmails) openPerson(id meeting.PersonID) {
 	s.push(func() (any, bool) { p, ok := find(); return []any{p, l.pending, l.refusalCode}, ok }, func() fyne.CanvasObject {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinWithDot(p.Mail, p.Phone), widget.StyleBody),
-			widget.NewText(joinNonEmpty(". ", words.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
+			widget.NewText(joinNonEmpty(". ", i18n.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
 		if p.Code != "" && p.ServerReply != "" {
-			objects = append(objects, widget.NewText(words.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
 		}
 		word, which := "letters.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
@@ -71,17 +71,17 @@ func (l *invitationEmails) openPerson(id meeting.PersonID) {
 		case p.State != "":
 			word = "letters.send_again"
 		}
-		again := widget.NewButton(words.T(word), widget.Filled, func() { s.back(); l.send(which) }).WithIcon(icons.Send)
+		again := widget.NewButton(i18n.T(word), widget.Filled, func() { s.back(); l.send(which) }).WithIcon(icons.Send)
 		again.SetEnabled(!l.pending)
 		buttons := []fyne.CanvasObject{again}
 		if s.actions.Meetings().CanCreate { // room administrators only
-			buttons = append([]fyne.CanvasObject{widget.NewButton(words.T("letters.contact"), widget.Outlined, func() { l.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.Outlined, func() { l.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject
 		if l.refusalCode != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerError, words.Refusal(l.refusalCode), "", nil))
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), "", nil))
 		}
-		return pane.FormLayout(words.T("letters.title"), s.back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+		return pane.FormLayout(i18n.T("letters.title"), s.back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
 	})
 }
 
@@ -89,16 +89,16 @@ func (l *invitationEmails) openPerson(id meeting.PersonID) {
 func deliveryDetails(p protocol.Invitee) string {
 	switch {
 	case p.State == protocol.EmailRefused && (isMailServerError(p.Code) || p.Code == protocol.MailLater):
-		return words.T("letters.late") // it was retried until it was too late
-	case p.Code != "" && words.Has("letters.why."+p.Code):
-		return words.T("letters.why." + p.Code)
+		return i18n.T("letters.late") // it was retried until it was too late
+	case p.Code != "" && i18n.Has("letters.why."+p.Code):
+		return i18n.T("letters.why." + p.Code)
 	case p.Code != "":
 		return p.ServerReply
 	case p.Outdated:
-		return words.T("letters.old")
+		return i18n.T("letters.old")
 	case p.State == protocol.EmailSent:
 		at := p.At.In(workday.Zone)
-		return words.T("letters.at", words.Clock(at), words.ShortDate(at))
+		return i18n.T("letters.at", i18n.Clock(at), i18n.ShortDate(at))
 	}
 	return ""
 }
@@ -131,17 +131,17 @@ func (l *invitationEmails) openContact(p protocol.Invitee, had roster.Contact) {
 		s.actions.SetContact(p.Person, roster.Contact{Mail: mail.value(), Phone: phone.value()}, s.formCallback(f, func() { l.request(s.actions.Invitations) }))
 		return ""
 	}
-	f.open(words.T("letters.contact"), words.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), mail.field, phone.field)
+	f.open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), mail.field, phone.field)
 }
 
 // addContactInputs adds the e-mail and phone fields to the form.
 func (f *form) addContactInputs(c roster.Contact) (mail, phone *input) {
-	mail = f.addInput(words.T("letters.mail"), "", c.Mail, false, roster.MaxMail)
-	phone = f.addInput(words.T("letters.phone"), "", c.Phone, false, 2*roster.MaxPhone)
+	mail = f.addInput(i18n.T("letters.mail"), "", c.Mail, false, roster.MaxMail)
+	phone = f.addInput(i18n.T("letters.phone"), "", c.Phone, false, 2*roster.MaxPhone)
 	check := func(bad string, of func(string) roster.Contact) func(string) string {
 		return func(typedText string) string {
 			if _, err := of(typedText).Normalize(); err != nil {
-				return words.T(bad)
+				return i18n.T(bad)
 			}
 			return ""
 		}

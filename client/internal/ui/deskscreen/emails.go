@@ -8,11 +8,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -119,14 +119,14 @@ func (l *invitationEmails) count(kind string) (n int) {
 func (l *invitationEmails) summary() string {
 	switch {
 	case l.status.Withdrawn:
-		return words.T("letters.kind.withdrawn")
+		return i18n.T("letters.kind.withdrawn")
 	case l.status.Due > 0:
-		return words.N("letters.due", l.status.Due)
+		return i18n.N("letters.due", l.status.Due)
 	}
 	var parts []string
 	for _, k := range deliveryStates {
 		if n := l.count(k.key); n > 0 {
-			parts = append(parts, words.T("letters.kind."+k.key)+" "+words.Number(n))
+			parts = append(parts, i18n.T("letters.kind."+k.key)+" "+i18n.Number(n))
 		}
 	}
 	return joinWithDot(parts...)
@@ -137,7 +137,7 @@ func (l *invitationEmails) card() []fyne.CanvasObject {
 	if !l.status.Mail {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: words.T("letters.title"), Subtitle: l.summary(), Chevron: true}, l.openPage)}
+	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("letters.title"), Subtitle: l.summary(), Chevron: true}, l.openPage)}
 }
 
 // model returns the data that the card depends on.
@@ -150,7 +150,7 @@ func (l *invitationEmails) openPage() {
 	l.request(s.actions.Invitations)
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{l.status, l.pending, l.refusalCode, l.notice, words.Current()}, l.buildPage)
+		part.Show([]any{l.status, l.pending, l.refusalCode, l.notice, i18n.Current()}, l.buildPage)
 		return l.desk.view.Exists
 	}
 	refresh()
@@ -170,7 +170,7 @@ func (l *invitationEmails) buildPage() fyne.CanvasObject {
 	mailError := l.mailServerError()
 	for _, k := range deliveryStates {
 		if n := l.count(k.key); n > 0 {
-			objects = append(objects, labelText(joinWithDot(words.T("letters.kind."+k.key), words.Number(n))))
+			objects = append(objects, labelText(joinWithDot(i18n.T("letters.kind."+k.key), i18n.Number(n))))
 		}
 		for _, p := range l.status.People {
 			if deliveryState(p) == k.key {
@@ -183,33 +183,33 @@ func (l *invitationEmails) buildPage() fyne.CanvasObject {
 	case l.notice != "":
 		notices = append(notices, widget.NewBanner(widget.BannerNotice, l.notice, "", nil))
 	case l.refusalCode != "":
-		notices = append(notices, widget.NewBanner(widget.BannerError, words.Refusal(l.refusalCode), words.T("common.retry"), func() { l.request(l.desk.screen.actions.Invitations); l.desk.screen.Refresh() }))
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.request(l.desk.screen.actions.Invitations); l.desk.screen.Refresh() }))
 	case mailError != "":
-		notices = append(notices, widget.NewBanner(widget.BannerOffline, words.T("letters.why."+mailError), "", nil))
+		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}
-	buttons := []fyne.CanvasObject{widget.NewButton(words.T("letters.copy"), widget.Outlined, l.copyText).WithIcon(icons.Copy)}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.Outlined, l.copyText).WithIcon(icons.Copy)}
 	if l.status.Due > 0 {
 		kind := widget.Filled
 		if l.status.Withdrawn { // avoid inviting people again by accident
 			kind = widget.Outlined
 		}
-		send := widget.NewButton(words.N("letters.send", l.status.Due), kind, func() { l.send(protocol.SendInvitations{}) }).WithIcon(icons.Send)
+		send := widget.NewButton(i18n.N("letters.send", l.status.Due), kind, func() { l.send(protocol.SendInvitations{}) }).WithIcon(icons.Send)
 		send.SetEnabled(!l.pending)
 		buttons = append(buttons, send)
 	}
-	return pane.FormLayout(words.T("letters.title"), l.leave, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), append(objects, l.secondaryButtons()...)...)
+	return pane.FormLayout(i18n.T("letters.title"), l.leave, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), append(objects, l.secondaryButtons()...)...)
 }
 
 // secondaryButtons returns the rarely used buttons below the list.
 func (l *invitationEmails) secondaryButtons() []fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	if l.desk.screen.callbacks.Save != nil {
-		buttons = append(buttons, widget.NewButton(words.T("letters.phones"), widget.Outlined, l.downloadPhoneList).WithIcon(icons.Download))
+		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.Outlined, l.downloadPhoneList).WithIcon(icons.Download))
 	}
 	if !l.status.Withdrawn && slices.ContainsFunc(l.status.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
 	}) {
-		withdraw := widget.NewButton(words.T("letters.withdraw"), widget.Danger, l.withdraw).WithIcon(icons.X)
+		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.Danger, l.withdraw).WithIcon(icons.X)
 		withdraw.SetEnabled(!l.pending)
 		buttons = append(buttons, withdraw)
 	}

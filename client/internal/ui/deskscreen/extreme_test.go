@@ -6,11 +6,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestExtremeContentIsNotClipped(t *testing.T) {
@@ -60,8 +60,8 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
-				words.SetLanguage(d.Language)
-				defer words.SetLanguage(words.Vietnamese)
+				i18n.SetLanguage(d.Language)
+				defer i18n.SetLanguage(i18n.Vietnamese)
 				s, c := showScreen(t, extreme(), p.meeting, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
 				d.CheckLayout(t, c, nil)

@@ -7,28 +7,28 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/client/internal/agenda"
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/uitest"
-	desks "phonghop/shared/desk"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	desks "phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/task"
-	"phonghop/shared/workday"
 )
 
 // fakeActions is a fake controller. It returns fixed views, records calls and responds with code.
 type fakeActions struct {
 	uitest.FakeDraftStore
 	list        agenda.MeetingsView
-	view        preparing.EditorView
-	people      preparing.PeopleView
+	view        admin.EditorView
+	people      admin.PeopleView
 	tasks       []task.Stats
-	rules       preparing.RulesView
+	rules       admin.RulesView
 	signIns     protocol.SignInLog
 	devices     []protocol.SignedInDevice
 	allDevices  protocol.AllDevices
@@ -50,7 +50,7 @@ type fakeActions struct {
 	uploads int
 	// pending holds the callbacks of requests that await the server's response.
 	pending       []func(string)
-	onPINProgress func(preparing.PINBatch)
+	onPINProgress func(admin.PINBatch)
 }
 
 var _ Actions = (*fakeActions)(nil)
@@ -66,11 +66,11 @@ func (r *fakeActions) recordAsync(done func(string), format string, args ...any)
 	r.pending = append(r.pending, done)
 }
 
-func (r *fakeActions) Meetings() agenda.MeetingsView             { return r.list }
-func (r *fakeActions) MeetingEditor(string) preparing.EditorView { return r.view }
-func (r *fakeActions) LeaveMeeting(id string)                    { r.record("leave %s", id) }
-func (r *fakeActions) OpenMeeting(id string)                     { r.record("open %s", id) }
-func (r *fakeActions) People() preparing.PeopleView              { return r.people }
+func (r *fakeActions) Meetings() agenda.MeetingsView         { return r.list }
+func (r *fakeActions) MeetingEditor(string) admin.EditorView { return r.view }
+func (r *fakeActions) LeaveMeeting(id string)                { r.record("leave %s", id) }
+func (r *fakeActions) OpenMeeting(id string)                 { r.record("open %s", id) }
+func (r *fakeActions) People() admin.PeopleView              { return r.people }
 func (r *fakeActions) FindPeople(typedText string, done func([]protocol.DirectoryPerson, string)) {
 	r.searches = append(r.searches, typedText)
 	if r.directory == nil {
@@ -86,25 +86,25 @@ func (r *fakeActions) DiscardMeeting(_, reason string, done func(string)) {
 }
 func (r *fakeActions) CancelUpload(u string) { r.record("cancel %s", u) }
 func (r *fakeActions) RetryUpload(u string)  { r.record("retry %s", u) }
-func (r *fakeActions) CreateMeeting(f preparing.MeetingForm) (id, code string) {
+func (r *fakeActions) CreateMeeting(f admin.MeetingForm) (id, code string) {
 	return "new", r.record("create %s %s", f.Title, formatTimeRange(f.Starts, f.Ends))
 }
-func (r *fakeActions) PreviewCopy(string) (preparing.CopySummary, bool) {
-	return preparing.CopySummary{People: 6, Items: 5, Documents: 4, Skipped: 1}, r.view.Exists
+func (r *fakeActions) PreviewCopy(string) (admin.CopySummary, bool) {
+	return admin.CopySummary{People: 6, Items: 5, Documents: 4, Skipped: 1}, r.view.Exists
 }
-func (r *fakeActions) CopyMeeting(from string, f preparing.MeetingForm, documents bool) (id, code string) {
+func (r *fakeActions) CopyMeeting(from string, f admin.MeetingForm, documents bool) (id, code string) {
 	return "new", r.record("copy %s as %s|%s|%s|%t", from, f.Title, f.Kind, formatTimeRange(f.Starts, f.Ends), documents)
 }
-func (r *fakeActions) SetMeeting(_ string, f preparing.MeetingForm) string {
+func (r *fakeActions) SetMeeting(_ string, f admin.MeetingForm) string {
 	if r.code == "" {
 		r.view.Form = f
 	}
 	return r.record("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.Address, formatTimeRange(f.Starts, f.Ends))
 }
-func (r *fakeActions) AddItem(_ string, f preparing.ItemForm, before meeting.ItemID) (meeting.ItemID, string) {
+func (r *fakeActions) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, string) {
 	return "new", r.record("add %s|%s|%s|%s|%d|%t|%v", f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes, f.Restricted, f.Audience)
 }
-func (r *fakeActions) SetItem(_ string, i meeting.ItemID, f preparing.ItemForm) string {
+func (r *fakeActions) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) string {
 	r.updateItem(i, func(x *agenda.ItemRow) {
 		x.Title, x.Unit, x.ReporterID, x.Kind, x.Planned = f.Title, f.Unit, f.Reporter, f.Kind, time.Duration(f.Minutes)*time.Minute
 	})
@@ -196,11 +196,11 @@ func (r *fakeActions) RemindInvited(string) string { return r.record("remind") }
 func (r *fakeActions) AddStandIn(_ string, of meeting.PersonID, account roster.Person) string {
 	return r.record("%s (%s) stands in for %s", account.ID, account.Name, of)
 }
-func (r *fakeActions) AttachFile(_ string, i meeting.ItemID, f preparing.File) string {
+func (r *fakeActions) AttachFile(_ string, i meeting.ItemID, f admin.File) string {
 	r.record("attach %s to %s", f.Name, i)
 	return r.nextUploadID()
 }
-func (r *fakeActions) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f preparing.File) string {
+func (r *fakeActions) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f admin.File) string {
 	r.record("replace %s of %s by %s", d, i, f.Name)
 	return r.nextUploadID()
 }
@@ -273,11 +273,11 @@ func (r *fakeActions) ResetList(list roster.ListName, done func(string)) {
 		delete(r.people.Lists, list)
 	}), "reset %s", list)
 }
-func (r *fakeActions) Rules() preparing.RulesView { return r.rules }
+func (r *fakeActions) Rules() admin.RulesView { return r.rules }
 func (r *fakeActions) SetRule(rule roster.Rule, done func(string)) {
 	r.recordAsync(done, "rule %q %d %s|%s|%s|%s %v %v %q %t", rule.ID, rule.Version, rule.Name, rule.Source, rule.Date, rule.Base, rule.Need, rule.Quorum, rule.Tie, rule.StandIns)
 }
-func (r *fakeActions) SignIns(q preparing.SignInQuery, done func(protocol.SignInLog, string)) {
+func (r *fakeActions) SignIns(q admin.SignInQuery, done func(protocol.SignInLog, string)) {
 	r.record("sign-ins %+v", q)
 	done(r.signIns, r.code)
 }
@@ -331,7 +331,7 @@ func (r *fakeActions) Admit(person meeting.PersonID, done func(protocol.Admissio
 func (r *fakeActions) ReportDeviceLost(person meeting.PersonID, device string, done func(string)) {
 	r.recordAsync(done, "lost %s %s", person, device)
 }
-func (r *fakeActions) SignInsCSV(q preparing.SignInQuery, done func([]byte, string)) {
+func (r *fakeActions) SignInsCSV(q admin.SignInQuery, done func([]byte, string)) {
 	r.record("sign-in table %+v", q)
 	done([]byte("table"), r.code)
 }
@@ -344,11 +344,11 @@ func (r *fakeActions) SetDaysOff(year int, n workday.Schedule, done func(string)
 func (r *fakeActions) RemoveDaysOff(year int, done func(string)) {
 	r.recordAsync(done, "no days off %d", year)
 }
-func (r *fakeActions) SetPINs(people []meeting.PersonID, newPIN func() string, told func(preparing.PINBatch)) {
+func (r *fakeActions) SetPINs(people []meeting.PersonID, newPIN func() string, told func(admin.PINBatch)) {
 	r.onPINProgress = told
 	r.record("pins %v %d digits", people, len(newPIN()))
 }
-func (r *fakeActions) PrintPINs(_ preparing.PINBatch, told func(preparing.PINBatch)) {
+func (r *fakeActions) PrintPINs(_ admin.PINBatch, told func(admin.PINBatch)) {
 	r.onPINProgress = told
 }
 func (r *fakeActions) SetRoomName(name string, done func(string)) {
@@ -366,12 +366,12 @@ func onSuccess(done func(string), happens func()) func(string) {
 }
 
 // fakeFiles is a file dialog that always returns the same files.
-type fakeFiles struct{ files []preparing.File }
+type fakeFiles struct{ files []admin.File }
 
-func (s fakeFiles) Pick(chosen func([]preparing.File))       { chosen(s.files) }
-func (s fakeFiles) PickFolder(chosen func([]preparing.File)) { chosen(s.files) }
-func (fakeFiles) CanPickFolder() bool                        { return true }
-func (fakeFiles) Browser() FileBrowser                       { return nil }
+func (s fakeFiles) Pick(chosen func([]admin.File))       { chosen(s.files) }
+func (s fakeFiles) PickFolder(chosen func([]admin.File)) { chosen(s.files) }
+func (fakeFiles) CanPickFolder() bool                    { return true }
+func (fakeFiles) Browser() FileBrowser                   { return nil }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
@@ -386,15 +386,15 @@ func testDocument(id, title, kind string, pages int, size int64) agenda.Document
 	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, Name: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
 }
 
-func testParticipant(id, name, position, unit string, member bool, fns ...meeting.Role) preparing.ParticipantRow {
-	return preparing.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: fns}, InRoster: true}
+func testParticipant(id, name, position, unit string, member bool, fns ...meeting.Role) admin.ParticipantRow {
+	return admin.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: fns}, InRoster: true}
 }
 
 // draftView returns a half-prepared meeting: two items without documents, one active upload and one failed upload.
-func draftView() preparing.EditorView {
-	v := preparing.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
+func draftView() admin.EditorView {
+	v := admin.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
 		IsSecretary: true, Status: agenda.Status{Link: session.Live}}, CanEdit: true, CanAttach: true}
-	v.Form = preparing.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: meetingStart, Ends: meetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
+	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: meetingStart, Ends: meetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
 		testItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, testDocument("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
 		testItem("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
@@ -406,7 +406,7 @@ func draftView() preparing.EditorView {
 	}
 	v.Items[1].Reporter, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
 	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
-	v.People = []preparing.ParticipantRow{
+	v.People = []admin.ParticipantRow{
 		testParticipant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
 		testParticipant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
 		testParticipant("ha", "Lê Thu Hà", "Giám đốc", "Sở Tài chính", true),
@@ -415,38 +415,38 @@ func draftView() preparing.EditorView {
 		testParticipant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
-	v.Checks = []preparing.PublishCheck{{Key: "desk.lacking_uploads", N: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", N: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_uploads", N: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", N: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
 		{Key: "desk.lacking_audience", N: 1, Items: []meeting.ItemID{"i5"}},
 		{Key: "desk.lacking_reporter", N: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {Key: "desk.late_documents", N: 2, Items: []meeting.ItemID{"i2"}}}
 	v.Due, v.DueDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
-	v.Uploads = []preparing.Upload{
-		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", Sent: 25_600_000, Bytes: 41_000_000, Stage: preparing.UploadSending},
-		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", Bytes: 900_000, Stage: preparing.UploadFailed, Code: "pdf_encrypted"},
-		{ID: "u3", Item: "i4", Name: "Đề án.pdf", Bytes: 900_000, Stage: preparing.UploadFailed, Code: "network"},
+	v.Uploads = []admin.Upload{
+		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", Sent: 25_600_000, Bytes: 41_000_000, Stage: admin.UploadSending},
+		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", Bytes: 900_000, Stage: admin.UploadFailed, Code: "pdf_encrypted"},
+		{ID: "u3", Item: "i4", Name: "Đề án.pdf", Bytes: 900_000, Stage: admin.UploadFailed, Code: "network"},
 	}
 	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes = 3, 1, 1, 4, 175
 	return v
 }
 
 // uploadingView returns a meeting with three uploads.
-func uploadingView() preparing.EditorView {
+func uploadingView() admin.EditorView {
 	v := draftView()
-	v.Uploads = append(v.Uploads, preparing.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", Bytes: 700_000, Stage: preparing.UploadWaiting})
+	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", Bytes: 700_000, Stage: admin.UploadWaiting})
 	return v
 }
 
 // emptyView returns a newly created meeting.
-func emptyView() preparing.EditorView {
+func emptyView() admin.EditorView {
 	v := draftView()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
-	v.Checks = []preparing.PublishCheck{{Key: "desk.lacking_chair", Blocks: true}, {Key: "desk.lacking_items", Blocks: true}, {Key: "desk.lacking_time"}, {Key: "desk.lacking_people"}}
+	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_chair", Blocks: true}, {Key: "desk.lacking_items", Blocks: true}, {Key: "desk.lacking_time"}, {Key: "desk.lacking_people"}}
 	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes, v.Due = 0, 1, 0, 0, 0, time.Time{}
 	return v
 }
 
 // crowdedView returns a meeting with forty items with long titles, and sixty people.
-func crowdedView() preparing.EditorView {
+func crowdedView() admin.EditorView {
 	v := draftView()
 	v.Title = longTitle
 	for n := 7; n <= 40; n++ {
@@ -459,7 +459,7 @@ func crowdedView() preparing.EditorView {
 }
 
 // nestedView returns a meeting with sub-items, including some under a restricted item.
-func nestedView() preparing.EditorView {
+func nestedView() admin.EditorView {
 	v := draftView()
 	sub := func(id, number, parent, title string) agenda.ItemRow {
 		i := testItem(id, number, title, "Sở Tài chính", 10)
@@ -475,27 +475,27 @@ func nestedView() preparing.EditorView {
 }
 
 // completeView returns a draft that is ready to publish.
-func completeView() preparing.EditorView {
+func completeView() admin.EditorView {
 	v := draftView()
 	v.Uploads, v.Checks, v.CanPublish, v.Overdue = nil, nil, true, true
 	return v
 }
 
 // publishedView returns a published meeting.
-func publishedView() preparing.EditorView {
+func publishedView() admin.EditorView {
 	v := completeView()
 	v.Phase, v.PhaseKey, v.CanPublish = meeting.Published, "meetings.published", false
 	return v
 }
 
 // repliedView returns a meeting to which some invitees have replied.
-func repliedView() preparing.EditorView {
+func repliedView() admin.EditorView {
 	v := publishedView()
-	row := func(n int, a meeting.RSVP) preparing.AnswerRow {
+	row := func(n int, a meeting.RSVP) admin.AnswerRow {
 		p := v.People[n]
-		return preparing.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, Member: p.Member, Answer: a}
+		return admin.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, Member: p.Member, Answer: a}
 	}
-	v.Answers = preparing.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, Reminded: meetingStart.AddDate(0, 0, -2), Rows: []preparing.AnswerRow{
+	v.Answers = admin.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, Reminded: meetingStart.AddDate(0, 0, -2), Rows: []admin.AnswerRow{
 		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
 		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
 		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
@@ -517,8 +517,8 @@ func meetingsView() agenda.MeetingsView {
 		Past: []agenda.MeetingRow{row("o", "Phiên họp thường kỳ tháng 10", meeting.Closed, "meetings.closed", meetingStart.AddDate(0, -1, 0))}}
 }
 
-func rosterView() preparing.PeopleView {
-	return preparing.PeopleView{Room: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
+func rosterView() admin.PeopleView {
+	return admin.PeopleView{Room: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
 		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Order: 1},
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20},
 		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Order: 50, Desk: true},
@@ -526,6 +526,6 @@ func rosterView() preparing.PeopleView {
 		{ID: "screen", Name: "Màn hình Phòng họp A", Screen: true, Order: 900}}}
 }
 
-func newFakeActions(view preparing.EditorView) *fakeActions {
+func newFakeActions(view admin.EditorView) *fakeActions {
 	return &fakeActions{list: meetingsView(), view: view, people: rosterView(), contacts: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }

@@ -4,8 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 	fynewidget "fyne.io/fyne/v2/widget"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // fieldPair lays out two fields side by side, or stacked if the width is below 440.

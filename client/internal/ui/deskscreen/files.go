@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2/dialog"
 	"fyne.io/fyne/v2/storage"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // maxFiles limits the number of files accepted at once.
@@ -29,7 +29,7 @@ func (Dialogs) CanPickFolder() bool {
 }
 
 // PickFolder implements Files.
-func (d Dialogs) PickFolder(chosen func([]preparing.File)) {
+func (d Dialogs) PickFolder(chosen func([]admin.File)) {
 	open := dialog.NewFolderOpen(func(folder fyne.ListableURI, err error) {
 		if err != nil || folder == nil {
 			chosen(nil)
@@ -40,7 +40,7 @@ func (d Dialogs) PickFolder(chosen func([]preparing.File)) {
 			chosen(nil)
 			return
 		}
-		var files []preparing.File
+		var files []admin.File
 		for _, u := range uris {
 			if isSupportedFile(u.Name()) && len(files) < maxFiles {
 				files = append(files, fileFromURI(u))
@@ -54,30 +54,30 @@ func (d Dialogs) PickFolder(chosen func([]preparing.File)) {
 
 // isSupportedFile reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
 func isSupportedFile(name string) bool {
-	return preparing.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || preparing.IsConvertible(name)
+	return admin.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || admin.IsConvertible(name)
 }
 
 // unpackArchives replaces archives by their contents and calls then with the files and the rejected names, unless the
 // screen was closed meanwhile. The last argument of then names an archive that cannot be opened and the reason.
-func (s *Screen) unpackArchives(files []preparing.File, rejected []string, then func(files []preparing.File, rejected []string, problem string)) {
-	if !slices.ContainsFunc(files, func(f preparing.File) bool { return preparing.IsZip(f.Name) }) {
+func (s *Screen) unpackArchives(files []admin.File, rejected []string, then func(files []admin.File, rejected []string, problem string)) {
+	if !slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
 		then(files, rejected, "")
 		return
 	}
 	go func() {
-		var out []preparing.File
+		var out []admin.File
 		problem := ""
 		for _, f := range files {
-			if !preparing.IsZip(f.Name) {
+			if !admin.IsZip(f.Name) {
 				out = append(out, f)
 				continue
 			}
-			inside, code := preparing.ListZip(f)
+			inside, code := admin.ListZip(f)
 			if code != "" {
-				problem = f.Name + ": " + words.Refusal(code)
+				problem = f.Name + ": " + i18n.Refusal(code)
 			}
 			for _, one := range inside {
-				if isSupportedFile(one.Name) && !preparing.IsZip(one.Name) {
+				if isSupportedFile(one.Name) && !admin.IsZip(one.Name) {
 					out = append(out, one)
 				} else {
 					rejected = append(rejected, one.Name)
@@ -89,6 +89,6 @@ func (s *Screen) unpackArchives(files []preparing.File, rejected []string, then 
 }
 
 // fileFromURI returns the file that a URI refers to. Its size is -1 if unknown.
-func fileFromURI(u fyne.URI) preparing.File {
-	return preparing.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
+func fileFromURI(u fyne.URI) admin.File {
+	return admin.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
 }

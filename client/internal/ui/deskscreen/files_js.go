@@ -11,28 +11,28 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/mainthread"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/mainthread"
 )
 
 // blobChunkSize is the number of bytes of a file read into memory at a time.
 const blobChunkSize = 1 << 20
 
 // Pick implements Files with the browser's own dialog, which takes several files at once.
-func (d Dialogs) Pick(chosen func([]preparing.File)) {
+func (d Dialogs) Pick(chosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", true)
 	input.Set("accept", strings.Join(acceptedFileTypes(), ","))
 	var change, cancel js.Func
-	end := func(files []preparing.File) {
+	end := func(files []admin.File) {
 		change.Release()
 		cancel.Release()
 		mainthread.Do(func() { chosen(files) })
 	}
 	change = js.FuncOf(func(js.Value, []js.Value) any {
 		list := input.Get("files")
-		var files []preparing.File
+		var files []admin.File
 		for i := range min(list.Length(), maxFiles) {
 			files = append(files, blobFile(list.Index(i)))
 		}
@@ -51,7 +51,7 @@ func (d Dialogs) Pick(chosen func([]preparing.File)) {
 // acceptedFileTypes returns the file types for the dialog's accept attribute. HEIC is omitted on iPhone and iPad,
 // which then convert such photos to JPEG themselves.
 func acceptedFileTypes() []string {
-	all := append([]string{"application/pdf", ".pdf", ".zip"}, preparing.ConvertibleExtensions...)
+	all := append([]string{"application/pdf", ".pdf", ".zip"}, admin.ConvertibleExtensions...)
 	navigator := js.Global().Get("navigator")
 	if touch := navigator.Get("maxTouchPoints"); strings.HasPrefix(navigator.Get("vendor").String(), "Apple") && touch.Truthy() {
 		all = slices.DeleteFunc(all, func(ending string) bool { return ending == ".heic" || ending == ".heif" })
@@ -59,9 +59,9 @@ func acceptedFileTypes() []string {
 	return all
 }
 
-func blobFile(blob js.Value) preparing.File {
+func blobFile(blob js.Value) admin.File {
 	size := int64(blob.Get("size").Float())
-	return preparing.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
+	return admin.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
 }
 
 // blobReader reads a JavaScript Blob in chunks, so that a large file is never entirely in memory.

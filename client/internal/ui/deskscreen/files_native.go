@@ -8,11 +8,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/dialog"
 
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
 )
 
 // Pick implements Files. Fyne's dialog can select only one file.
-func (d Dialogs) Pick(chosen func([]preparing.File)) {
+func (d Dialogs) Pick(chosen func([]admin.File)) {
 	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
 		if err != nil || r == nil {
 			chosen(nil)
@@ -20,7 +20,7 @@ func (d Dialogs) Pick(chosen func([]preparing.File)) {
 		}
 		uri := r.URI()
 		_ = r.Close() // the file is reopened for each upload attempt
-		chosen([]preparing.File{fileFromURI(uri)})
+		chosen([]admin.File{fileFromURI(uri)})
 	}, d.Window)
 	open.SetFilter(supportedFileFilter{})
 	open.Resize(d.Window.Canvas().Size())

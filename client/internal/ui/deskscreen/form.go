@@ -9,10 +9,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/text"
 )
 
@@ -136,11 +136,11 @@ func (in *input) errorText() string {
 	out, ok := text.CleanLine(in.field.Text(), 0, in.maxLen)
 	switch {
 	case !ok && len([]rune(in.field.Text())) > in.maxLen:
-		return words.Refusal("too_long")
+		return i18n.Refusal("too_long")
 	case !ok:
-		return words.Refusal("invalid")
+		return i18n.Refusal("invalid")
 	case len(out) < in.minLen:
-		return words.T("desk.needed")
+		return i18n.T("desk.needed")
 	case in.validate != nil && out != "":
 		return in.validate(out)
 	}
@@ -313,7 +313,7 @@ func (f *form) showRefusal(code string) {
 		if code == "" {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil)
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
 	})
 	if built && f.refresh != nil {
 		f.refresh()
@@ -341,7 +341,7 @@ func (f *form) closeOrConfirm(saved bool) {
 		f.close()
 		return
 	}
-	f.screen.confirm(widget.Confirmation{Title: words.T("desk.leave_ask"), Help: words.T("desk.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true},
+	f.screen.confirm(widget.Confirmation{Title: i18n.T("desk.leave_ask"), Help: i18n.T("desk.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true},
 		f.close)
 }
 
@@ -366,9 +366,9 @@ func (f *form) open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialState = f.state()
 	f.submitButton = widget.NewButton(saveLabel, widget.Filled, f.submit)
 	f.showRefusal("")
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.leave), f.submitButton)
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.leave), f.submitButton)
 	if f.autosaves() {
-		buttons = widget.Flow(theme.Gap, f.submitButton, widget.NewText(words.T("desk.saves_itself"), widget.StyleSecondary))
+		buttons = widget.Flow(theme.Gap, f.submitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
 	}
 	page := pane.Page{OnBack: f.leave}
 	page.Object = pane.FormLayout(title, f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)

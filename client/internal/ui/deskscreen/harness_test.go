@@ -11,11 +11,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
 )
 
 // harness drives a Screen on a test canvas.
@@ -27,19 +27,19 @@ type harness struct {
 }
 
 // withDesk runs f in a synctest bubble with the desk of one meeting, or with the meeting list if id is "".
-func withDesk(t *testing.T, id string, view preparing.EditorView, f func(b harness)) {
+func withDesk(t *testing.T, id string, view admin.EditorView, f func(b harness)) {
 	t.Helper()
 	withSizedDesk(t, id, view, fyne.NewSize(1280, 800), f)
 }
 
-func withSizedDesk(t *testing.T, id string, view preparing.EditorView, size fyne.Size, f func(b harness)) {
+func withSizedDesk(t *testing.T, id string, view admin.EditorView, size fyne.Size, f func(b harness)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		restore := mainthread.Replace(runOrQueue)
 		defer restore()
 		uitest.App(theme.Options{Mode: theme.Light})
 		r := newFakeActions(view)
-		s := New(r, id, fakeFiles{[]preparing.File{{Name: "Báo cáo.pdf"}, {Name: "Phụ lục.pdf"}}}, Callbacks{})
+		s := New(r, id, fakeFiles{[]admin.File{{Name: "Báo cáo.pdf"}, {Name: "Phụ lục.pdf"}}}, Callbacks{})
 		s.now = func() time.Time { return meetingStart.AddDate(0, 0, 1) }
 		defer s.Close()
 		w := test.NewWindow(s.Object())

@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // homePage lists the meetings that the user prepares and links to the room's roster and settings.
@@ -42,18 +42,18 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.CanCreate {
 		objects = append(objects, widget.Flow(theme.Gap,
-			widget.NewButton(words.T("desk.new_meeting"), widget.Filled, s.openNewMeetingForm).WithIcon(icons.Plus),
-			widget.NewButton(words.T("desk.from_earlier"), widget.Outlined, s.openCopySourceList).WithIcon(icons.Copy),
-			widget.NewButton(words.T("desk.roster"), widget.Outlined, s.openRoster).WithIcon(icons.Users),
-			widget.NewButton(words.T("lists.title"), widget.Outlined, s.openLists).WithIcon(icons.List),
-			widget.NewButton(words.T("rules.title"), widget.Outlined, s.openRules).WithIcon(icons.Vote)))
+			widget.NewButton(i18n.T("desk.new_meeting"), widget.Filled, s.openNewMeetingForm).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.from_earlier"), widget.Outlined, s.openCopySourceList).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("desk.roster"), widget.Outlined, s.openRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.openLists).WithIcon(icons.List),
+			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.openRules).WithIcon(icons.Vote)))
 	}
 	objects = append(objects, maintenanceBanners(v.Upkeep)...)
 	none := true
 	for _, group := range []struct {
 		title string
 		rows  []agenda.MeetingRow
-	}{{words.T("meetings.open"), v.Running}, {words.T("meetings.coming"), v.Coming}, {words.T("meetings.past"), v.Past}} {
+	}{{i18n.T("meetings.open"), v.Running}, {i18n.T("meetings.coming"), v.Coming}, {i18n.T("meetings.past"), v.Past}} {
 		rows := secretaryMeetings(group.rows)
 		if len(rows) == 0 {
 			continue
@@ -66,11 +66,11 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	}
 	switch {
 	case none && !v.Loaded:
-		objects = append(objects, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case none:
-		objects = append(objects, widget.EmptyState(icons.Calendar, words.T("meetings.none"), words.T("desk.none_help"), nil))
+		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T("desk.none_help"), nil))
 	}
-	return pane.FormLayout(words.T("desk.title"), s.leave, pane.Footer(nil, connectionBanners(v.Status)...), objects...)
+	return pane.FormLayout(i18n.T("desk.title"), s.leave, pane.Footer(nil, connectionBanners(v.Status)...), objects...)
 }
 
 func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObject {
@@ -83,10 +83,10 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	}
 	when := formatTimeRange(m.Starts, m.Ends)
 	if when == "" {
-		when = words.T("desk.no_time")
+		when = i18n.T("desk.no_time")
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: joinNonEmpty("\n", when, m.Place), Chevron: true,
-		Chips: []*widget.Chip{widget.NewChip(words.T(m.PhaseKey), kind)}}, tapped)
+		Chips: []*widget.Chip{widget.NewChip(i18n.T(m.PhaseKey), kind)}}, tapped)
 }
 
 // joinNonEmpty joins the non-empty texts with a separator.

@@ -6,59 +6,59 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // invitationText returns a meeting's invitation in the usual Vietnamese layout. Number, date and signature are added
 // when it is issued. The titles of restricted items are hidden, because everybody receives the invitation.
-func invitationText(v preparing.EditorView, people preparing.PeopleView) string {
+func invitationText(v admin.EditorView, people admin.PeopleView) string {
 	var b strings.Builder
 	line := func(text string) { b.WriteString(text + "\n") }
-	line(words.T("invitation.country"))
-	line(words.T("invitation.motto"))
+	line(i18n.T("invitation.country"))
+	line(i18n.T("invitation.motto"))
 	line("")
-	line(words.T("invitation.number"))
+	line(i18n.T("invitation.number"))
 	line("")
-	line(words.T("invitation.title"))
+	line(i18n.T("invitation.title"))
 	line(v.Form.Title)
 	line("")
-	line(words.T("invitation.body", invitationIssuer(v, people)))
+	line(i18n.T("invitation.body", invitationIssuer(v, people)))
 	for _, p := range v.People {
 		if !p.Has(meeting.Projector) {
 			line("- " + joinNonEmpty(", ", p.Name, p.Position, p.Unit) + ";")
 		}
 	}
 	line("")
-	line(words.T("invitation.to_attend", v.Form.Title))
+	line(i18n.T("invitation.to_attend", v.Form.Title))
 	if chair := chairText(v); chair != "" {
-		line(words.T("invitation.chair", chair))
+		line(i18n.T("invitation.chair", chair))
 	}
 	if when := formatTimeRange(v.Form.Starts, v.Form.Ends); when != "" {
-		line(words.T("invitation.time", strings.ReplaceAll(when, "\n", " ")))
+		line(i18n.T("invitation.time", strings.ReplaceAll(when, "\n", " ")))
 	}
 	if v.Form.Place != "" {
-		line(words.T("invitation.place", v.Form.Place))
+		line(i18n.T("invitation.place", v.Form.Place))
 	}
 	if len(v.Items) > 0 {
 		line("")
-		line(words.T("invitation.agenda"))
+		line(i18n.T("invitation.agenda"))
 		b.WriteString(agendaText(v))
 	}
 	line("")
-	line(words.T("invitation.closing"))
+	line(i18n.T("invitation.closing"))
 	return b.String()
 }
 
 // invitationIssuer returns the inviting body: the chair's unit, or else the first entry of the room's own issuer list,
 // or else the room's name.
-func invitationIssuer(v preparing.EditorView, people preparing.PeopleView) string {
+func invitationIssuer(v admin.EditorView, people admin.PeopleView) string {
 	for _, p := range v.People {
 		if p.Has(meeting.Chair) && p.Unit != "" {
 			return p.Unit
@@ -70,7 +70,7 @@ func invitationIssuer(v preparing.EditorView, people preparing.PeopleView) strin
 	return people.Room
 }
 
-func chairText(v preparing.EditorView) string {
+func chairText(v admin.EditorView) string {
 	for _, p := range v.People {
 		if p.Has(meeting.Chair) {
 			return joinNonEmpty(", ", p.Name, p.Position)
@@ -80,7 +80,7 @@ func chairText(v preparing.EditorView) string {
 }
 
 // agendaText lists the items, one per line, without the details of restricted ones.
-func agendaText(v preparing.EditorView) string {
+func agendaText(v admin.EditorView) string {
 	var b strings.Builder
 	for _, i := range v.Items {
 		if i.State == meeting.Withdrawn || i.State == meeting.Postponed {
@@ -89,10 +89,10 @@ func agendaText(v preparing.EditorView) string {
 		text, minutes := itemTitle(i), ""
 		by := joinNonEmpty(", ", i.Reporter, i.Unit)
 		if i.Restricted {
-			text, by = words.T("invitation.restricted"), ""
+			text, by = i18n.T("invitation.restricted"), ""
 		}
-		if m := preparing.ItemFormOf(i).Minutes; m > 0 {
-			minutes = words.T("invitation.minutes", m)
+		if m := admin.ItemFormOf(i).Minutes; m > 0 {
+			minutes = i18n.T("invitation.minutes", m)
 		}
 		if by = joinNonEmpty("; ", by, minutes); by != "" {
 			text += " (" + by + ")"
@@ -100,7 +100,7 @@ func agendaText(v preparing.EditorView) string {
 		if i.Parent != "" {
 			b.WriteString("    ")
 		}
-		b.WriteString(words.T("desk.item_line", i.Number, text) + "\n")
+		b.WriteString(i18n.T("desk.item_line", i.Number, text) + "\n")
 	}
 	return b.String()
 }
@@ -116,31 +116,31 @@ func (d *desk) openInvitation() {
 		if done != "" {
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
 		}
-		objects = append(objects, widget.NewText(words.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(invitationText(v, people), widget.StyleBody)))
+		objects = append(objects, widget.NewText(i18n.T("desk.invitation_help"), widget.StyleSecondary), widget.NewPanel(widget.NewText(invitationText(v, people), widget.StyleBody)))
 		notify := func(text string) {
 			done = text
 			s.Refresh()
 		}
-		buttons := []fyne.CanvasObject{widget.NewButton(words.T("desk.invitation_copy"), widget.Filled, func() {
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.invitation_copy"), widget.Filled, func() {
 			fyne.CurrentApp().Clipboard().SetContent(invitationText(d.view, people))
-			notify(words.T("desk.copied"))
+			notify(i18n.T("desk.copied"))
 		}).WithIcon(icons.Copy)}
 		if s.callbacks.Save != nil {
 			for _, f := range []struct{ key, form string }{{"papers.pdf", "pdf"}, {"papers.word", "docx"}} {
-				buttons = append(buttons, widget.NewButton(words.T(f.key), widget.Outlined, func() { d.saveInvitation(f.form, notify) }).WithIcon(icons.Download))
+				buttons = append(buttons, widget.NewButton(i18n.T(f.key), widget.Outlined, func() { d.saveInvitation(f.form, notify) }).WithIcon(icons.Download))
 			}
 		}
 		if s.callbacks.Save != nil && !v.Form.Starts.IsZero() {
-			buttons = append(buttons, widget.NewButton(words.T("desk.invitation_ics"), widget.Outlined, func() {
-				d.downloadFile(words.T("invitation.file"), s.actions.CalendarEntry, notify)
+			buttons = append(buttons, widget.NewButton(i18n.T("desk.invitation_ics"), widget.Outlined, func() {
+				d.downloadFile(i18n.T("invitation.file"), s.actions.CalendarEntry, notify)
 			}).WithIcon(icons.Calendar))
 		}
 		if s.callbacks.Save != nil && !d.emails.status.Mail { // otherwise the button is on the e-mail page
-			buttons = append(buttons, widget.NewButton(words.T("letters.phones"), widget.Outlined, func() {
-				d.downloadFile(words.T("letters.phones_file"), s.actions.PhoneList, notify)
+			buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.Outlined, func() {
+				d.downloadFile(i18n.T("letters.phones_file"), s.actions.PhoneList, notify)
 			}).WithIcon(icons.Download))
 		}
-		return pane.FormLayout(words.T("desk.invitation"), s.back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+		return pane.FormLayout(i18n.T("desk.invitation"), s.back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
 	})
 }
 
@@ -156,10 +156,10 @@ func (d *desk) downloadFile(name string, fetch func(meeting string, done func(da
 	s := d.screen
 	told := s.lifecycle.Callback(func(code string) {
 		if code != "" {
-			notify(words.Refusal(code))
+			notify(i18n.Refusal(code))
 			return
 		}
-		notify(words.T("vote.chair.saved"))
+		notify(i18n.T("vote.chair.saved"))
 	})
 	fetch(d.id, func(data []byte, code string) {
 		if code != "" {

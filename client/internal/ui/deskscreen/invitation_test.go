@@ -6,15 +6,15 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestInvitation(t *testing.T) {
 	v := draftView()
 	v.Items[5].State = meeting.Withdrawn
-	text := invitationText(v, preparing.PeopleView{Room: "Phòng họp A"})
+	text := invitationText(v, admin.PeopleView{Room: "Phòng họp A"})
 	for _, want := range []string{
 		"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nĐộc lập - Tự do - Hạnh phúc\n", "GIẤY MỜI\nPhiên họp thường kỳ tháng 11\n",
 		"Ủy ban nhân dân thành phố trân trọng kính mời:\n- Nguyễn Văn Minh, Chủ tịch, Ủy ban nhân dân thành phố;\n",
@@ -32,7 +32,7 @@ func TestInvitation(t *testing.T) {
 		}
 	}
 	empty := emptyView()
-	if text := invitationText(empty, preparing.PeopleView{Room: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
+	if text := invitationText(empty, admin.PeopleView{Room: "x"}); strings.Contains(text, "Thời gian") || strings.Contains(text, "Chương trình:") {
 		t.Errorf("of a meeting just created:\n%s", text)
 	}
 }
@@ -44,20 +44,20 @@ func TestInvitationIsCopiedAndSaved(t *testing.T) {
 			saved = name + " " + string(data)
 			done("")
 		}
-		b.tapCard(words.T("desk.invitation"))
-		b.press(words.T("desk.invitation_copy"))
-		if got := fyne.CurrentApp().Clipboard().Content(); got != invitationText(b.r.view, b.r.people) || !b.showsText(words.T("desk.copied")) {
+		b.tapCard(i18n.T("desk.invitation"))
+		b.press(i18n.T("desk.invitation_copy"))
+		if got := fyne.CurrentApp().Clipboard().Content(); got != invitationText(b.r.view, b.r.people) || !b.showsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
 		}
-		b.press(words.T("papers.word"))
-		if saved != "giay-moi.docx invitation of m" || !b.showsText(words.T("vote.chair.saved")) {
+		b.press(i18n.T("papers.word"))
+		if saved != "giay-moi.docx invitation of m" || !b.showsText(i18n.T("vote.chair.saved")) {
 			t.Errorf("saved: %q", saved)
 		}
-		b.press(words.T("desk.invitation_ics"))
+		b.press(i18n.T("desk.invitation_ics"))
 		if saved != "giay-moi.ics entry of m" {
 			t.Errorf("saved: %q", saved)
 		}
-		b.press(words.T("letters.phones")) // shown here if the room has no mail server
+		b.press(i18n.T("letters.phones")) // shown here if the room has no mail server
 		if saved != "danh-ba.xlsx phones of m" {
 			t.Errorf("saved: %q", saved)
 		}

@@ -7,13 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // itemFields holds the fields of the agenda item form.
@@ -31,17 +31,17 @@ type itemFields struct {
 	parent *agenda.ItemRow
 	wider  *optionGroup
 	// edit holds the values last loaded into the fields or saved.
-	edit editSession[preparing.ItemForm]
+	edit editSession[admin.ItemForm]
 }
 
 // newItemFields creates the fields for the item with ID about, or for a new item if about is "".
-func newItemFields(d *desk, about meeting.ItemID, i preparing.ItemForm) *itemFields {
+func newItemFields(d *desk, about meeting.ItemID, i admin.ItemForm) *itemFields {
 	f := newForm(d.screen, "item", d.id, string(about), string(i.Parent))
 	minutes := minutesText(i.Minutes)
 	x := &itemFields{desk: d, form: f, reporter: i.Reporter, audience: slices.Clone(i.Audience),
-		title:   f.addInput(words.T("desk.item_title"), words.T("desk.item_title_hint"), i.Title, true, meeting.MaxTitle),
-		unit:    f.addInput(words.T("desk.item_unit"), words.T("desk.item_unit_hint"), i.Unit, false, roster.MaxUnit),
-		minutes: f.addInput(words.T("desk.item_minutes"), words.T("desk.item_minutes_hint"), minutes, false, 10),
+		title:   f.addInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), i.Title, true, meeting.MaxTitle),
+		unit:    f.addInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), i.Unit, false, roster.MaxUnit),
+		minutes: f.addInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
 	x.edit.base = i
 	if p, ok := d.findItem(i.Parent); ok && p.Restricted {
@@ -54,8 +54,8 @@ func newItemFields(d *desk, about meeting.ItemID, i preparing.ItemForm) *itemFie
 	if i.Restricted {
 		restricted = append(restricted, 0)
 	}
-	x.restricted = newOptionGroup(true, []string{words.T("desk.restrict")}, restricted...)
-	x.wider = newOptionGroup(true, []string{words.T("desk.wider")}, map[bool]int{true: 0, false: -1}[i.Wider])
+	x.restricted = newOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
+	x.wider = newOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[i.Wider])
 	x.restricted.onChange = x.onSelectionChanged
 	x.wider.onChange = x.onSelectionChanged
 	x.kind.onChange = f.scheduleAutosave
@@ -83,48 +83,48 @@ func (x *itemFields) onSelectionChanged() {
 
 func validateMinutes(s string) string {
 	if n, err := strconv.Atoi(s); err != nil || n < 0 || n > meeting.MaxMinutes {
-		return words.T("desk.minutes_bad", meeting.MaxMinutes)
+		return i18n.T("desk.minutes_bad", meeting.MaxMinutes)
 	}
 	return ""
 }
 
 // updateCards shows the selected presenter and audience.
 func (x *itemFields) updateCards() {
-	name := words.T("desk.no_reporter")
+	name := i18n.T("desk.no_reporter")
 	sub := ""
 	if p, ok := x.desk.participant(x.reporter); ok {
 		name, sub = p.Name, joinWithDot(p.Position, p.Unit)
 	}
 	x.reporterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
-	who, help := words.T("desk.audience"), words.N("desk.audience_count", len(x.audience))
+	who, help := i18n.T("desk.audience"), i18n.N("desk.audience_count", len(x.audience))
 	if x.restricted.index() < 0 {
-		who, help = words.T("desk.invited"), words.N("desk.invited_count", len(x.audience))
+		who, help = i18n.T("desk.invited"), i18n.N("desk.invited_count", len(x.audience))
 	}
 	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, Chevron: true})
 }
 
-func (d *desk) participant(id meeting.PersonID) (preparing.ParticipantRow, bool) {
-	at := slices.IndexFunc(d.view.People, func(p preparing.ParticipantRow) bool { return p.Person == id })
+func (d *desk) participant(id meeting.PersonID) (admin.ParticipantRow, bool) {
+	at := slices.IndexFunc(d.view.People, func(p admin.ParticipantRow) bool { return p.Person == id })
 	if at < 0 {
-		return preparing.ParticipantRow{}, false
+		return admin.ParticipantRow{}, false
 	}
 	return d.view.People[at], true
 }
 
 func (x *itemFields) objects() []fyne.CanvasObject {
 	// The audience comes before the less important fields, so that it is visible without scrolling.
-	who := []fyne.CanvasObject{x.restricted.object(words.T("desk.who_sees")), x.audienceCard,
-		widget.NewText(words.T("desk.guests_help")+" "+words.T("desk.restrict_help"), widget.StyleSecondary)}
+	who := []fyne.CanvasObject{x.restricted.object(i18n.T("desk.who_sees")), x.audienceCard,
+		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
 	if x.parent != nil {
-		who = append(who, x.wider.object(words.T("desk.below_restricted", x.parent.Number)))
+		who = append(who, x.wider.object(i18n.T("desk.below_restricted", x.parent.Number)))
 	}
-	return []fyne.CanvasObject{x.title.field, x.unit.object(), widget.Column(4, labelText(words.T("desk.item_presenter")), x.reporterCard),
-		widget.Column(8, who...), x.minutes.field, x.kind.object(words.T("desk.item_kind"))}
+	return []fyne.CanvasObject{x.title.field, x.unit.object(), widget.Column(4, labelText(i18n.T("desk.item_presenter")), x.reporterCard),
+		widget.Column(8, who...), x.minutes.field, x.kind.object(i18n.T("desk.item_kind"))}
 }
 
-func (x *itemFields) read() preparing.ItemForm {
+func (x *itemFields) read() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.value())
-	return preparing.ItemForm{Title: x.title.value(), Unit: x.unit.value(), Reporter: x.reporter, Kind: itemKinds[max(x.kind.index(), 0)], Minutes: minutes,
+	return admin.ItemForm{Title: x.title.value(), Unit: x.unit.value(), Reporter: x.reporter, Kind: itemKinds[max(x.kind.index(), 0)], Minutes: minutes,
 		Restricted: x.restricted.index() >= 0, Audience: x.audience, Wider: x.wider.index() >= 0, Parent: x.edit.base.Parent}
 }
 
@@ -178,8 +178,8 @@ func (x *itemFields) pickReporter() {
 		x.onSelectionChanged()
 		s.back()
 	}
-	none := widget.NewButton(words.T("desk.nobody_chosen"), widget.Outlined, func() { p.onPick("") })
-	s.stack.Push(p.page(words.T("desk.item_presenter"), s.back, none, words.T("desk.nobody_yet")))
+	none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.Outlined, func() { p.onPick("") })
+	s.stack.Push(p.page(i18n.T("desk.item_presenter"), s.back, none, i18n.T("desk.nobody_yet")))
 }
 
 func (x *itemFields) pickAudience() {
@@ -187,29 +187,29 @@ func (x *itemFields) pickAudience() {
 	restricted := x.restricted.index() >= 0
 	p := newPersonPicker(x.desk.candidates(!restricted), x.audience)
 	p.multiple = true
-	title := words.T("desk.invited")
+	title := i18n.T("desk.invited")
 	if restricted {
-		title = words.T("desk.audience")
+		title = i18n.T("desk.audience")
 	}
-	done := widget.NewButton(words.T("common.done"), widget.Filled, func() {
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
 		x.audience = p.selectedIDs()
 		x.onSelectionChanged()
 		s.back()
 	})
-	s.stack.Push(p.page(title, s.back, done, words.T("desk.nobody_yet")))
+	s.stack.Push(p.page(title, s.back, done, i18n.T("desk.nobody_yet")))
 }
 
 func (d *desk) addItem() {
-	d.openNewItem(preparing.ItemForm{Kind: meeting.ItemDiscussion}, words.T("desk.add_item"))
+	d.openNewItem(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
 }
 
 // addSubItem opens the form for a new sub-item, prefilled with the audience of its parent.
 func (d *desk) addSubItem(parent agenda.ItemRow) {
-	d.openNewItem(preparing.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
-		Audience: parent.Audience}, words.T("desk.add_sub_item_to", parent.Number))
+	d.openNewItem(admin.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
+		Audience: parent.Audience}, i18n.T("desk.add_sub_item_to", parent.Number))
 }
 
-func (d *desk) openNewItem(f preparing.ItemForm, title string) {
+func (d *desk) openNewItem(f admin.ItemForm, title string) {
 	a := d.screen.actions
 	x := newItemFields(d, "", f)
 	x.form.save = func() string {
@@ -218,7 +218,7 @@ func (d *desk) openNewItem(f preparing.ItemForm, title string) {
 			return code
 		}
 		d.selected = id
-		s := undoStep{description: words.T("desk.did_add", x.title.value())}
+		s := undoStep{description: i18n.T("desk.did_add", x.title.value())}
 		if d.view.Phase == meeting.Draft {
 			s.undo = func() string { return a.RemoveItem(d.id, id) }
 			s.redo = func() string { return a.RestoreItem(d.id, id, f.Parent, "") }
@@ -228,16 +228,16 @@ func (d *desk) openNewItem(f preparing.ItemForm, title string) {
 		d.showResult("")
 		return ""
 	}
-	x.form.open(title, words.T("common.add"), x.objects()...)
+	x.form.open(title, i18n.T("common.add"), x.objects()...)
 }
 
 // editItem opens the autosaving form of an item.
 func (d *desk) editItem(i agenda.ItemRow) {
-	x := newItemFields(d, i.ID, preparing.ItemFormOf(i))
-	x.edit = editSession[preparing.ItemForm]{desk: d, base: preparing.ItemFormOf(i), merge: mergeItem, equal: sameItem,
-		current:  func() (preparing.ItemForm, bool) { now, ok := d.findItem(i.ID); return preparing.ItemFormOf(now), ok },
-		set:      func(now, want preparing.ItemForm) string { return d.setItem(i.ID, now, want) },
-		describe: func() string { now, _ := d.findItem(i.ID); return words.T("desk.did_item", now.Number) }}
+	x := newItemFields(d, i.ID, admin.ItemFormOf(i))
+	x.edit = editSession[admin.ItemForm]{desk: d, base: admin.ItemFormOf(i), merge: mergeItem, equal: sameItem,
+		current:  func() (admin.ItemForm, bool) { now, ok := d.findItem(i.ID); return admin.ItemFormOf(now), ok },
+		set:      func(now, want admin.ItemForm) string { return d.setItem(i.ID, now, want) },
+		describe: func() string { now, _ := d.findItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
 	x.form.autosave, x.form.onModelChange = x.save, x.applyRemote
-	x.form.open(joinWithDot(words.T("common.edit"), words.T("agenda.item", i.Number)), words.T("common.done"), x.objects()...)
+	x.form.open(joinWithDot(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
 }

@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
 )
 
 // focusCard focuses the card with the given title.
@@ -46,21 +46,21 @@ func (b harness) focusedTitle() string {
 func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 	uitest.RequireDesktop(t)
 	withDesk(t, "m", draftView(), func(b harness) {
-		b.focusCard(words.T("desk.people"))
+		b.focusCard(i18n.T("desk.people"))
 		b.pressEnter()
 		if b.c.Focused() != nil {
 			t.Errorf("what is no longer seen has the keyboard: %T", b.c.Focused())
 		}
 		b.focusCard("Trần Anh Tuấn")
 		b.pressEnter()
-		b.tapIconButton(words.T("role.secretary")) // the list below has been rebuilt
-		b.press(words.T("common.done"))
+		b.tapIconButton(i18n.T("role.secretary")) // the list below has been rebuilt
+		b.press(i18n.T("common.done"))
 		b.wantCalls("participant tuan [secretary] true ")
 		if b.focusedTitle() != "Trần Anh Tuấn" {
 			t.Errorf("the keyboard is at %q, %T", b.focusedTitle(), b.c.Focused())
 		}
 		b.s.Back()
-		if b.focusedTitle() != words.T("desk.people") {
+		if b.focusedTitle() != i18n.T("desk.people") {
 			t.Errorf("on the desk the keyboard is at %q", b.focusedTitle())
 		}
 	})
@@ -87,7 +87,7 @@ func TestFocusSurvivesRemoteChanges(t *testing.T) {
 func TestAssignFilesByKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
 	withDesk(t, "m", draftView(), func(b harness) {
-		b.s.desk.openAssignPage(append(manyFiles[:5:5], preparing.File{Name: "scan0002.pdf", Size: -1}), "", nil)
+		b.s.desk.openAssignPage(append(manyFiles[:5:5], admin.File{Name: "scan0002.pdf", Size: -1}), "", nil)
 		b.focusCard("scan0001.pdf")
 		b.pressEnter()
 		b.focusCard("Công tác nhân sự")
@@ -95,7 +95,7 @@ func TestAssignFilesByKeyboard(t *testing.T) {
 		if b.focusedTitle() != "scan0001.pdf" {
 			t.Errorf("the keyboard is at %q", b.focusedTitle())
 		}
-		b.press(words.N("desk.files_send", 5))
+		b.press(i18n.N("desk.files_send", 5))
 		if n := len(b.r.calls); n != 5 {
 			t.Errorf("%d files were sent", n)
 		}
@@ -107,15 +107,15 @@ func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.selectItem("i4")
 		for _, x := range findAll[*widget.IconButton](b.c) {
-			if x.Word() == words.T("common.delete") {
+			if x.Word() == i18n.T("common.delete") {
 				b.c.Focus(x)
 			}
 		}
 		b.pressEnter()
-		b.press(words.T("desk.delete_item"))
+		b.press(i18n.T("desk.delete_item"))
 		b.r.view.Items = append(b.r.view.Items[:3:3], b.r.view.Items[4:]...)
 		b.s.Refresh()
-		if x, ok := b.c.Focused().(*widget.IconButton); !ok || x.Word() != words.T("common.delete") {
+		if x, ok := b.c.Focused().(*widget.IconButton); !ok || x.Word() != i18n.T("common.delete") {
 			t.Errorf("the keyboard is at %T", b.c.Focused())
 		}
 		b.wantCalls("remove i4")

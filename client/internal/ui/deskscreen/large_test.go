@@ -10,17 +10,17 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // hugeView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000 pages.
-func hugeView() preparing.EditorView {
+func hugeView() admin.EditorView {
 	v := draftView()
 	v.Items = nil
 	for n := range 200 {
@@ -130,7 +130,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		r.view.Items = slices.Delete(r.view.Items, 3, 4)
 	})
 	benchmarkStall(b, "a file goes on", maxStall, func(n int) {
-		r.view.Uploads = []preparing.Upload{{ID: "u", Item: "i0", Name: "x.pdf", Bytes: 1 << 30, Sent: int64(n), Stage: preparing.UploadSending}}
+		r.view.Uploads = []admin.Upload{{ID: "u", Item: "i0", Name: "x.pdf", Bytes: 1 << 30, Sent: int64(n), Stage: admin.UploadSending}}
 		s.Refresh()
 	})
 }

@@ -7,11 +7,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // sentAt is the same Vietnamese local time wherever the test runs.
@@ -46,40 +46,40 @@ func showMailServerDown(s *Screen) {
 // Sending to everybody takes two taps from the desk, and fixing an address one more.
 func TestInvitationsAreSentFromTheDesk(t *testing.T) {
 	withDesk(t, "m", repliedView(), func(b harness) {
-		if b.showsText(words.T("letters.title")) {
+		if b.showsText(i18n.T("letters.title")) {
 			t.Error("a room without a mail server offers letters")
 		}
 		b.r.invitations = sampleInvitations()
 		b.s.desk.emails.meetingKey = ""
 		b.s.Refresh()
-		if !b.showsText(words.N("letters.due", 2)) {
+		if !b.showsText(i18n.N("letters.due", 2)) {
 			t.Error("the desk does not say who lacks a letter")
 		}
-		b.tapCard(words.T("letters.title"))
-		if !b.showsText(words.T("letters.why.no_mailbox")) || !b.showsText(words.T("letters.old")) {
+		b.tapCard(i18n.T("letters.title"))
+		if !b.showsText(i18n.T("letters.why.no_mailbox")) || !b.showsText(i18n.T("letters.old")) {
 			t.Error("the list does not say why")
 		}
-		b.press(words.N("letters.send", 2))
+		b.press(i18n.N("letters.send", 2))
 		b.wantCalls("letters of m")
-		if !b.showsText(joinWithDot(words.T("letters.kind.sent"), "3")) || b.showsText(words.N("letters.due", 2)) {
+		if !b.showsText(joinWithDot(i18n.T("letters.kind.sent"), "3")) || b.showsText(i18n.N("letters.due", 2)) {
 			t.Error("the list does not say what became of the letters")
 		}
-		b.press(words.T("letters.copy"))
-		if got := fyne.CurrentApp().Clipboard().Content(); got != "Trân trọng kính mời" || !b.showsText(words.T("desk.copied")) {
+		b.press(i18n.T("letters.copy"))
+		if got := fyne.CurrentApp().Clipboard().Content(); got != "Trân trọng kính mời" || !b.showsText(i18n.T("desk.copied")) {
 			t.Errorf("copied %q", got)
 		}
 		b.tapCard("Lê Thu Hà")
 		if !b.showsText("550 5.1.1 no such user") {
 			t.Error("the server's words are nowhere")
 		}
-		b.press(words.T("letters.contact"))
+		b.press(i18n.T("letters.contact"))
 		b.field(0).SetText("ha.le@hailam")
-		b.press(words.T("common.save"))
-		if !b.showsText(words.T("letters.bad_mail")) {
+		b.press(i18n.T("common.save"))
+		if !b.showsText(i18n.T("letters.bad_mail")) {
 			t.Error("a wrong address is taken")
 		}
 		b.field(0).SetText("ha.le@hailam.gov.vn")
-		b.press(words.T("common.save"))
+		b.press(i18n.T("common.save"))
 		b.wantCalls("letters of m", "contact ha ha.le@hailam.gov.vn|0912345678")
 	})
 }
@@ -92,19 +92,19 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 			saved = name + " " + string(data)
 			done("")
 		}
-		b.press(words.T("letters.phones"))
-		if saved != "danh-ba.xlsx phones of m" || !b.showsText(words.T("vote.chair.saved")) {
+		b.press(i18n.T("letters.phones"))
+		if saved != "danh-ba.xlsx phones of m" || !b.showsText(i18n.T("vote.chair.saved")) {
 			t.Errorf("saved %q", saved)
 		}
 		b.tapCard("Lê Thu Hà")
-		b.press(words.T("letters.send_again"))
-		b.press(words.T("letters.withdraw"))
-		b.press(words.T("letters.withdraw")) // confirm
-		if !b.showsText(words.T("letters.kind.withdrawn")) || slices.Contains(buttonLabels(b.c), words.T("letters.withdraw")) {
+		b.press(i18n.T("letters.send_again"))
+		b.press(i18n.T("letters.withdraw"))
+		b.press(i18n.T("letters.withdraw")) // confirm
+		if !b.showsText(i18n.T("letters.kind.withdrawn")) || slices.Contains(buttonLabels(b.c), i18n.T("letters.withdraw")) {
 			t.Error("it is not said that the invitations are taken back, or they can be once more")
 		}
 		b.tapCard("Đỗ Thị Lan")
-		b.press(words.T("letters.withdraw_again"))
+		b.press(i18n.T("letters.withdraw_again"))
 		b.wantCalls("letters of m to [ha]", "letters of m to [] taken back", "letters of m to [lan] taken back")
 	})
 }
@@ -115,11 +115,11 @@ func TestMailServerOutageIsReportedOnce(t *testing.T) {
 		showMailServerDown(b.s)
 		n := 0
 		for _, x := range findAll[*widget.Text](b.c) {
-			if x.Text() == words.T("letters.why.no_server") {
+			if x.Text() == i18n.T("letters.why.no_server") {
 				n++
 			}
 		}
-		if n != 1 || !b.showsText(joinWithDot(words.T("letters.kind.waiting"), "2")) || b.showsText(words.T("letters.kind.sent")) {
+		if n != 1 || !b.showsText(joinWithDot(i18n.T("letters.kind.waiting"), "2")) || b.showsText(i18n.T("letters.kind.sent")) {
 			t.Errorf("it is said %d times", n)
 		}
 	})
@@ -133,11 +133,11 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
 		b.r.invitations = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
 		advanceTime(emailBackgroundPollInterval + time.Second)
-		if !b.showsText(words.T("letters.kind.refused")) {
+		if !b.showsText(i18n.T("letters.kind.refused")) {
 			t.Error("the desk does not tell that a letter was given up")
 		}
-		b.tapCard(words.T("letters.title"))
-		if !b.showsText(words.T("letters.late")) || b.showsText(words.T("letters.why.no_server")) {
+		b.tapCard(i18n.T("letters.title"))
+		if !b.showsText(i18n.T("letters.late")) || b.showsText(i18n.T("letters.why.no_server")) {
 			t.Error("the list does not say what to do instead")
 		}
 	})
@@ -151,14 +151,14 @@ func TestAnOldAddressIsNotSavedAgain(t *testing.T) {
 		showEmailPage(b.s)
 		b.tapCard("Lê Thu Hà")
 		b.r.code = "network"
-		b.press(words.T("letters.contact"))
-		if len(findAll[*widget.TextField](b.c)) > 0 || !b.showsText(words.Refusal("network")) {
+		b.press(i18n.T("letters.contact"))
+		if len(findAll[*widget.TextField](b.c)) > 0 || !b.showsText(i18n.Refusal("network")) {
 			t.Error("a form opens that would wipe out what is not known")
 		}
 		b.r.code = ""
-		b.press(words.T("letters.contact"))
+		b.press(i18n.T("letters.contact"))
 		b.field(1).SetText("0987654321")
-		b.press(words.T("common.save"))
+		b.press(i18n.T("common.save"))
 		b.wantCalls("contact ha ha.le@hailam.gov.vn|0987654321")
 	})
 }

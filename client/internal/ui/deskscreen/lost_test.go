@@ -4,7 +4,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/protocol"
 )
 
@@ -15,20 +15,20 @@ func TestLostDeviceIsReported(t *testing.T) {
 		showDevices(b.s)
 		for _, title := range []string{"vp-may-03", "Máy tính bảng 3"} {
 			b.tapCard(title)
-			if b.showsText(words.T("lost.ask", title)) {
+			if b.showsText(i18n.T("lost.ask", title)) {
 				t.Errorf("%s can be reported", title)
 			}
 		}
 		b.tapCard("Máy tính bảng 12")
-		if !b.showsText(words.T("lost.ask_help", "Lê Thu Hà")) {
+		if !b.showsText(i18n.T("lost.ask_help", "Lê Thu Hà")) {
 			t.Error("it is not said what is lost with the device")
 		}
-		b.press(words.T("lost.report"))
+		b.press(i18n.T("lost.report"))
 		b.r.devices[1].Wipe = protocol.WipeAll
 		b.r.pending[0]("")
 		b.wantCalls("devices of ha", "lost ha c", "devices of ha")
 		b.tapCard("Máy tính bảng 12")
-		if b.showsText(words.T("lost.ask", "Máy tính bảng 12")) {
+		if b.showsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
 			t.Error("it can be reported again")
 		}
 	})
@@ -37,7 +37,7 @@ func TestLostDeviceIsReported(t *testing.T) {
 func TestAdmissionCodeIsShown(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		b.s.openPerson("ha")
-		b.press(words.T("desk.admit"))
+		b.press(i18n.T("desk.admit"))
 		b.r.pending[len(b.r.pending)-1]("")
 		synctest.Wait()
 		if !b.showsText(formatPIN("480263917")) {

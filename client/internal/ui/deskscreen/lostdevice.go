@@ -4,12 +4,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/workday"
 )
 
 // lostDevicePage lets the secretary report one of a person's devices as lost.
@@ -49,9 +49,9 @@ func (l *lostDevicePage) fetch() {
 func (l *lostDevicePage) refresh() bool {
 	p, there := l.screen.rosterPerson(l.person)
 	if there {
-		l.part.Show([]any{p.Name, l.responseCount, l.pending, l.refusalCode, words.Current()}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(words.T("lost.help"), widget.StyleSecondary)}
-			return pane.FormLayout(words.T("lost.title"), l.screen.back, nil, append(objects, l.rows(p.Name)...)...)
+		l.part.Show([]any{p.Name, l.responseCount, l.pending, l.refusalCode, i18n.Current()}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
+			return pane.FormLayout(i18n.T("lost.title"), l.screen.back, nil, append(objects, l.rows(p.Name)...)...)
 		})
 	}
 	return there
@@ -63,11 +63,11 @@ func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
 	}
 	switch {
 	case l.refusalCode != "":
-		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(l.refusalCode), words.T("common.retry"), func() { l.fetch(); l.refresh() }))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.fetch(); l.refresh() }))
 	case l.pending:
-		out = append(out, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case len(l.devices) == 0:
-		out = append(out, widget.NewText(words.T("lost.none"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("lost.none"), widget.StyleSecondary))
 	}
 	return out
 }
@@ -76,23 +76,23 @@ func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
 func (l *lostDevicePage) row(name string, d protocol.SignedInDevice) fyne.CanvasObject {
 	title := d.Device.Name
 	if title == "" {
-		title = words.T("lost.unnamed")
+		title = i18n.T("lost.unnamed")
 	}
 	since := d.Since.In(workday.Zone)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: words.T("lost.since", words.Clock(since), words.Date(since))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", i18n.Clock(since), i18n.Date(since))}
 	switch {
 	case d.Current:
-		data.Subtitle = joinNonEmpty("\n", data.Subtitle, words.T("lost.here"))
+		data.Subtitle = joinNonEmpty("\n", data.Subtitle, i18n.T("lost.here"))
 		return widget.NewCard(data, nil)
 	case d.Wipe == protocol.WipeAll:
-		data.Subtitle = joinNonEmpty("\n", data.Subtitle, words.T("lost.reported"))
+		data.Subtitle = joinNonEmpty("\n", data.Subtitle, i18n.T("lost.reported"))
 		return widget.NewCard(data, nil)
 	case d.Wipe != "":
-		data.Subtitle = joinNonEmpty("\n", data.Subtitle, words.T("lost.signed_out"))
+		data.Subtitle = joinNonEmpty("\n", data.Subtitle, i18n.T("lost.signed_out"))
 	}
 	data.Chevron = true
 	return widget.NewCard(data, func() {
-		l.screen.confirm(widget.Confirmation{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destructive: true},
+		l.screen.confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), Help: i18n.T("lost.ask_help", name), Yes: i18n.T("lost.report"), No: i18n.T("common.cancel"), Destructive: true},
 			func() { l.reportLost(d.ID) })
 	})
 }

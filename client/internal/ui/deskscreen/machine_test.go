@@ -10,12 +10,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -85,24 +85,24 @@ func TestStatusScreenshots(t *testing.T) {
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		room     func() *fakeActions
 		then     func(*Screen)
 	}{
-		{"machine", upright, words.Vietnamese, light, actionsWithProblems, nil},
-		{"machine-well", upright, words.Vietnamese, light, healthyActions, nil},
-		{"machine-unfolded", upright, words.Vietnamese, light, actionsWithProblems, func(s *Screen) { s.status.expanded = true; s.Refresh() }},
-		{"machine-phone-en-dark", phone, words.English, dark, actionsWithProblems, nil},
-		{"machine-200", wide, words.Vietnamese, large, actionsWithProblems, nil},
-		{"machine-away", upright, words.Vietnamese, light, func() *fakeActions { r := newFakeActions(draftView()); r.code = "network"; return r }, nil},
-		{"machine-checking", upright, words.Vietnamese, light, actionsWithProblems, func(s *Screen) { s.status.health.loaded, s.status.health.pending = false, true; s.Refresh() }},
-		{"machine-devices", upright, words.Vietnamese, light, actionsWithProblems, devices},
-		{"machine-devices-phone-en-dark", phone, words.English, dark, actionsWithProblems, devices},
-		{"machine-device", upright, words.Vietnamese, light, actionsWithProblems, device("c")},
-		{"machine-device-200", wide, words.Vietnamese, large, actionsWithProblems, device("c")},
-		{"machine-log", upright, words.Vietnamese, light, actionsWithProblems, func(s *Screen) { s.status.openLog() }},
-		{"machine-log-phone-en-dark", phone, words.English, dark, actionsWithProblems, func(s *Screen) { s.status.openLog() }},
+		{"machine", upright, i18n.Vietnamese, light, actionsWithProblems, nil},
+		{"machine-well", upright, i18n.Vietnamese, light, healthyActions, nil},
+		{"machine-unfolded", upright, i18n.Vietnamese, light, actionsWithProblems, func(s *Screen) { s.status.expanded = true; s.Refresh() }},
+		{"machine-phone-en-dark", phone, i18n.English, dark, actionsWithProblems, nil},
+		{"machine-200", wide, i18n.Vietnamese, large, actionsWithProblems, nil},
+		{"machine-away", upright, i18n.Vietnamese, light, func() *fakeActions { r := newFakeActions(draftView()); r.code = "network"; return r }, nil},
+		{"machine-checking", upright, i18n.Vietnamese, light, actionsWithProblems, func(s *Screen) { s.status.health.loaded, s.status.health.pending = false, true; s.Refresh() }},
+		{"machine-devices", upright, i18n.Vietnamese, light, actionsWithProblems, devices},
+		{"machine-devices-phone-en-dark", phone, i18n.English, dark, actionsWithProblems, devices},
+		{"machine-device", upright, i18n.Vietnamese, light, actionsWithProblems, device("c")},
+		{"machine-device-200", wide, i18n.Vietnamese, large, actionsWithProblems, device("c")},
+		{"machine-log", upright, i18n.Vietnamese, light, actionsWithProblems, func(s *Screen) { s.status.openLog() }},
+		{"machine-log-phone-en-dark", phone, i18n.English, dark, actionsWithProblems, func(s *Screen) { s.status.openLog() }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			s, c := showStatus(t, p.room(), o, size)
@@ -141,29 +141,29 @@ func TestDeviceProblems(t *testing.T) {
 func TestADeviceIsSignedOut(t *testing.T) {
 	r := actionsWithProblems()
 	withStatusPage(t, r, func(b harness) {
-		b.tapCard(words.T("machine.devices"))
+		b.tapCard(i18n.T("machine.devices"))
 		b.tapCard("vp-may-03")
-		if !b.showsText(words.T("lost.here")) || slices.Contains(buttonLabels(b.c), words.T("machine.sign_out")) {
+		if !b.showsText(i18n.T("lost.here")) || slices.Contains(buttonLabels(b.c), i18n.T("machine.sign_out")) {
 			t.Error("the device in hand can be signed out")
 		}
 		b.s.back()
 		b.tapCard("Máy tính bảng 12")
-		b.press(words.T("machine.sign_out"))
-		if !b.showsText(words.T("machine.sign_out_ask", "Máy tính bảng 12")) {
+		b.press(i18n.T("machine.sign_out"))
+		if !b.showsText(i18n.T("machine.sign_out_ask", "Máy tính bảng 12")) {
 			t.Error("nobody asks")
 		}
-		b.press(words.T("signin.sign_out"))
+		b.press(i18n.T("signin.sign_out"))
 		r.allDevices.Devices = slices.DeleteFunc(slices.Clone(r.allDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
 		r.pending[0]("")
 		b.wantCalls("all devices", "sign out ha c", "all devices")
 		if b.showsText("Máy tính bảng 12") {
 			t.Error("it is still there")
 		}
-		b.tapCard(words.T("lost.unnamed"))
-		b.press(words.T("machine.lose"))
-		b.press(words.T("lost.report"))
+		b.tapCard(i18n.T("lost.unnamed"))
+		b.press(i18n.T("machine.lose"))
+		b.press(i18n.T("lost.report"))
 		r.pending[1]("storage_full")
-		if b.wantCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.showsText(words.Refusal("storage_full")) {
+		if b.wantCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.showsText(i18n.Refusal("storage_full")) {
 			t.Error("a refusal is not told")
 		}
 	})
@@ -171,7 +171,7 @@ func TestADeviceIsSignedOut(t *testing.T) {
 
 func TestDeviceSearch(t *testing.T) {
 	withStatusPage(t, actionsWithProblems(), func(b harness) {
-		b.tapCard(words.T("machine.devices"))
+		b.tapCard(i18n.T("machine.devices"))
 		b.field(0).SetText("ha")
 		if !b.showsText("Máy tính bảng 12") || b.showsText("vp-may-03") {
 			t.Error("a person's devices are not found by his name")
@@ -193,7 +193,7 @@ func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
 		r.allDevices.Devices = append(r.allDevices.Devices, one)
 	}
 	withStatusPage(t, r, func(b harness) {
-		b.tapCard(words.T("machine.devices"))
+		b.tapCard(i18n.T("machine.devices"))
 		if n := len(findAll[*widget.Card](b.c)); n == 0 || n > 60 {
 			t.Errorf("%d rows are there", n)
 		}
@@ -202,8 +202,8 @@ func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
 			t.Error("one that is not listed yet is not found")
 		}
 		b.field(0).SetText("")
-		b.press(words.T("sign_ins.more"))
-		if b.wantCalls("all devices"); !slices.Contains(buttonLabels(b.c), words.T("sign_ins.more")) {
+		b.press(i18n.T("sign_ins.more"))
+		if b.wantCalls("all devices"); !slices.Contains(buttonLabels(b.c), i18n.T("sign_ins.more")) {
 			t.Error("the list ends early")
 		}
 	})

@@ -10,9 +10,9 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 
@@ -110,7 +110,7 @@ func (f *fileMatcher) itemForName(name string) meeting.ItemID {
 
 // itemForFile returns the item for a file. In an archive, the number of a folder takes precedence over the file name,
 // and the file name over the names of folders.
-func (f *fileMatcher) itemForFile(file preparing.File) meeting.ItemID {
+func (f *fileMatcher) itemForFile(file admin.File) meeting.ItemID {
 	folders := strings.Split(file.Folder, "/")
 	slices.Reverse(folders)
 	for _, folder := range folders {

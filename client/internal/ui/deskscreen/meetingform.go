@@ -7,18 +7,18 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 var addressForms = []meeting.FormOfAddress{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
 
 func addressFormLabels() []string {
-	return []string{words.T("desk.address_comrade"), words.T("desk.address_sir_madam"), words.T("desk.address_deputy")}
+	return []string{i18n.T("desk.address_comrade"), i18n.T("desk.address_sir_madam"), i18n.T("desk.address_deputy")}
 }
 
 // meetingFields holds the fields of the meeting form.
@@ -31,17 +31,17 @@ type meetingFields struct {
 }
 
 // newMeetingFields creates the fields. about identifies the draft: the meeting, or the source of a new one.
-func newMeetingFields(s *Screen, about string, m preparing.MeetingForm) *meetingFields {
+func newMeetingFields(s *Screen, about string, m admin.MeetingForm) *meetingFields {
 	f := newForm(s, "meeting", about)
 	x := &meetingFields{form: f,
-		title: f.addInput(words.T("desk.meeting_title"), words.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
-		kind:  f.addInput(words.T("desk.kind"), words.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
-		place: f.addInput(words.T("desk.place"), words.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
-		day:   f.addInput(words.T("desk.date"), words.T("desk.date_hint"), formatDay(m.Starts), false, 20),
-		from:  f.addInput(words.T("desk.from"), words.T("desk.time_hint"), formatClock(m.Starts), false, 20),
-		to:    f.addInput(words.T("desk.to"), words.T("desk.time_hint"), formatClock(m.Ends), false, 20),
+		title: f.addInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle),
+		kind:  f.addInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
+		place: f.addInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
+		day:   f.addInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), formatDay(m.Starts), false, 20),
+		from:  f.addInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), formatClock(m.Starts), false, 20),
+		to:    f.addInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), formatClock(m.Ends), false, 20),
 	}
-	x.lastDay = f.addInput(words.T("desk.last_day"), words.T("desk.last_day_hint"), lastDayText(m), false, 20)
+	x.lastDay = f.addInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
 	f.suggest(x.kind, s.listEntries(roster.ListMeetings))
 	f.suggest(x.place, s.listEntries(roster.ListPlaces))
 	s.makeDateInput(x.day)
@@ -53,12 +53,12 @@ func newMeetingFields(s *Screen, about string, m preparing.MeetingForm) *meeting
 }
 
 func (x *meetingFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.title.field, x.kind.object(), x.place.object(), newFieldPair(x.day.field, x.from.field), newFieldPair(x.lastDay.field, x.to.field), x.address.object(words.T("desk.address"))}
+	return []fyne.CanvasObject{x.title.field, x.kind.object(), x.place.object(), newFieldPair(x.day.field, x.from.field), newFieldPair(x.lastDay.field, x.to.field), x.address.object(i18n.T("desk.address"))}
 }
 
 // read returns the form's values. If the times are inconsistent, it shows an error under the field and returns false.
-func (x *meetingFields) read() (preparing.MeetingForm, bool) {
-	m := preparing.MeetingForm{Title: x.title.value(), Kind: x.kind.value(), Place: x.place.value(), Address: addressForms[max(x.address.index(), 0)]}
+func (x *meetingFields) read() (admin.MeetingForm, bool) {
+	m := admin.MeetingForm{Title: x.title.value(), Kind: x.kind.value(), Place: x.place.value(), Address: addressForms[max(x.address.index(), 0)]}
 	from, to, field, what := parseTimeRange(x.form.screen.now(), x.day.value(), x.from.value(), x.lastDay.value(), x.to.value())
 	if what != "" {
 		x.form.showFieldError(map[string]*input{"day": x.day, "from": x.from, "to": x.to}[field], what)
@@ -77,9 +77,9 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	last, other := parseDay(lastDay, now)
 	switch {
 	case !dated && (timed || ends || other):
-		return from, to, "day", words.T("desk.date_needed")
+		return from, to, "day", i18n.T("desk.date_needed")
 	case dated && !timed:
-		return from, to, "from", words.T("desk.time_needed")
+		return from, to, "from", i18n.T("desk.time_needed")
 	case !dated:
 		return from, to, "", ""
 	}
@@ -88,20 +88,20 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 		return from, to, "", ""
 	}
 	if !ends {
-		return from, to, "to", words.T("desk.time_needed")
+		return from, to, "to", i18n.T("desk.time_needed")
 	}
 	if !other {
 		last = first
 	}
 	if to = last.at(end); !to.After(from) {
-		return from, to, "to", words.T("desk.ends_before")
+		return from, to, "to", i18n.T("desk.ends_before")
 	}
 	return from, to, "", ""
 }
 
 // openNewMeetingForm opens the form for a new meeting. Saving opens its desk.
 func (s *Screen) openNewMeetingForm() {
-	x := newMeetingFields(s, "new", preparing.MeetingForm{})
+	x := newMeetingFields(s, "new", admin.MeetingForm{})
 	x.form.save = func() string {
 		m, ok := x.read()
 		if !ok {
@@ -114,16 +114,16 @@ func (s *Screen) openNewMeetingForm() {
 		}
 		return code
 	}
-	x.form.open(words.T("desk.new_meeting"), words.T("desk.create"), x.objects()...)
+	x.form.open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), x.objects()...)
 }
 
 // editMeeting opens the autosaving form with the meeting's details.
 func (d *desk) editMeeting() {
 	x := newMeetingFields(d.screen, d.id, d.view.Form)
-	e := &editSession[preparing.MeetingForm]{desk: d, base: d.view.Form, merge: mergeMeeting, equal: sameMeeting,
-		current:  func() (preparing.MeetingForm, bool) { return d.view.Form, d.view.Exists },
-		set:      func(_, want preparing.MeetingForm) string { return d.screen.actions.SetMeeting(d.id, want) },
-		describe: func() string { return words.T("desk.did_details") }}
+	e := &editSession[admin.MeetingForm]{desk: d, base: d.view.Form, merge: mergeMeeting, equal: sameMeeting,
+		current:  func() (admin.MeetingForm, bool) { return d.view.Form, d.view.Exists },
+		set:      func(_, want admin.MeetingForm) string { return d.screen.actions.SetMeeting(d.id, want) },
+		describe: func() string { return i18n.T("desk.did_details") }}
 	x.form.autosave = func() string { return e.save(x.validValues(e.base)) }
 	x.address.onChange = x.form.scheduleAutosave
 	x.form.crossCheck = func() bool {
@@ -136,20 +136,20 @@ func (d *desk) editMeeting() {
 	}
 	objects := x.objects()
 	if d.view.CanDiscard {
-		objects = append(objects, widget.Inset(0, 16, widget.Flow(theme.Gap, widget.NewButton(words.T("discard.title"), widget.Danger, func() {
+		objects = append(objects, widget.Inset(0, 16, widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.Danger, func() {
 			if x.form.flush() {
 				x.form.close()
 				d.openDiscardForm()
 			}
 		}).WithIcon(icons.Trash2))))
 	}
-	x.form.open(words.T("desk.details"), words.T("common.done"), objects...)
+	x.form.open(i18n.T("desk.details"), i18n.T("common.done"), objects...)
 }
 
 // validValues returns the values of the valid fields, and the values from base for the others. Inconsistent times are
 // reported only when the form is closed.
-func (x *meetingFields) validValues(base preparing.MeetingForm) preparing.MeetingForm {
-	m := preparing.MeetingForm{Title: x.title.valueOr(base.Title), Kind: x.kind.valueOr(base.Kind), Place: x.place.valueOr(base.Place), Address: addressForms[max(x.address.index(), 0)],
+func (x *meetingFields) validValues(base admin.MeetingForm) admin.MeetingForm {
+	m := admin.MeetingForm{Title: x.title.valueOr(base.Title), Kind: x.kind.valueOr(base.Kind), Place: x.place.valueOr(base.Place), Address: addressForms[max(x.address.index(), 0)],
 		Starts: base.Starts, Ends: base.Ends}
 	for _, in := range []*input{x.day, x.from, x.lastDay, x.to} {
 		if in.errorText() != "" {
@@ -163,7 +163,7 @@ func (x *meetingFields) validValues(base preparing.MeetingForm) preparing.Meetin
 }
 
 // applyRemote shows other users' changes in the fields that this user has not edited.
-func (x *meetingFields) applyRemote(base, now preparing.MeetingForm) {
+func (x *meetingFields) applyRemote(base, now admin.MeetingForm) {
 	x.title.applyRemote(base.Title, now.Title)
 	x.kind.applyRemote(base.Kind, now.Kind)
 	x.place.applyRemote(base.Place, now.Place)
@@ -177,7 +177,7 @@ func (x *meetingFields) applyRemote(base, now preparing.MeetingForm) {
 }
 
 // lastDayText returns the end date, or "" if the meeting ends on the day it starts.
-func lastDayText(m preparing.MeetingForm) string {
+func lastDayText(m admin.MeetingForm) string {
 	if m.Ends.IsZero() || formatDay(m.Ends) == formatDay(m.Starts) {
 		return ""
 	}

@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
 )
 
 // alphabet is the Vietnamese alphabet plus the letters of foreign names. tones lists the tone marks in dictionary

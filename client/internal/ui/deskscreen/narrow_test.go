@@ -5,20 +5,20 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
 )
 
 // Every page fits a small phone, also at double text size.
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
-		for _, language := range []words.Language{words.Vietnamese, words.English} {
+		for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
 			for name, p := range narrowPages() {
 				t.Run(name, func(t *testing.T) {
-					words.SetLanguage(language)
-					defer words.SetLanguage(words.Vietnamese)
+					i18n.SetLanguage(language)
+					defer i18n.SetLanguage(i18n.Vietnamese)
 					s, c := showScreen(t, newFakeActions(draftView()), p.meeting, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
 					if p.then != nil {
 						p.then(s)

@@ -9,11 +9,11 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
 )
 
 // openPastePeople opens the page for pasting a table of people, with a live preview.
@@ -28,16 +28,16 @@ func (s *Screen) openPastePeople() {
 		built := list.Show(rows, func() fyne.CanvasObject { return buildImportPreview(rows) })
 		built = footer.Show(rows, func() fyne.CanvasObject {
 			fit := validRows(rows)
-			word := words.N("desk.paste_add", len(fit)-countContactUpdates(fit))
+			word := i18n.N("desk.paste_add", len(fit)-countContactUpdates(fit))
 			if n := countContactUpdates(fit); n > 0 && n == len(fit) {
-				word = words.N("desk.paste_reach", n)
+				word = i18n.N("desk.paste_reach", n)
 			}
 			add := widget.NewButton(word, widget.Filled, func() {
 				s.back()
 				s.importPeople(fit)
 			}).WithIcon(icons.Plus)
 			add.SetEnabled(len(fit) > 0)
-			return widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back), add)
+			return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, s.back), add)
 		}) || built
 		if built && page.Object != nil {
 			page.Object.Refresh()
@@ -47,8 +47,8 @@ func (s *Screen) openPastePeople() {
 	entry.OnChanged = func(string) { refresh() }
 	refresh()
 	page.Refresh = refresh
-	page.Object = pane.FormLayout(words.T("desk.paste_people"), s.back, footer.Object(), widget.NewText(words.T("desk.paste_help"), widget.StyleSecondary),
-		widget.Column(4, labelText(words.T("desk.paste_label")), entry), list.Object())
+	page.Object = pane.FormLayout(i18n.T("desk.paste_people"), s.back, footer.Object(), widget.NewText(i18n.T("desk.paste_help"), widget.StyleSecondary),
+		widget.Column(4, labelText(i18n.T("desk.paste_label")), entry), list.Object())
 	s.stack.Push(page)
 }
 
@@ -71,18 +71,18 @@ func countContactUpdates(rows []importRow) (n int) {
 func buildImportPreview(rows []importRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, r := range rows[:min(len(rows), maxListRows)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: joinNonEmpty("\n", joinWithDot(r.person.Position, r.person.Unit, words.Number(r.person.Order)), joinWithDot(r.contact.Mail, r.contact.Phone)), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: joinNonEmpty("\n", joinWithDot(r.person.Position, r.person.Unit, i18n.Number(r.person.Order)), joinWithDot(r.contact.Mail, r.contact.Phone)), Compact: true}
 		if r.person.ID != "" {
-			data.Chips = append(data.Chips, widget.NewChip(words.T("desk.paste_contact_new"), widget.ChipAccent))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.paste_contact_new"), widget.ChipAccent))
 		}
 		if r.errorKey != "" {
 			data.Badge.Icon = icons.TriangleAlert
-			data.Chips = append(data.Chips, widget.NewChip(words.T(r.errorKey), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(r.errorKey), widget.ChipNotice))
 		}
 		objects = append(objects, widget.NewCard(data, nil))
 	}
 	if len(rows) > maxListRows {
-		objects = append(objects, widget.NewText(words.T("desk.paste_more", words.Number(len(rows)-maxListRows)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.paste_more", i18n.Number(len(rows)-maxListRows)), widget.StyleSecondary))
 	}
 	return widget.Column(8, objects...)
 }
@@ -125,7 +125,7 @@ func (x *rosterImport) importNext() {
 	if x.done == len(x.people) {
 		if len(x.added()) == 0 { // there are no PINs to hand out
 			s.back()
-			s.roomHistory.setNotice(words.N("desk.paste_reached", len(x.people)), "")
+			s.roomHistory.setNotice(i18n.N("desk.paste_reached", len(x.people)), "")
 		}
 		s.Refresh()
 		return
@@ -166,29 +166,29 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
 	case x.refusalCode != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("desk.paste_stopped", x.people[x.done].person.Name, words.Refusal(x.refusalCode)), words.T("desk.paste_go_on"), func() {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.done].person.Name, i18n.Refusal(x.refusalCode)), i18n.T("desk.paste_go_on"), func() {
 			x.refusalCode = ""
 			x.importNext()
 			x.screen.Refresh()
 		}))
 	case x.isBusy():
-		objects = append(objects, widget.NewText(words.T("desk.paste_adding", x.done, len(x.people)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.done, len(x.people)), widget.StyleSecondary))
 	case x.copied:
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("desk.copied"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.copied"), "", nil))
 	}
-	objects = append(objects, widget.NewText(words.T("desk.pin_once"), widget.StyleSecondary))
+	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
 	for _, p := range x.added() {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: joinWithDot(p.person.Name, formatPIN(p.pin)), Subtitle: joinWithDot(p.person.Position, p.person.Unit), Compact: true}, nil))
 	}
-	list := widget.NewButton(words.T("desk.copy_list"), widget.Outlined, func() {
+	list := widget.NewButton(i18n.T("desk.copy_list"), widget.Outlined, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.text())
 		x.copied = true
 		x.screen.Refresh()
 	}).WithIcon(icons.Copy)
 	list.SetEnabled(len(x.added()) > 0)
-	done := widget.NewButton(words.T("common.done"), widget.Filled, x.leave)
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, x.leave)
 	done.SetEnabled(!x.isBusy())
-	return pane.FormLayout(words.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
+	return pane.FormLayout(i18n.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
 }
 
 // text returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping leading zeros.
@@ -207,6 +207,6 @@ func (x *rosterImport) leave() {
 	case x.copied || len(x.added()) == 0:
 		x.screen.back()
 	default:
-		x.screen.confirm(widget.Confirmation{Title: words.T("desk.paste_leave_ask"), Help: words.T("desk.pin_once"), Yes: words.T("common.yes"), No: words.T("common.no")}, func() { x.screen.back() })
+		x.screen.confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), Help: i18n.T("desk.pin_once"), Yes: i18n.T("common.yes"), No: i18n.T("common.no")}, func() { x.screen.back() })
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"fyne.io/fyne/v2"
 	fynewidget "fyne.io/fyne/v2/widget"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 const sampleTable = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị Mai\tTrưởng phòng\tSở Y tế\n2\tLê Thu Hà\tGiám đốc\tSở Tài chính\n\n3\tĐặng  Văn Ước\t\"Chuyên viên\nchính\"\t\n"
@@ -118,34 +118,34 @@ func TestSortByGivenName(t *testing.T) {
 // be copied.
 func TestPastePeople(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
-		b.press(words.T("desk.roster"))
-		b.press(words.T("desk.paste_people"))
+		b.press(i18n.T("desk.roster"))
+		b.press(i18n.T("desk.paste_people"))
 		fillTable(b.s)
-		if !b.showsText(words.T("desk.paste_known")) {
+		if !b.showsText(i18n.T("desk.paste_known")) {
 			t.Error("who is on the list already is not told")
 		}
-		b.press(words.N("desk.paste_add", 2))
+		b.press(i18n.N("desk.paste_add", 2))
 		b.wantCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
 		b.s.Back() // ignored while a request is pending
 		b.r.pending[0]("")
 		b.r.pending[1]("network")
-		if !b.showsText(words.Refusal("network")) {
+		if !b.showsText(i18n.Refusal("network")) {
 			t.Fatal("the refusal is not told")
 		}
-		b.press(words.T("desk.paste_go_on"))
+		b.press(i18n.T("desk.paste_go_on"))
 		b.r.pending[2]("")
 		if len(b.r.calls) != 3 || b.r.calls[1] != b.r.calls[2] {
 			t.Errorf("asked for %q", b.r.calls)
 		}
-		b.press(words.T("common.done"))
-		b.press(words.T("common.no")) // the PINs were not copied yet
-		b.press(words.T("desk.copy_list"))
+		b.press(i18n.T("common.done"))
+		b.press(i18n.T("common.no")) // the PINs were not copied yet
+		b.press(i18n.T("desk.copy_list"))
 		list := fyne.CurrentApp().Clipboard().Content()
 		lines := strings.Split(strings.TrimSpace(list), "\n")
 		if len(lines) != 2 || !strings.HasPrefix(lines[0], "Vũ Thị Mai\tTrưởng phòng\tSở Y tế\t") || len(lines[1]) < len("Đặng Văn Ước\tChuyên viên chính\t\t123 456") {
 			t.Errorf("copied: %q", list)
 		}
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		if b.s.stack.Depth() != 1 {
 			t.Errorf("%d pages", b.s.stack.Depth())
 		}
@@ -156,13 +156,13 @@ func TestPastePeople(t *testing.T) {
 func TestAPastedTableHasAddresses(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		b.r.contacts = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha@cu.vn", Phone: "0912345678"}}
-		b.press(words.T("desk.roster"))
-		b.press(words.T("desk.paste_people"))
+		b.press(i18n.T("desk.roster"))
+		b.press(i18n.T("desk.paste_people"))
 		pasteEntry(b.s).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
-		b.press(words.N("desk.paste_reach", 1))
+		b.press(i18n.N("desk.paste_reach", 1))
 		b.wantCalls("contact ha ha@hailam.vn|0912345678")
 		b.r.pending[0]("")
-		if b.s.stack.Depth() != 1 || !b.showsText(words.N("desk.paste_reached", 1)) {
+		if b.s.stack.Depth() != 1 || !b.showsText(i18n.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, and it is not said what was done", b.s.stack.Depth())
 		}
 	})
@@ -171,9 +171,9 @@ func TestAPastedTableHasAddresses(t *testing.T) {
 // Resetting a forgotten PIN takes one tap.
 func TestResetPIN(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
-		b.press(words.T("desk.roster"))
+		b.press(i18n.T("desk.roster"))
 		b.tapCard("Lê Thu Hà")
-		b.press(words.T("desk.new_pin"))
+		b.press(i18n.T("desk.new_pin"))
 		var pin string
 		if _, err := fmt.Sscanf(b.r.calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != widget.MinPIN {
 			t.Fatalf("asked for %q", b.r.calls)
@@ -182,10 +182,10 @@ func TestResetPIN(t *testing.T) {
 		if !b.showsText(formatPIN(pin)) {
 			t.Error("the PIN is not shown")
 		}
-		b.press(words.T("common.done"))
-		b.press(words.T("desk.new_pin"))
+		b.press(i18n.T("common.done"))
+		b.press(i18n.T("desk.new_pin"))
 		b.r.pending[1]("forbidden")
-		if !b.showsText(words.Refusal("forbidden")) {
+		if !b.showsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not told")
 		}
 	})

@@ -7,14 +7,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 
@@ -22,12 +22,12 @@ import (
 var assignableRoles = []meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector}
 
 func roleLabels() []string {
-	return []string{words.T("role.chair"), words.T("role.secretary"), words.T("role.guest"), words.T("role.projector")}
+	return []string{i18n.T("role.chair"), i18n.T("role.secretary"), i18n.T("role.guest"), i18n.T("role.projector")}
 }
 
 // rolePresetLabels returns the labels of the common role combinations offered when people are added.
 func rolePresetLabels() []string {
-	return []string{words.T("role.member"), words.T("role.delegate"), words.T("role.guest"), words.T("role.chair"), words.T("role.secretary"), words.T("role.projector")}
+	return []string{i18n.T("role.member"), i18n.T("role.delegate"), i18n.T("role.guest"), i18n.T("role.chair"), i18n.T("role.secretary"), i18n.T("role.projector")}
 }
 
 // participantAs returns a participant with the preset at index part of rolePresetLabels.
@@ -63,10 +63,10 @@ func (d *desk) participantAs(id meeting.PersonID, part int) meeting.Participant 
 }
 
 // chairman returns the participant who is the Chairman of the committee.
-func (d *desk) chairman() (preparing.ParticipantRow, bool) {
-	at := slices.IndexFunc(d.view.People, func(p preparing.ParticipantRow) bool { return p.Chairman })
+func (d *desk) chairman() (admin.ParticipantRow, bool) {
+	at := slices.IndexFunc(d.view.People, func(p admin.ParticipantRow) bool { return p.Chairman })
 	if at < 0 {
-		return preparing.ParticipantRow{}, false
+		return admin.ParticipantRow{}, false
 	}
 	return d.view.People[at], true
 }
@@ -105,10 +105,10 @@ func (d *desk) openPeople() {
 		v := d.view
 		objects := []fyne.CanvasObject{widget.NewText(d.participantSummary(), widget.StyleSecondary)}
 		if v.CanEdit {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("desk.add_person"), widget.Filled, d.addPeople).WithIcon(icons.Plus)))
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("desk.add_person"), widget.Filled, d.addPeople).WithIcon(icons.Plus)))
 		}
 		if len(v.People) == 0 {
-			objects = append(objects, widget.EmptyState(icons.Users, words.T("desk.nobody_yet"), "", nil))
+			objects = append(objects, widget.EmptyState(icons.Users, i18n.T("desk.nobody_yet"), "", nil))
 		}
 		for _, p := range v.People {
 			var open func()
@@ -117,31 +117,31 @@ func (d *desk) openPeople() {
 			}
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: participantIcon(p)}, Title: p.Name, Subtitle: d.participantDetails(p), Chips: roleChips(p), Chevron: v.CanEdit}, open))
 		}
-		return pane.FormLayout(words.T("desk.people"), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("desk.people"), s.back, nil, objects...)
 	})
 }
 
-func participantIcon(p preparing.ParticipantRow) icons.Name {
+func participantIcon(p admin.ParticipantRow) icons.Name {
 	if p.Has(meeting.Projector) {
 		return icons.Monitor
 	}
 	return icons.User
 }
 
-func (d *desk) participantDetails(p preparing.ParticipantRow) string {
+func (d *desk) participantDetails(p admin.ParticipantRow) string {
 	out := joinWithDot(p.Position, p.Unit)
 	if p.StandInFor != "" {
 		if principal, ok := d.participant(p.StandInFor); ok {
-			out = joinNonEmpty("\n", out, words.T("role.stand_in_for", p.Name, principal.Name))
+			out = joinNonEmpty("\n", out, i18n.T("role.stand_in_for", p.Name, principal.Name))
 		}
 	}
 	if !p.InRoster {
-		out = joinNonEmpty("\n", out, words.T("desk.not_in_roster"))
+		out = joinNonEmpty("\n", out, i18n.T("desk.not_in_roster"))
 	}
 	return out
 }
 
-func roleChips(p preparing.ParticipantRow) []*widget.Chip {
+func roleChips(p admin.ParticipantRow) []*widget.Chip {
 	var chips []*widget.Chip
 	for i, f := range assignableRoles {
 		if p.Has(f) {
@@ -154,13 +154,13 @@ func roleChips(p preparing.ParticipantRow) []*widget.Chip {
 	}
 	switch {
 	case p.Chairman:
-		chips = append(chips, widget.NewChip(words.T("role.chairman"), widget.ChipAccent))
+		chips = append(chips, widget.NewChip(i18n.T("role.chairman"), widget.ChipAccent))
 	case p.Member:
-		chips = append(chips, widget.NewChip(words.T("role.member"), widget.ChipNeutral))
+		chips = append(chips, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	case p.StandInFor != "":
-		chips = append(chips, widget.NewChip(words.T("role.stand_in"), widget.ChipNeutral))
+		chips = append(chips, widget.NewChip(i18n.T("role.stand_in"), widget.ChipNeutral))
 	case len(p.Roles) == 0:
-		chips = append(chips, widget.NewChip(words.T("role.delegate"), widget.ChipNeutral))
+		chips = append(chips, widget.NewChip(i18n.T("role.delegate"), widget.ChipNeutral))
 	}
 	return chips
 }
@@ -171,15 +171,15 @@ func (d *desk) addPeople() {
 	p := newPersonPicker(d.view.NonParticipants, nil)
 	p.multiple = true
 	part := newOptionGroup(false, rolePresetLabels(), 0)
-	p.header = part.object(words.T("desk.add_as"))
+	p.header = part.object(i18n.T("desk.add_as"))
 	failure := pane.NewComponent()
 	var page pane.Page
 	var added []meeting.PersonID
-	add := widget.NewButton(words.T("desk.add_person"), widget.Filled, func() {
+	add := widget.NewButton(i18n.T("desk.add_person"), widget.Filled, func() {
 		as := part.index()
 		for _, id := range p.selectedIDs() {
 			if code := s.actions.SetParticipant(d.id, d.participantAs(id, as)); code != "" {
-				failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
+				failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
 				page.Object.Refresh()
 				return
 			}
@@ -187,7 +187,7 @@ func (d *desk) addPeople() {
 			added = append(added, id)
 		}
 		if len(added) > 0 {
-			d.recordStep(undoStep{description: words.N("desk.did_people", len(added)), undo: func() string { return d.removeParticipants(added) }, redo: func() string {
+			d.recordStep(undoStep{description: i18n.N("desk.did_people", len(added)), undo: func() string { return d.removeParticipants(added) }, redo: func() string {
 				for _, id := range added {
 					if code := s.actions.SetParticipant(d.id, d.participantAs(id, as)); code != "" {
 						return code
@@ -201,13 +201,13 @@ func (d *desk) addPeople() {
 	})
 	add.SetEnabled(false)
 	p.onChange = func(n int) {
-		add.SetLabel(words.N("desk.add_count", n))
+		add.SetLabel(i18n.N("desk.add_count", n))
 		if n == 0 {
-			add.SetLabel(words.T("desk.add_person"))
+			add.SetLabel(i18n.T("desk.add_person"))
 		}
 		add.SetEnabled(n > 0)
 	}
-	page = p.page(words.T("desk.add_person"), s.back, widget.Column(8, failure.Object(), add), words.T("desk.roster_empty"))
+	page = p.page(i18n.T("desk.add_person"), s.back, widget.Column(8, failure.Object(), add), i18n.T("desk.roster_empty"))
 	s.stack.Push(page)
 }
 
@@ -222,7 +222,7 @@ func (d *desk) removeParticipants(people []meeting.PersonID) string {
 }
 
 // removeParticipant removes a person from the meeting. Undo also restores them to the audiences of items.
-func (d *desk) removeParticipant(p preparing.ParticipantRow) string {
+func (d *desk) removeParticipant(p admin.ParticipantRow) string {
 	a := d.screen.actions
 	var named []agenda.ItemRow
 	for _, i := range d.view.Items {
@@ -233,7 +233,7 @@ func (d *desk) removeParticipant(p preparing.ParticipantRow) string {
 	remove := func() string { return a.RemoveParticipant(d.id, p.Person) }
 	code := remove()
 	if code == "" {
-		d.recordStep(undoStep{description: words.T("desk.did_person_remove", p.Name), redo: remove, undo: func() string {
+		d.recordStep(undoStep{description: i18n.T("desk.did_person_remove", p.Name), redo: remove, undo: func() string {
 			code := a.SetParticipant(d.id, p.Participant)
 			for _, was := range named {
 				if i, ok := d.findItem(was.ID); ok && code == "" && !slices.Contains(i.Audience, p.Person) {
@@ -256,13 +256,13 @@ type participantFields struct {
 }
 
 // editParticipant opens the autosaving form for a participant's roles, with a button to remove them.
-func (d *desk) editParticipant(p preparing.ParticipantRow) {
+func (d *desk) editParticipant(p admin.ParticipantRow) {
 	s := d.screen
-	x := &participantFields{form: newForm(s, "part", d.id, string(p.Person)), roles: newOptionGroup(true, roleLabels()), member: newOptionGroup(true, []string{words.T("desk.is_member"), words.T("desk.is_chairman")}), standIn: d.newStandInField(p)}
+	x := &participantFields{form: newForm(s, "part", d.id, string(p.Person)), roles: newOptionGroup(true, roleLabels()), member: newOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: d.newStandInField(p)}
 	x.edit = editSession[meeting.Participant]{desk: d, base: p.Participant, merge: mergeParticipant, equal: sameParticipant,
 		current:  func() (meeting.Participant, bool) { now, ok := d.participant(p.Person); return now.Participant, ok },
 		set:      func(_, want meeting.Participant) string { return d.saveParticipant(want) },
-		describe: func() string { return words.T("desk.did_person", p.Name) }}
+		describe: func() string { return i18n.T("desk.did_person", p.Name) }}
 	x.fill(p.Participant)
 	x.roles.onChange, x.member.onChange, x.standIn.onChange = x.form.scheduleAutosave, x.form.scheduleAutosave, x.form.scheduleAutosave
 	x.form.extraState = func() any {
@@ -270,8 +270,8 @@ func (d *desk) editParticipant(p preparing.ParticipantRow) {
 	}
 	x.form.autosave = func() string { return x.edit.save(x.read()) }
 	x.form.onModelChange = x.applyRemote
-	remove := widget.NewButton(words.T("desk.remove_participant"), widget.Danger, func() {
-		s.confirm(widget.Confirmation{Title: words.T("desk.remove_participant_ask", p.Name), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
+	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.Danger, func() {
+		s.confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				x.form.flush()
 				now, _ := d.participant(p.Person)
@@ -283,18 +283,18 @@ func (d *desk) editParticipant(p preparing.ParticipantRow) {
 			})
 	}).WithIcon(icons.Trash2)
 	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinWithDot(p.Position, p.Unit), widget.StyleSecondary)}, d.nameUpdatePanel(x.form, p)...)
-	x.form.open(words.T("desk.person_role"), words.T("common.done"), append(objects,
-		x.roles.object(words.T("desk.functions")), x.member.object(words.T("desk.roll")), widget.Column(4, labelText(words.T("desk.stand_in")), x.standIn.card), widget.NewText(words.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
+	x.form.open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
+		x.roles.object(i18n.T("desk.functions")), x.member.object(i18n.T("desk.roll")), widget.Column(4, labelText(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
 }
 
 // nameUpdatePanel offers to copy a person's current name and position from the roster. A meeting keeps its own copy
 // until the user asks for the update.
-func (d *desk) nameUpdatePanel(f *form, p preparing.ParticipantRow) []fyne.CanvasObject {
+func (d *desk) nameUpdatePanel(f *form, p admin.ParticipantRow) []fyne.CanvasObject {
 	now, ok := d.screen.rosterPerson(p.Person)
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
 	}
-	take := widget.NewButton(words.T("desk.take_name"), widget.Outlined, func() {
+	take := widget.NewButton(i18n.T("desk.take_name"), widget.Outlined, func() {
 		f.flush()
 		part, _ := d.participant(p.Person)
 		want := part.Participant
@@ -306,7 +306,7 @@ func (d *desk) nameUpdatePanel(f *form, p preparing.ParticipantRow) []fyne.Canva
 			d.showResult("")
 		}
 	}).WithIcon(icons.RefreshCw)
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(words.T("desk.name_now", joinWithDot(now.Name, joinWithDot(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", joinWithDot(now.Name, joinWithDot(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
 }
 
 // fill sets the fields from p.
@@ -351,7 +351,7 @@ type standInField struct {
 	onChange  func()
 }
 
-func (d *desk) newStandInField(p preparing.ParticipantRow) *standInField {
+func (d *desk) newStandInField(p admin.ParticipantRow) *standInField {
 	s := &standInField{desk: d, person: p.Person, principal: p.StandInFor}
 	s.card = widget.NewCard(widget.CardData{}, s.pick)
 	s.updateCard()
@@ -359,7 +359,7 @@ func (d *desk) newStandInField(p preparing.ParticipantRow) *standInField {
 }
 
 func (s *standInField) updateCard() {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("desk.no_stand_in"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("desk.no_stand_in"), Chevron: true}
 	if p, ok := s.desk.participant(s.principal); ok {
 		data.Title, data.Subtitle = p.Name, joinWithDot(p.Position, p.Unit)
 	}
@@ -382,6 +382,6 @@ func (s *standInField) pick() {
 		screen.back()
 		s.onChange()
 	}
-	none := widget.NewButton(words.T("desk.no_stand_in"), widget.Outlined, func() { list.onPick("") })
-	screen.stack.Push(list.page(words.T("desk.stand_in"), screen.back, none, words.T("desk.nobody_yet")))
+	none := widget.NewButton(i18n.T("desk.no_stand_in"), widget.Outlined, func() { list.onPick("") })
+	screen.stack.Push(list.page(i18n.T("desk.stand_in"), screen.back, none, i18n.T("desk.nobody_yet")))
 }

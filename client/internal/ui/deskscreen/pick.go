@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 
@@ -56,7 +56,7 @@ func (p *personPicker) selectedIDs() []meeting.PersonID {
 
 // page returns the picker as a page, with footer as its button. The text empty is shown if there are no people.
 func (p *personPicker) page(title string, leave func(), footer fyne.CanvasObject, empty string) pane.Page {
-	p.search = widget.NewTextField("", words.T("desk.find_name"))
+	p.search = widget.NewTextField("", i18n.T("desk.find_name"))
 	p.search.OnChanged = func(string) { p.refreshList(empty) }
 	p.search.OnCancelled = leave
 	objects := []fyne.CanvasObject{p.search, p.list.Object()}
@@ -83,9 +83,9 @@ func (p *personPicker) refreshList(empty string) {
 		case len(p.people) == 0:
 			objects = append(objects, widget.EmptyState(icons.Users, empty, "", nil))
 		case len(found) == 0:
-			objects = append(objects, widget.NewText(words.T("signin.no_name"), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 		case len(found) > maxListRows:
-			objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-maxListRows)), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-maxListRows)), widget.StyleSecondary))
 		}
 		return widget.Column(8, objects...)
 	})

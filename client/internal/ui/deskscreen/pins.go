@@ -4,13 +4,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // openPINReset lets the user select the people who get new PINs on printed handouts.
@@ -24,42 +24,42 @@ func (s *Screen) openPINReset() {
 	}
 	p := newPersonPicker(people, nil)
 	p.multiple = true
-	give := widget.NewButton(words.T("pins.choose"), widget.Filled, nil)
+	give := widget.NewButton(i18n.T("pins.choose"), widget.Filled, nil)
 	give.SetEnabled(false)
 	give.OnTapped = func() {
 		who := p.selectedIDs()
-		s.confirm(widget.Confirmation{Title: words.N("pins.ask", len(who)), Help: words.T("pins.ask_help"), Yes: words.T("pins.give"), No: words.T("common.cancel"), Destructive: true},
+		s.confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(who)), Help: i18n.T("pins.ask_help"), Yes: i18n.T("pins.give"), No: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				s.back()
 				s.resetPINs(who)
 			})
 	}
 	p.onChange = func(n int) {
-		give.SetLabel(words.N("pins.give_to", n))
+		give.SetLabel(i18n.N("pins.give_to", n))
 		if n == 0 {
-			give.SetLabel(words.T("pins.choose"))
+			give.SetLabel(i18n.T("pins.choose"))
 		}
 		give.SetEnabled(n > 0)
 	}
-	all := widget.NewButton(words.T("pins.all"), widget.Outlined, func() {
+	all := widget.NewButton(i18n.T("pins.all"), widget.Outlined, func() {
 		on := len(p.selectedIDs()) < len(people)
 		for _, r := range people {
 			p.chosen[r.ID] = on
 		}
 		p.list.Show(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
-		p.refreshList(words.T("desk.roster_empty"))
+		p.refreshList(i18n.T("desk.roster_empty"))
 		p.onChange(len(p.selectedIDs()))
 	})
-	p.header = widget.Column(8, widget.NewText(words.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
-	s.stack.Push(p.page(words.T("pins.title"), s.back, give, words.T("desk.roster_empty")))
+	p.header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
+	s.stack.Push(p.page(i18n.T("pins.title"), s.back, give, i18n.T("desk.roster_empty")))
 }
 
 // resetPINs sets new PINs and shows the progress. It warns if the user leaves before saving the handouts.
 func (s *Screen) resetPINs(who []meeting.PersonID) {
-	at := preparing.PINBatch{Total: len(who)}
+	at := admin.PINBatch{Total: len(who)}
 	saved, failed := false, ""
 	var save func()
-	told := func(p preparing.PINBatch) {
+	told := func(p admin.PINBatch) {
 		s.lifecycle.Post(func() {
 			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && s.callbacks.Save != nil
 			at = p
@@ -75,40 +75,40 @@ func (s *Screen) resetPINs(who []meeting.PersonID) {
 			s.back()
 			return
 		}
-		s.confirm(widget.Confirmation{Title: words.T("pins.leave_ask"), Help: words.T("pins.leave_help"), Yes: words.T("desk.leave"), No: words.T("desk.stay"), Destructive: true}, s.back)
+		s.confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), Help: i18n.T("pins.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true}, s.back)
 	}
 	save = func() {
-		s.callbacks.Save(words.T("pins.file"), at.HandoutPDF, s.lifecycle.Callback(func(code string) {
+		s.callbacks.Save(i18n.T("pins.file"), at.HandoutPDF, s.lifecycle.Callback(func(code string) {
 			saved, failed = saved || code == "", code
 			s.stack.Refresh()
 		}))
 	}
 	build := func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(words.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
 		if len(at.Failed) > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerError, words.N("pins.failed", len(at.Failed), s.joinNames(at.Failed), words.Refusal(at.Code)), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.Failed), s.joinNames(at.Failed), i18n.Refusal(at.Code)), "", nil))
 		}
 		var footer fyne.CanvasObject
 		switch {
 		case !at.Finished:
-			objects = append(objects, widget.NewText(words.T("pins.wait"), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("pins.wait"), widget.StyleSecondary))
 		case at.HandoutPDF != nil && s.callbacks.Save != nil:
-			objects = append(objects, widget.NewText(words.T("pins.once"), widget.StyleBody))
-			footer = widget.Flow(theme.Gap, widget.NewButton(words.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
+			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
 		case at.Done > 0:
-			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(at.Code), "", nil))
-			footer = widget.Flow(theme.Gap, widget.NewButton(words.T("common.retry"), widget.Filled, func() { s.actions.PrintPINs(at, told) }).WithHeight(widget.HeightLarge))
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.Code), "", nil))
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { s.actions.PrintPINs(at, told) }).WithHeight(widget.HeightLarge))
 		}
 		switch {
 		case failed != "":
-			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(failed), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(failed), "", nil))
 		case saved:
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("pins.saved"), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
 		}
-		return pane.FormLayout(words.T("pins.title"), leave, footer, objects...)
+		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
-		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, words.Current()}, build)
+		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, i18n.Current()}, build)
 		return true
 	}
 	refresh()

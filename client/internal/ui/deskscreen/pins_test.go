@@ -3,9 +3,9 @@ package deskscreen
 import (
 	"testing"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // The reset needs a confirmation, and so does leaving before the handouts are saved.
@@ -18,32 +18,32 @@ func TestBulkPINReset(t *testing.T) {
 			done("")
 		}
 		b.s.openRoster()
-		b.press(words.T("pins.title"))
+		b.press(i18n.T("pins.title"))
 		if len(matchingLabels(b, "Đỗ Thị Lan")) > 0 {
 			t.Error("one's own PIN is among them")
 		}
 		b.tapCard("Lê Thu Hà")
-		b.press(words.N("pins.give_to", 1))
+		b.press(i18n.N("pins.give_to", 1))
 		b.wantCalls()
-		b.press(words.T("common.cancel"))
-		b.press(words.T("pins.all"))
-		b.press(words.N("pins.give_to", 4))
-		b.press(words.T("pins.give"))
+		b.press(i18n.T("common.cancel"))
+		b.press(i18n.T("pins.all"))
+		b.press(i18n.N("pins.give_to", 4))
+		b.press(i18n.T("pins.give"))
 		b.wantCalls("pins [minh ha hung screen] 6 digits")
-		b.r.onPINProgress(preparing.PINBatch{Done: 2, Total: 4})
-		if !b.showsText(words.T("pins.done", 2, 4)) {
+		b.r.onPINProgress(admin.PINBatch{Done: 2, Total: 4})
+		if !b.showsText(i18n.T("pins.done", 2, 4)) {
 			t.Error("how far it has come is not told")
 		}
 		b.s.Back()
-		b.press(words.T("desk.stay"))
-		b.r.onPINProgress(preparing.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true})
+		b.press(i18n.T("desk.stay"))
+		b.r.onPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true})
 		if !b.showsText("Đỗ Văn Hưng") {
 			t.Error("whose PIN could not be set is not told")
 		}
-		b.press(words.T("common.retry"))
-		b.r.onPINProgress(preparing.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte("%PDF")})
-		b.press(words.T("pins.save"))
-		if string(kept) != "%PDF" || !b.showsText(words.T("pins.saved")) {
+		b.press(i18n.T("common.retry"))
+		b.r.onPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte("%PDF")})
+		b.press(i18n.T("pins.save"))
+		if string(kept) != "%PDF" || !b.showsText(i18n.T("pins.saved")) {
 			t.Errorf("saved %q", kept)
 		}
 		depth := b.s.stack.Depth()

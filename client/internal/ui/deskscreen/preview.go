@@ -11,12 +11,12 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // previewState is the state of the page-by-page preview of a submission.
@@ -28,7 +28,7 @@ type previewState struct {
 }
 
 // previewSubmission shows a submission, with buttons to accept or return it.
-func (d *desk) previewSubmission(item meeting.ItemID, p preparing.SubmissionRow) {
+func (d *desk) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) {
 	s, x := d.screen, &previewState{}
 	turn := func(page int) {
 		*x = previewState{page: page}
@@ -54,22 +54,22 @@ func (d *desk) previewSubmission(item meeting.ItemID, p preparing.SubmissionRow)
 		return []any{x.page, x.code, x.image != nil, currentDisplaySettings()}, waits // another secretary may have handled it already
 	}, func() fyne.CanvasObject {
 		to := func(icon icons.Name, word string, page int) fyne.CanvasObject {
-			b := widget.NewIconButton(icon, words.T(word), func() { turn(page) })
+			b := widget.NewIconButton(icon, i18n.T(word), func() { turn(page) })
 			b.SetEnabled(page >= 1 && page <= p.Pages)
 			return b
 		}
 		objects := []fyne.CanvasObject{widget.Row(theme.Gap, 1, to(icons.ChevronLeft, "reader.previous", x.page-1),
-			widget.NewText(words.T("approving.page", x.page, p.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
+			widget.NewText(i18n.T("approving.page", x.page, p.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
 		switch {
 		case x.code != "":
-			objects = append(objects, widget.NewText(words.Refusal(x.code), widget.StyleBody))
+			objects = append(objects, widget.NewText(i18n.Refusal(x.code), widget.StyleBody))
 		case x.image == nil:
-			objects = append(objects, widget.NewText(words.T("common.loading"), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 		default:
 			objects = append(objects, newPageImage(x.image))
 		}
-		footer := widget.Flow(theme.Gap, widget.NewButton(words.T("approving.return"), widget.Outlined, func() { s.back(); d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2),
-			widget.NewButton(words.T("approving.accept"), widget.Filled, func() { s.back(); d.acceptSubmission(item, p) }).WithIcon(icons.Check))
+		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { s.back(); d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2),
+			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { s.back(); d.acceptSubmission(item, p) }).WithIcon(icons.Check))
 		return pane.FormLayout(p.File, s.back, footer, objects...)
 	})
 	turn(1)

@@ -3,10 +3,10 @@ package deskscreen
 import (
 	"maps"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 // profile is a person on the roster together with their contact details.
@@ -112,7 +112,7 @@ func (s *Screen) editPerson(p device.PersonRow) {
 	e := &roomEditSession[profile]{screen: s, base: profile{personOf(p), s.contacts[p.ID]}, merge: mergeProfile,
 		current:  func() (profile, bool) { return s.profile(p.ID) },
 		set:      s.saveProfile,
-		describe: func() string { return words.T("desk.did_room_person", x.name.value()) }}
+		describe: func() string { return i18n.T("desk.did_room_person", x.name.value()) }}
 	x.form.autosaveAsync = func(done func(string)) bool { return e.send(x.validValues(e.base), done) }
 	x.form.onModelChange = func() {
 		if now, ok := e.current(); ok {
@@ -120,5 +120,5 @@ func (s *Screen) editPerson(p device.PersonRow) {
 			e.base = now
 		}
 	}
-	x.form.open(words.T("common.edit"), words.T("common.done"), x.objects()...)
+	x.form.open(i18n.T("common.edit"), i18n.T("common.done"), x.objects()...)
 }

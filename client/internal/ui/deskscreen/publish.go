@@ -7,13 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // openPublish previews who will receive what, with a button to publish the meeting.
@@ -27,28 +27,28 @@ func (d *desk) openPublish() {
 		send := widget.NewButton("", widget.Filled, func() {
 			code := s.actions.Publish(d.id)
 			if code == "" {
-				d.recordStep(undoStep{description: words.T(d.view.Status.ConfirmationKey("desk.did_publish"))})
+				d.recordStep(undoStep{description: i18n.T(d.view.Status.ConfirmationKey("desk.did_publish"))})
 			}
 			s.back()
 			d.showResult(code)
 		}).WithHeight(widget.HeightLarge).WithPressGuard()
-		send.SetLabel(words.T("desk.publish"))
+		send.SetLabel(i18n.T("desk.publish"))
 		send.SetEnabled(v.CanPublish)
-		objects := []fyne.CanvasObject{widget.NewText(words.T("desk.publish_ask"), widget.StyleHeading),
-			widget.NewText(words.T("desk.publish_to", d.participantSummary()), widget.StyleBody)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.publish_ask"), widget.StyleHeading),
+			widget.NewText(i18n.T("desk.publish_to", d.participantSummary()), widget.StyleBody)}
 		objects = append(objects, d.checkCards(v.Checks)...)
-		objects = append(objects, labelText(words.T("desk.who_gets")))
+		objects = append(objects, labelText(i18n.T("desk.who_gets")))
 		for _, i := range v.Items {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: itemTitle(i),
-				Subtitle: joinWithDot(words.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
+				Subtitle: joinWithDot(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
 		}
 		objects = append(objects, d.guestAccessCards()...)
-		return pane.FormLayout(words.T("desk.publish"), s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, s.back).WithHeight(widget.HeightLarge), send), objects...)
+		return pane.FormLayout(i18n.T("desk.publish"), s.back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, s.back).WithHeight(widget.HeightLarge), send), objects...)
 	})
 }
 
 // audiences returns the audience of each item.
-func audiences(v preparing.EditorView) [][]meeting.PersonID {
+func audiences(v admin.EditorView) [][]meeting.PersonID {
 	out := make([][]meeting.PersonID, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = i.Audience
@@ -61,11 +61,11 @@ func audiences(v preparing.EditorView) [][]meeting.PersonID {
 func audienceText(i agenda.ItemRow) string {
 	switch {
 	case i.Restricted:
-		return words.T("desk.only_for", len(i.Audience))
+		return i18n.T("desk.only_for", len(i.Audience))
 	case len(i.Audience) > 0:
-		return joinWithDot(words.T("desk.for_all"), words.N("desk.invited_count", len(i.Audience)))
+		return joinWithDot(i18n.T("desk.for_all"), i18n.N("desk.invited_count", len(i.Audience)))
 	}
-	return words.T("desk.for_all")
+	return i18n.T("desk.for_all")
 }
 
 // guestAccessCards lists every guest with the items they are invited to.
@@ -75,9 +75,9 @@ func (d *desk) guestAccessCards() []fyne.CanvasObject {
 		if !p.Has(meeting.Guest) {
 			continue
 		}
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: words.T("desk.guest_sees_none"), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.T("desk.guest_sees_none"), Compact: true}
 		if numbers := d.invitedItemNumbers(p.Person); len(numbers) > 0 {
-			data.Subtitle = words.T("desk.guest_sees", strings.Join(numbers, ", "))
+			data.Subtitle = i18n.T("desk.guest_sees", strings.Join(numbers, ", "))
 		} else {
 			data.Badge.Icon = icons.TriangleAlert
 		}
@@ -86,7 +86,7 @@ func (d *desk) guestAccessCards() []fyne.CanvasObject {
 	if len(cards) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{labelText(words.T("desk.guests_get")), widget.NewText(words.T("desk.guests_help"), widget.StyleSecondary)}, cards...)
+	return append([]fyne.CanvasObject{labelText(i18n.T("desk.guests_get")), widget.NewText(i18n.T("desk.guests_help"), widget.StyleSecondary)}, cards...)
 }
 
 // invitedItemNumbers returns the numbers of the items that a guest is invited to.
@@ -117,7 +117,7 @@ func (d *desk) openGuestInvitations() {
 					func() { d.chooseAudience(i.ID) }))
 			}
 		}
-		return pane.FormLayout(words.T("desk.choose_invited"), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("desk.choose_invited"), s.back, nil, objects...)
 	})
 }
 
@@ -131,27 +131,27 @@ func (d *desk) chooseAudience(id meeting.ItemID) {
 	s := d.screen
 	p := newPersonPicker(d.candidates(!i.Restricted), i.Audience)
 	p.multiple = true
-	title := words.T("desk.invited")
+	title := i18n.T("desk.invited")
 	if i.Restricted {
-		title = words.T("desk.audience")
+		title = i18n.T("desk.audience")
 	}
 	failure := pane.NewComponent()
 	var page pane.Page
-	done := widget.NewButton(words.T("common.done"), widget.Filled, func() {
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
 		set := func(who []meeting.PersonID) func() string {
 			return func() string { return s.actions.SetAudience(d.id, id, i.Restricted, who, i.WiderThanParent) }
 		}
 		code := set(p.selectedIDs())()
 		if code == "" {
-			d.recordStep(undoStep{description: words.T("desk.did_audience", i.Number), undo: set(i.Audience), redo: set(p.selectedIDs())})
+			d.recordStep(undoStep{description: i18n.T("desk.did_audience", i.Number), undo: set(i.Audience), redo: set(p.selectedIDs())})
 			s.back()
 			d.showResult("")
 			return
 		}
-		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
+		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
 		page.Object.Refresh()
 	})
-	p.header = widget.NewText(joinWithDot(words.T("agenda.item", i.Number), itemTitle(i)), widget.StyleHeading)
-	page = p.page(title, s.back, widget.Column(8, failure.Object(), done), words.T("desk.nobody_yet"))
+	p.header = widget.NewText(joinWithDot(i18n.T("agenda.item", i.Number), itemTitle(i)), widget.StyleHeading)
+	page = p.page(title, s.back, widget.Column(8, failure.Object(), done), i18n.T("desk.nobody_yet"))
 	s.stack.Push(page)
 }

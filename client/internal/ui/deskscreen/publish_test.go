@@ -5,26 +5,26 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // "All" does not include guests, so the preview lists what each guest receives.
 func TestPublishPreviewListsGuestAccess(t *testing.T) {
 	view := completeView()
 	withDesk(t, "m", view, func(b harness) {
-		b.press(words.T("desk.publish"))
-		if !b.showsText(words.T("desk.for_all")) || !b.showsText(words.T("desk.guest_sees_none")) {
+		b.press(i18n.T("desk.publish"))
+		if !b.showsText(i18n.T("desk.for_all")) || !b.showsText(i18n.T("desk.guest_sees_none")) {
 			t.Error("a guest who is invited to nothing is promised something")
 		}
 		v := completeView()
 		v.Items[1].Audience, v.Items[2].Audience = []meeting.PersonID{"bao"}, []meeting.PersonID{"bao"}
 		b.r.view = v
 		b.s.Refresh()
-		if !b.showsText(words.T("desk.guest_sees", "2, 3")) || b.showsText(words.T("desk.guest_sees_none")) {
+		if !b.showsText(i18n.T("desk.guest_sees", "2, 3")) || b.showsText(i18n.T("desk.guest_sees_none")) {
 			t.Error("the items a guest is invited to are not told")
 		}
 	})
@@ -32,24 +32,24 @@ func TestPublishPreviewListsGuestAccess(t *testing.T) {
 
 func TestChecksOpenTheChooser(t *testing.T) {
 	view := draftView()
-	view.Checks = append(view.Checks, preparing.PublishCheck{Key: "desk.lacking_invitation", N: 1})
+	view.Checks = append(view.Checks, admin.PublishCheck{Key: "desk.lacking_invitation", N: 1})
 	withDesk(t, "m", view, func(b harness) {
-		b.tapCard(words.N("desk.lacking_audience", 1))
+		b.tapCard(i18n.N("desk.lacking_audience", 1))
 		b.tapCard("Trần Anh Tuấn")
-		b.press(words.T("common.done"))
-		b.tapCard(words.N("desk.lacking_invitation", 1))
+		b.press(i18n.T("common.done"))
+		b.tapCard(i18n.N("desk.lacking_invitation", 1))
 		b.tapCard("Quy hoạch khu đô thị ven sông")
 		b.tapCard("Nguyễn Quốc Bảo")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.wantCalls("audience i5: true [tuan lan]", "audience i3: false [bao]")
 	})
 }
 
 func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
-		b.press(words.T("desk.add_item"))
+		b.press(i18n.T("desk.add_item"))
 		for _, x := range findAll[*widget.Card](b.c) {
-			if x.Data().Title == words.T("desk.invited") {
+			if x.Data().Title == i18n.T("desk.invited") {
 				at := fyne.CurrentApp().Driver().AbsolutePositionForObject(x)
 				if below := at.Y + x.Size().Height; below > 800-76 {
 					t.Errorf("its lower edge is at %.0f", below)
@@ -65,22 +65,22 @@ func TestDeskShowsConnectionState(t *testing.T) {
 	offline := draftView()
 	offline.Status.Link = session.Offline
 	withDesk(t, "m", offline, func(b harness) {
-		if !b.showsText(words.T("desk.offline")) {
+		if !b.showsText(i18n.T("desk.offline")) {
 			t.Error("not on a meeting's desk")
 		}
 	})
 	withDesk(t, "", draftView(), func(b harness) {
-		if b.showsText(words.T("desk.offline")) {
+		if b.showsText(i18n.T("desk.offline")) {
 			t.Error("told although all is well")
 		}
 		b.r.list.Status.Link = session.Offline
 		b.r.people.Status.Link = session.Offline
 		b.s.Refresh()
-		if !b.showsText(words.T("desk.offline")) {
+		if !b.showsText(i18n.T("desk.offline")) {
 			t.Error("not on the list of meetings")
 		}
-		b.press(words.T("desk.roster"))
-		if !b.showsText(words.T("desk.offline")) {
+		b.press(i18n.T("desk.roster"))
+		if !b.showsText(i18n.T("desk.offline")) {
 			t.Error("not on the people of the room")
 		}
 	})
@@ -88,17 +88,17 @@ func TestDeskShowsConnectionState(t *testing.T) {
 
 func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
-		b.press(words.T("desk.roster"))
-		b.press(words.T("desk.add_person"))
+		b.press(i18n.T("desk.roster"))
+		b.press(i18n.T("desk.add_person"))
 		b.field(0).SetText("Vũ Thị Mai")
-		b.press(words.T("common.add"))
+		b.press(i18n.T("common.add"))
 		b.r.pending[0]("weak_pin")
 		f := b.field(4)
 		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(f)
 		if at.Y < 64 || at.Y+f.Size().Height > 800-72 {
 			t.Errorf("the field is from %.0f to %.0f", at.Y, at.Y+f.Size().Height)
 		}
-		if len(findAll[*widget.Banner](b.c)) != 0 || !b.showsText(words.Refusal("weak_pin")) {
+		if len(findAll[*widget.Banner](b.c)) != 0 || !b.showsText(i18n.Refusal("weak_pin")) {
 			t.Error("not told at the field")
 		}
 	})
@@ -106,13 +106,13 @@ func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 
 func TestProjectorCannotBeRoomAdmin(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
-		b.press(words.T("desk.roster"))
-		b.press(words.T("desk.add_person"))
-		if !b.showsText(words.T("desk.room_secretary_help")) {
+		b.press(i18n.T("desk.roster"))
+		b.press(i18n.T("desk.add_person"))
+		if !b.showsText(i18n.T("desk.room_secretary_help")) {
 			t.Fatal("a person is not offered the right")
 		}
-		b.tapIconButton(words.T("role.projector"))
-		if b.showsText(words.T("desk.room_secretary_help")) {
+		b.tapIconButton(i18n.T("role.projector"))
+		if b.showsText(i18n.T("desk.room_secretary_help")) {
 			t.Error("a screen is offered the right to keep the roster")
 		}
 	})

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 func TestUpdateParticipantNameFromRoster(t *testing.T) {
@@ -16,7 +16,7 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 			}
 		}
 		b.s.desk.editParticipant(part)
-		if b.showsText(words.T("desk.take_name")) {
+		if b.showsText(i18n.T("desk.take_name")) {
 			t.Error("the same name is offered")
 		}
 		b.s.Back()
@@ -26,7 +26,7 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 			}
 		}
 		b.s.desk.editParticipant(part)
-		b.press(words.T("desk.take_name"))
+		b.press(i18n.T("desk.take_name"))
 		if got := b.r.view.People[0].Participant; got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
 			t.Errorf("the meeting has %+v", got)
 		}

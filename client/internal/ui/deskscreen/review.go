@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // taskReview adds an agenda item that reviews the tasks from earlier conclusions. It is hidden if the room has no open
@@ -67,9 +67,9 @@ func (r *taskReview) button() []fyne.CanvasObject {
 	if !r.isAvailable() || r.openTasks == 0 && !there {
 		return nil
 	}
-	label, icon := words.N("desk.review", r.openTasks), icons.Plus
+	label, icon := i18n.N("desk.review", r.openTasks), icons.Plus
 	if there {
-		label, icon = words.T("desk.review_again"), icons.RefreshCw
+		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
 	}
 	b := widget.NewButton(label, widget.Outlined, r.addToAgenda).WithIcon(icon)
 	b.SetEnabled(!r.pending && r.desk.view.Status.Link == session.Live)
@@ -99,11 +99,11 @@ func (r *taskReview) addToAgenda() {
 func (r *taskReview) recordStep(item meeting.ItemID, there bool) {
 	d := r.desk
 	if there {
-		d.showUndoNotice(words.T("desk.did_replace", task.ReviewTitle))
+		d.showUndoNotice(i18n.T("desk.did_replace", task.ReviewTitle))
 		return
 	}
 	d.selected = item
-	s := undoStep{description: words.T("desk.did_add", task.ReviewTitle)}
+	s := undoStep{description: i18n.T("desk.did_add", task.ReviewTitle)}
 	if d.view.Phase == meeting.Draft {
 		before := meeting.ItemID("")
 		if len(d.view.Items) > 0 {

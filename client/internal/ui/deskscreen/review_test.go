@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // TaskStatistics returns statistics only for the meeting's own kind.
@@ -39,8 +39,8 @@ func offerTaskReview(s *Screen) {
 // The first tap adds the open tasks and the next updates their list. Taps during a request are ignored.
 func TestAddTaskReviewToAgenda(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
-		label := words.N("desk.review", 7)
-		if b.showsText(words.N("desk.review", 0)) {
+		label := i18n.N("desk.review", 7)
+		if b.showsText(i18n.N("desk.review", 0)) {
 			t.Error("a room without tasks offers them")
 		}
 		offerTaskReview(b.s)
@@ -48,15 +48,15 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.press(label) // the list is still being fetched
 		b.wantCalls("review tasks in m")
 		b.r.pending[0]("")
-		if b.s.desk.selected != "review" || !b.showsText(words.T("desk.did_add", task.ReviewTitle)) {
+		if b.s.desk.selected != "review" || !b.showsText(i18n.T("desk.did_add", task.ReviewTitle)) {
 			t.Errorf("%s is chosen, and nothing says what was done", b.s.desk.selected)
 		}
-		b.press(words.T("common.undo"))
-		b.press(words.T("common.redo"))
-		b.press(words.T("desk.review_again"))
+		b.press(i18n.T("common.undo"))
+		b.press(i18n.T("common.redo"))
+		b.press(i18n.T("desk.review_again"))
 		b.wantCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
 		b.r.pending[1]("")
-		if !b.showsText(words.T("desk.did_replace", task.ReviewTitle)) {
+		if !b.showsText(i18n.T("desk.did_replace", task.ReviewTitle)) {
 			t.Error("nothing says that the list was renewed")
 		}
 	})
@@ -65,12 +65,12 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 func TestRefusedTaskReviewCanBeRetried(t *testing.T) {
 	withDesk(t, "m", emptyView(), func(b harness) {
 		offerTaskReview(b.s)
-		b.press(words.N("desk.review", 7))
+		b.press(i18n.N("desk.review", 7))
 		b.r.pending[0]("network")
-		if !b.showsText(words.Refusal("network")) {
+		if !b.showsText(i18n.Refusal("network")) {
 			t.Error("nothing says why there is no list")
 		}
-		b.press(words.N("desk.review", 7))
+		b.press(i18n.N("desk.review", 7))
 		b.wantCalls("review tasks in m", "review tasks in m")
 	})
 }

@@ -6,9 +6,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // roomUndoStep is an undoable change to the room's roster, lists or name. The server must confirm it, so undo and redo
@@ -65,12 +65,12 @@ func (r *roomHistory) undo() {
 	s := r.done[n-1]
 	r.run(s.undo, func(code string) {
 		if code != "" {
-			r.setNotice(words.T("desk.undo_not", s.description), code)
+			r.setNotice(i18n.T("desk.undo_not", s.description), code)
 			return
 		}
 		r.done = r.done[:n-1]
 		r.undone = append(r.undone, s)
-		r.setNotice(words.T("desk.undone", s.description), "")
+		r.setNotice(i18n.T("desk.undone", s.description), "")
 	})
 }
 
@@ -123,10 +123,10 @@ func (r *roomHistory) buildFooter() fyne.CanvasObject {
 // buttons returns the undo and redo buttons that currently apply.
 func (r *roomHistory) buttons() (out []fyne.CanvasObject) {
 	if len(r.done) > 0 {
-		out = append(out, widget.NewIconButton(icons.Undo2, words.T("common.undo"), r.undo))
+		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo))
 	}
 	if len(r.undone) > 0 {
-		out = append(out, widget.NewIconButton(icons.Redo2, words.T("common.redo"), r.redo))
+		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo))
 	}
 	return out
 }
@@ -134,16 +134,16 @@ func (r *roomHistory) buttons() (out []fyne.CanvasObject) {
 // banners returns the last refusal and the last step's notice with its undo or redo action.
 func (r *roomHistory) banners() (out []fyne.CanvasObject) {
 	if r.refusalCode != "" {
-		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(r.refusalCode), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(r.refusalCode), "", nil))
 	}
 	if r.notice == "" {
 		return out
 	}
 	action, do := "", func() {}
 	if n := len(r.done); n > 0 && r.notice == r.done[n-1].description {
-		action, do = words.T("common.undo"), r.undo
-	} else if n := len(r.undone); n > 0 && r.notice == words.T("desk.undone", r.undone[n-1].description) {
-		action, do = words.T("common.redo"), r.redo
+		action, do = i18n.T("common.undo"), r.undo
+	} else if n := len(r.undone); n > 0 && r.notice == i18n.T("desk.undone", r.undone[n-1].description) {
+		action, do = i18n.T("common.redo"), r.redo
 	}
 	return append(out, widget.NewBanner(widget.BannerNotice, r.notice, action, do))
 }

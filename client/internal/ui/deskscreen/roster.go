@@ -9,25 +9,25 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // openRoster lists the people of the room.
 func (s *Screen) openRoster() {
-	find := widget.NewTextField("", words.T("desk.find_name"))
+	find := widget.NewTextField("", i18n.T("desk.find_name"))
 	find.OnCancelled = func() { s.back() }
 	list := pane.NewComponent()
 	part := pane.NewFillComponent()
-	order := widget.NewChoice([]string{words.T("desk.by_order"), words.T("desk.by_name")}, 0, nil)
+	order := widget.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
 	refresh := func() bool {
 		v := s.actions.People()
 		link := agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
@@ -37,7 +37,7 @@ func (s *Screen) openRoster() {
 		}
 		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return s.buildRosterList(v, find.Text()) })
 		whole := part.Show([]any{v.Room, v.CanEdit, link, s.roomHistory.state()}, func() fyne.CanvasObject {
-			return pane.FormLayout(words.T("desk.roster"), s.back, pane.Footer(nil, connectionBanners(link)...), s.buildRosterHeader(v), find, order, list.Object())
+			return pane.FormLayout(i18n.T("desk.roster"), s.back, pane.Footer(nil, connectionBanners(link)...), s.buildRosterHeader(v), find, order, list.Object())
 		})
 		if built && !whole {
 			part.Object().Refresh()
@@ -49,30 +49,30 @@ func (s *Screen) openRoster() {
 	s.pushRoomPage(part.Object(), refresh)
 }
 
-func (s *Screen) buildRosterHeader(v preparing.PeopleView) fyne.CanvasObject {
+func (s *Screen) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading)}
 	if v.CanEdit {
-		buttons := []fyne.CanvasObject{widget.NewButton(words.T("desk.add_person"), widget.Filled, s.addToRoster).WithIcon(icons.Plus),
-			widget.NewButton(words.T("desk.paste_people"), widget.Outlined, s.openPastePeople).WithIcon(icons.Copy),
-			widget.NewButton(words.T("pins.title"), widget.Outlined, s.openPINReset).WithIcon(icons.KeyRound),
-			widget.NewButton(words.T("desk.name_room"), widget.Outlined, s.editRoomName).WithIcon(icons.Pencil),
-			widget.NewButton(words.T("sign_ins.title"), widget.Outlined, func() { s.openSignIns("") }).WithIcon(icons.LogIn)}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.Filled, s.addToRoster).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, s.openPastePeople).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("pins.title"), widget.Outlined, s.openPINReset).WithIcon(icons.KeyRound),
+			widget.NewButton(i18n.T("desk.name_room"), widget.Outlined, s.editRoomName).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("sign_ins.title"), widget.Outlined, func() { s.openSignIns("") }).WithIcon(icons.LogIn)}
 		objects = append(objects, widget.Flow(theme.Gap, append(buttons, s.roomHistory.buttons()...)...))
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
-func (s *Screen) buildRosterList(v preparing.PeopleView, what string) fyne.CanvasObject {
+func (s *Screen) buildRosterList(v admin.PeopleView, what string) fyne.CanvasObject {
 	found := searchPeople(v.People, what)
 	var objects []fyne.CanvasObject
 	for _, p := range found[:min(len(found), maxListRows)] {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDot(p.Position, p.Unit), Chevron: v.CanEdit}
 		if p.Screen {
 			data.Badge.Icon = icons.Monitor
-			data.Chips = append(data.Chips, widget.NewChip(words.T("role.projector"), widget.ChipNeutral))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("role.projector"), widget.ChipNeutral))
 		}
 		if p.Desk {
-			data.Chips = append(data.Chips, widget.NewChip(words.T("desk.room_secretary"), widget.ChipAccent))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.room_secretary"), widget.ChipAccent))
 		}
 		var open func()
 		if v.CanEdit {
@@ -82,11 +82,11 @@ func (s *Screen) buildRosterList(v preparing.PeopleView, what string) fyne.Canva
 	}
 	switch {
 	case len(v.People) == 0:
-		objects = append(objects, widget.EmptyState(icons.Users, words.T("desk.roster_empty"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil))
 	case len(found) == 0:
-		objects = append(objects, widget.NewText(words.T("signin.no_name"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 	case len(found) > maxListRows:
-		objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-maxListRows)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-maxListRows)), widget.StyleSecondary))
 	}
 	return widget.Column(8, objects...)
 }
@@ -112,7 +112,7 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 					if code == "" {
 						return nil
 					}
-					return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil)
+					return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
 				})
 				if code == "" {
 					then()
@@ -129,15 +129,15 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 		admit := func() {
 			s.actions.Admit(id, func(a protocol.Admission, code string) { told(func() { s.showAdmission(p.Name, a.Code) })(code) })
 		}
-		return pane.FormLayout(words.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinNonEmpty("\n", joinWithDot(p.Position, p.Unit), joinWithDot(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
+		return pane.FormLayout(i18n.T("desk.roster"), s.back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(joinNonEmpty("\n", joinWithDot(p.Position, p.Unit), joinWithDot(s.contacts[id].Mail, s.contacts[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
-			widget.NewButton(words.T("common.edit"), widget.Outlined, func() { s.editPerson(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(words.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(words.T("desk.new_pin_help"), widget.StyleSecondary),
-			widget.NewButton(words.T("desk.choose_pin"), widget.Outlined, func() { s.openPINForm(p) }).WithIcon(icons.Pencil),
-			widget.NewButton(words.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(words.T("desk.admit_help"), widget.StyleSecondary),
-			widget.NewButton(words.T("lost.title"), widget.Outlined, func() { s.openLostDevice(p.ID) }).WithIcon(icons.Lock),
-			widget.NewButton(words.T("desk.remove_person"), widget.Danger, func() {
-				s.confirm(widget.Confirmation{Title: words.T("desk.remove_person_ask", p.Name), Help: words.T("desk.remove_person_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true}, remove)
+			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { s.editPerson(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("desk.choose_pin"), widget.Outlined, func() { s.openPINForm(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("lost.title"), widget.Outlined, func() { s.openLostDevice(p.ID) }).WithIcon(icons.Lock),
+			widget.NewButton(i18n.T("desk.remove_person"), widget.Danger, func() {
+				s.confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), Help: i18n.T("desk.remove_person_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true}, remove)
 			}).WithIcon(icons.Trash2))
 	})
 }
@@ -155,23 +155,23 @@ type personFields struct {
 func newPersonFields(s *Screen, p device.PersonRow) *personFields {
 	f := newForm(s, "person", string(p.ID))
 	x := &personFields{form: f,
-		name:     f.addInput(words.T("desk.person_name"), "", p.Name, true, roster.MaxName),
-		position: f.addInput(words.T("desk.person_position"), words.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
-		unit:     f.addInput(words.T("desk.person_unit"), words.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
-		order:    f.addInput(words.T("desk.person_order"), words.T("desk.person_order_hint"), orderText(p.Order), false, 8),
+		name:     f.addInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName),
+		position: f.addInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
+		unit:     f.addInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
+		order:    f.addInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), orderText(p.Order), false, 8),
 	}
 	x.order.validate = func(text string) string {
 		if n, err := strconv.Atoi(text); err != nil || n < 0 || n > roster.MaxOrder {
-			return words.T("desk.order_bad")
+			return i18n.T("desk.order_bad")
 		}
 		return ""
 	}
 	people := s.actions.People().People
 	f.suggest(x.position, rankByUsage(people, positionOf, s.listEntries(roster.ListPositions)))
 	f.suggest(x.unit, rankByUsage(people, unitOf, s.listEntries(roster.ListUnits)))
-	x.kind = newOptionGroup(false, []string{words.T("desk.kind_person"), words.T("role.projector")}, map[bool]int{true: 1}[p.Screen])
-	x.adminRight = newOptionGroup(true, []string{words.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.Desk])
-	x.rightsSection = widget.Column(theme.Gap, x.adminRight.object(words.T("desk.rights")), widget.NewText(words.T("desk.room_secretary_help"), widget.StyleSecondary))
+	x.kind = newOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.Screen])
+	x.adminRight = newOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.Desk])
+	x.rightsSection = widget.Column(theme.Gap, x.adminRight.object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))
 	x.mail, x.phone = f.addContactInputs(s.contacts[p.ID])
 	x.contactSection = widget.Column(theme.Gap, x.mail.field, x.phone.field)
 	x.updateVisibility(p.ID == "" || s.contacts != nil)
@@ -195,7 +195,7 @@ func (x *personFields) updateVisibility(known bool) (changed bool) {
 }
 
 func (x *personFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.object(), x.position.object(), x.unit.object(), x.order.field, x.contactSection, x.kind.object(words.T("desk.account")), x.rightsSection}
+	return []fyne.CanvasObject{x.name.object(), x.position.object(), x.unit.object(), x.order.field, x.contactSection, x.kind.object(i18n.T("desk.account")), x.rightsSection}
 }
 
 func (x *personFields) read(id meeting.PersonID) roster.Person {
@@ -215,7 +215,7 @@ func (s *Screen) formCallback(f *form, then func()) func(code string) {
 		f.setBusy(false)
 		switch {
 		case code == "weak_pin" && f.pinInput != nil:
-			f.showFieldError(f.pinInput, words.Refusal(code)) // a banner would cover the field
+			f.showFieldError(f.pinInput, i18n.Refusal(code)) // a banner would cover the field
 			return
 		case code != "":
 			f.showRefusal(code)
@@ -254,7 +254,7 @@ func (s *Screen) addToRoster() {
 		s.actions.AddPerson(p, code, x.contact(), s.formCallback(x.form, func() { s.showPIN(p.Name, code) }))
 		return ""
 	}
-	x.form.open(words.T("desk.add_person"), words.T("common.add"), append(x.objects(), pin.field)...)
+	x.form.open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.field)...)
 }
 
 func (s *Screen) openPINForm(p device.PersonRow) {
@@ -265,20 +265,20 @@ func (s *Screen) openPINForm(p device.PersonRow) {
 		s.actions.SetPIN(p.ID, "", code, s.formCallback(f, func() { s.showPIN(p.Name, code) }))
 		return ""
 	}
-	f.open(words.T("desk.new_pin"), words.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.field, widget.NewText(words.T("desk.new_pin_help"), widget.StyleSecondary))
+	f.open(i18n.T("desk.new_pin"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.field, widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary))
 }
 
 // showPIN shows a PIN once, in large digits, so that it can be given to its owner.
 func (s *Screen) showPIN(name, pin string) {
-	s.showSecret(words.T("signin.pin"), words.T("signin.pin_of", name), pin, words.T("desk.pin_once"))
+	s.showSecret(i18n.T("signin.pin"), i18n.T("signin.pin_of", name), pin, i18n.T("desk.pin_once"))
 }
 
 func (s *Screen) showAdmission(name, code string) {
-	s.showSecret(words.T("desk.admit"), words.T("desk.admit_of", name), code, words.T("desk.admit_steps"))
+	s.showSecret(i18n.T("desk.admit"), i18n.T("desk.admit_of", name), code, i18n.T("desk.admit_steps"))
 }
 
 func (s *Screen) showSecret(title, heading, digits, help string) {
-	s.stack.Push(pane.Page{Object: pane.FormLayout(title, s.back, widget.Flow(theme.Gap, widget.NewButton(words.T("common.done"), widget.Filled, s.back)),
+	s.stack.Push(pane.Page{Object: pane.FormLayout(title, s.back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.Filled, s.back)),
 		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(formatPIN(digits), widget.StyleFigure.Centered()),
 		widget.NewText(help, widget.StyleSecondary.Centered()))})
 }
@@ -300,8 +300,8 @@ func (s *Screen) editRoomName() {
 	f := newForm(s, "room")
 	now := func() (string, bool) { return s.actions.People().Room, true }
 	name, _ := now()
-	line := f.addInput(words.T("desk.room_name"), "", name, true, roster.MaxName)
-	e := &roomEditSession[string]{screen: s, base: name, current: now, set: s.actions.SetRoomName, describe: func() string { return words.T("desk.did_room_name", line.value()) },
+	line := f.addInput(i18n.T("desk.room_name"), "", name, true, roster.MaxName)
+	e := &roomEditSession[string]{screen: s, base: name, current: now, set: s.actions.SetRoomName, describe: func() string { return i18n.T("desk.did_room_name", line.value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			mergeField(&now, from, to, ifUnchanged)
 			return now
@@ -312,16 +312,16 @@ func (s *Screen) editRoomName() {
 		line.applyRemote(e.base, now)
 		e.base = now
 	}
-	f.open(words.T("desk.name_room"), words.T("common.done"), line.field)
+	f.open(i18n.T("desk.name_room"), i18n.T("common.done"), line.field)
 }
 
 // addPINInput adds a PIN field. It is not masked, because the PIN must be passed on to its owner.
 func (f *form) addPINInput(value string) *input {
-	in := f.addInput(words.T("signin.pin"), words.T("signin.pin_hint"), value, true, widget.MaxPIN)
+	in := f.addInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, widget.MaxPIN)
 	f.pinInput = in
 	in.validate = func(text string) string {
 		if len(text) < widget.MinPIN || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
-			return words.T("signin.pin_hint")
+			return i18n.T("signin.pin_hint")
 		}
 		return ""
 	}

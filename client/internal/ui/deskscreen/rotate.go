@@ -5,32 +5,32 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // openRotateForm opens the form that rotates all pages of a scanned document, or the listed ones.
 func (d *desk) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := newForm(d.screen, "turn", d.id, string(item), string(doc.ID))
-	pages := f.addInput(words.T("desk.turn_pages"), words.T("desk.turn_pages_hint"), "", false, 200)
+	pages := f.addInput(i18n.T("desk.turn_pages"), i18n.T("desk.turn_pages_hint"), "", false, 200)
 	pages.validate = func(s string) string {
 		if _, ok := parsePageList(s, doc.Pages); !ok {
-			return words.T("desk.turn_pages_bad", doc.Pages)
+			return i18n.T("desk.turn_pages_bad", doc.Pages)
 		}
 		return ""
 	}
 	ways := []int{270, 90, 180}
-	way := newOptionGroup(false, []string{words.T("desk.turn_left"), words.T("desk.turn_right"), words.T("desk.turn_over")}, 1)
+	way := newOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
 	f.extraState = func() any { return way.index() }
 	f.save = func() string {
 		list, _ := parsePageList(pages.value(), doc.Pages)
 		d.rotatePages(f, item, doc, list, ways[max(way.index(), 0)])
 		return ""
 	}
-	f.open(words.T("desk.turn"), words.T("desk.turn_do"), widget.NewText(doc.Title, widget.StyleHeading), way.object(words.T("desk.turn_way")), pages.field,
-		widget.NewText(words.T("desk.turn_help"), widget.StyleSecondary))
+	f.open(i18n.T("desk.turn"), i18n.T("desk.turn_do"), widget.NewText(doc.Title, widget.StyleHeading), way.object(i18n.T("desk.turn_way")), pages.field,
+		widget.NewText(i18n.T("desk.turn_help"), widget.StyleSecondary))
 }
 
 // rotatePages asks the server to rotate pages and records an undo step once the new version exists.
@@ -48,7 +48,7 @@ func (d *desk) rotatePages(f *form, item meeting.ItemID, doc agenda.DocumentRow,
 		use := func(v meeting.Version) func() string {
 			return func() string { return a.UseVersion(d.id, item, doc.ID, v) }
 		}
-		d.recordStep(undoStep{description: words.T("desk.did_turn", doc.Title), undo: use(before.Latest()), redo: use(now.Latest())})
+		d.recordStep(undoStep{description: i18n.T("desk.did_turn", doc.Title), undo: use(before.Latest()), redo: use(now.Latest())})
 		if !f.closed {
 			f.close()
 		}

@@ -9,14 +9,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/poll"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // openRules lists the committee's own voting rules, the days off of each year and the built-in rules.
@@ -28,13 +28,13 @@ func (s *Screen) openRules() {
 	}
 	s.push(model, func() fyne.CanvasObject {
 		v := s.actions.Rules()
-		objects := []fyne.CanvasObject{widget.NewText(words.T("rules.help"), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("rules.help"), widget.StyleSecondary)}
 		if v.CanEdit {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("rules.add"), widget.Filled, func() { s.editRule(defaultRule()) }).WithIcon(icons.Plus)))
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("rules.add"), widget.Filled, func() { s.editRule(defaultRule()) }).WithIcon(icons.Plus)))
 		}
-		objects = append(objects, widget.NewText(words.T("rules.own"), widget.StyleStrong.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("rules.own"), widget.StyleStrong.Colored(theme.Secondary)))
 		if len(v.Custom) == 0 {
-			objects = append(objects, widget.NewText(words.T("rules.none"), widget.StyleBody))
+			objects = append(objects, widget.NewText(i18n.T("rules.none"), widget.StyleBody))
 		}
 		for _, r := range v.Custom {
 			var open func()
@@ -44,20 +44,20 @@ func (s *Screen) openRules() {
 			objects = append(objects, widget.NewCard(ruleCard(r, v.CanEdit), open))
 		}
 		objects = append(objects, s.yearCards(v)...)
-		objects = append(objects, widget.Divider(), widget.NewText(words.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
+		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
 		for _, r := range v.BuiltIn {
 			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
 		}
-		return pane.FormLayout(words.T("rules.title"), s.back, pane.Footer(nil, connectionBanners(v.Status)...), objects...)
+		return pane.FormLayout(i18n.T("rules.title"), s.back, pane.Footer(nil, connectionBanners(v.Status)...), objects...)
 	})
 }
 
-func ruleCard(r preparing.RuleRow, opens bool) widget.CardData {
+func ruleCard(r admin.RuleRow, opens bool) widget.CardData {
 	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(phraseText(r.Name)), Subtitle: joinNonEmpty("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), ruleExamplesText(r)), Chevron: opens}
 }
 
 // ruleExamplesText returns numeric examples of what a rule requires.
-func ruleExamplesText(r preparing.RuleRow) string {
+func ruleExamplesText(r admin.RuleRow) string {
 	out := ""
 	for _, e := range r.Examples {
 		out = joinNonEmpty("; ", out, phraseText(e))
@@ -66,7 +66,7 @@ func ruleExamplesText(r preparing.RuleRow) string {
 }
 
 // phraseText renders a phrase in the current language.
-func phraseText(p poll.Phrase) string { return p.Render(words.T) }
+func phraseText(p poll.Phrase) string { return p.Render(i18n.T) }
 
 // defaultRule returns the initial values of a new rule. They follow the former law and must be confirmed against the
 // committee's own regulations.
@@ -74,11 +74,11 @@ func defaultRule() roster.Rule {
 	return roster.Rule{Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, Quorum: roster.Share{Num: 2, Den: 3}}
 }
 
-func (s *Screen) findRule(id roster.RuleID) (preparing.RuleRow, bool) {
+func (s *Screen) findRule(id roster.RuleID) (admin.RuleRow, bool) {
 	all := s.actions.Rules().Custom
-	at := slices.IndexFunc(all, func(r preparing.RuleRow) bool { return r.Rule.ID == id })
+	at := slices.IndexFunc(all, func(r admin.RuleRow) bool { return r.Rule.ID == id })
 	if at < 0 {
-		return preparing.RuleRow{}, false
+		return admin.RuleRow{}, false
 	}
 	return all[at], true
 }
@@ -93,23 +93,23 @@ func (s *Screen) openRule(id roster.RuleID) {
 				if code == "" {
 					return nil
 				}
-				return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil)
+				return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
 			})
 			s.stack.Object().Refresh()
 			s.Refresh()
 		})
 		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(phraseText(r.Source), widget.StyleBody),
-			widget.NewText(upperFirst(phraseText(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(words.T("rules.tie")+": "+words.T("rules.tie."+tieKey(r.Rule.Tie)), widget.StyleBody)}
+			widget.NewText(upperFirst(phraseText(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieKey(r.Rule.Tie)), widget.StyleBody)}
 		if r.Rule.StandIns {
-			lines = append(lines, widget.NewText(words.T("rules.stand_ins"), widget.StyleBody))
+			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
 		}
-		lines = append(lines, widget.NewText(words.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
-			widget.NewButton(words.T("common.edit"), widget.Outlined, func() { s.editRule(r.Rule) }).WithIcon(icons.Pencil),
-			widget.NewButton(words.T("rules.remove"), widget.Danger, func() {
-				s.confirm(widget.Confirmation{Title: words.T("rules.remove_ask", r.Rule.Name), Help: words.T("rules.remove_help"), Yes: words.T("common.remove"), No: words.T("common.cancel"), Destructive: true},
+		lines = append(lines, widget.NewText(i18n.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
+			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { s.editRule(r.Rule) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("rules.remove"), widget.Danger, func() {
+				s.confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), Help: i18n.T("rules.remove_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
 					func() { s.actions.RemoveRule(id, told) })
 			}).WithIcon(icons.Trash2))
-		return pane.FormLayout(words.T("rules.own"), s.back, nil, lines...)
+		return pane.FormLayout(i18n.T("rules.own"), s.back, nil, lines...)
 	})
 }
 
@@ -146,10 +146,10 @@ func (f *form) addShareField(label string, offered []roster.Share, names []strin
 	if at < 0 {
 		at, num, den = len(offered), strconv.Itoa(value.Num), strconv.Itoa(value.Den)
 	}
-	x.choice = newOptionGroup(false, append(names, words.T("rules.other_share")), at)
-	x.num, x.den = f.addInput(words.T("rules.num"), "1", num, false, 4), f.addInput(words.T("rules.den"), "2", den, false, 4)
-	x.strictness = newOptionGroup(false, []string{words.T("rules.more"), words.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
-	x.customSection = widget.Column(theme.Gap, newFieldPair(x.num.field, x.den.field), x.strictness.object(words.T("rules.strict")))
+	x.choice = newOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
+	x.num, x.den = f.addInput(i18n.T("rules.num"), "1", num, false, 4), f.addInput(i18n.T("rules.den"), "2", den, false, 4)
+	x.strictness = newOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
+	x.customSection = widget.Column(theme.Gap, newFieldPair(x.num.field, x.den.field), x.strictness.object(i18n.T("rules.strict")))
 	x.customSection.Hidden = at < len(offered)
 	x.num.field.OnChanged, x.den.field.OnChanged = func(string) { changed() }, func(string) { changed() }
 	x.strictness.onChange = changed
@@ -187,22 +187,22 @@ type ruleFields struct {
 func newRuleFields(s *Screen, r roster.Rule) *ruleFields {
 	f := newForm(s, "rule", string(r.ID))
 	x := &ruleFields{form: f, example: widget.NewText("", widget.StyleStrong.Colored(theme.Accent)),
-		name:   f.addInput(words.T("rules.name"), words.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
-		source: f.addInput(words.T("rules.source"), words.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
-		date:   f.addInput(words.T("rules.date"), words.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
+		name:   f.addInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
+		source: f.addInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
+		date:   f.addInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
 	}
 	s.makeDateInput(x.date)
 	labels := func(prefix string, keys []string) (out []string) {
 		for _, k := range keys {
-			out = append(out, words.T(prefix+k))
+			out = append(out, i18n.T(prefix+k))
 		}
 		return out
 	}
-	x.base = newOptionGroup(false, []string{words.T("rules.base.members"), words.T("rules.base.present"), words.T("rules.base.cast")}, slices.Index(ruleBases, r.Base))
-	x.need = f.addShareField(words.T("rules.need"), commonShares, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
-	x.quorum = f.addShareField(words.T("rules.quorum"), append([]roster.Share{noShare}, commonShares...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
-	x.tie = newOptionGroup(false, []string{words.T("rules.tie.chairman"), words.T("rules.tie.lost"), words.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
-	x.standIns = newOptionGroup(true, []string{words.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
+	x.base = newOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(ruleBases, r.Base))
+	x.need = f.addShareField(i18n.T("rules.need"), commonShares, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
+	x.quorum = f.addShareField(i18n.T("rules.quorum"), append([]roster.Share{noShare}, commonShares...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
+	x.tie = newOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
+	x.standIns = newOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
 	x.base.onChange = x.updateExample
 	f.extraState = func() any {
 		return []any{x.base.index(), x.tie.index(), x.standIns.index(), x.need.choice.index(), x.need.strictness.index(), x.quorum.choice.index(), x.quorum.strictness.index()}
@@ -219,7 +219,7 @@ func (x *ruleFields) updateExample() {
 	r, _, what := x.read(roster.Rule{})
 	text := what
 	if what == "" {
-		text = words.T("rules.example", ruleExamplesText(preparing.RuleRowOf(r)))
+		text = i18n.T("rules.example", ruleExamplesText(admin.RuleRowOf(r)))
 	}
 	x.example.SetText(text)
 	if x.form.refresh != nil {
@@ -228,8 +228,8 @@ func (x *ruleFields) updateExample() {
 }
 
 func (x *ruleFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.field, x.source.field, x.date.field, x.base.object(words.T("rules.base")), x.need.object(), x.quorum.object(),
-		widget.NewPanel(x.example), x.tie.object(words.T("rules.tie")), x.standIns.object(words.T("rules.stand_ins_title")), widget.NewText(words.T("rules.stand_ins_help"), widget.StyleSecondary)}
+	return []fyne.CanvasObject{x.name.field, x.source.field, x.date.field, x.base.object(i18n.T("rules.base")), x.need.object(), x.quorum.object(),
+		widget.NewPanel(x.example), x.tie.object(i18n.T("rules.tie")), x.standIns.object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
 }
 
 // read returns the form's values, or the invalid field and its error message.
@@ -242,10 +242,10 @@ func (x *ruleFields) read(old roster.Rule) (r roster.Rule, problem *input, what 
 	r.Base, r.Tie, r.StandIns = ruleBases[max(0, x.base.index())], tieRules[max(0, x.tie.index())], x.standIns.index() >= 0
 	var ok bool
 	if r.Need, ok = x.need.read(); !ok {
-		return r, x.need.num, words.T("rules.share_bad")
+		return r, x.need.num, i18n.T("rules.share_bad")
 	}
 	if r.Quorum, ok = x.quorum.read(); !ok {
-		return r, x.quorum.num, words.T("rules.share_bad")
+		return r, x.quorum.num, i18n.T("rules.share_bad")
 	}
 	return r, nil, ""
 }
@@ -266,7 +266,7 @@ func (s *Screen) editRule(r roster.Rule) {
 	if r.ID != "" {
 		title = "rules.edit"
 	}
-	x.form.open(words.T(title), words.T("common.save"), x.objects()...)
+	x.form.open(i18n.T(title), i18n.T("common.save"), x.objects()...)
 }
 
 // formatRuleDate formats a rule's date for the input field.

@@ -3,29 +3,29 @@ package deskscreen
 import (
 	"testing"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/poll"
-	"phonghop/shared/roster"
-	"phonghop/shared/workday"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 )
 
 // ownRules returns one committee rule and the built-in rules.
-func ownRules() preparing.RulesView {
+func ownRules() admin.RulesView {
 	r := defaultRule()
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
 	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
-	v := preparing.RulesView{CanEdit: true, Custom: []preparing.RuleRow{preparing.RuleRowOf(r)}, Years: []preparing.YearRow{
+	v := admin.RulesView{CanEdit: true, Custom: []admin.RuleRow{admin.RuleRowOf(r)}, Years: []admin.YearRow{
 		{Year: 2027, Schedule: off.ScheduleFor(2027), Known: true}, {Year: 2028, Schedule: off[2028], Entered: true, Known: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
 	for _, p := range poll.BuiltinRules() {
 		if p.Need != (poll.Share{}) {
-			v.BuiltIn = append(v.BuiltIn, preparing.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
+			v.BuiltIn = append(v.BuiltIn, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
 		}
 	}
 	return v
@@ -49,7 +49,7 @@ func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
 	x.need.choice.onTap(3)
 	x.need.num.field.SetText("5")
 	x.need.den.field.SetText("4")
-	told(words.T("rules.share_bad"))
+	told(i18n.T("rules.share_bad"))
 	x.need.den.field.SetText("7")
 	x.need.strictness.onTap(1)
 	told("Ví dụ: 19 thành viên có mặt: cần ít nhất 14; 20 thành viên có mặt: cần ít nhất 15")
@@ -90,7 +90,7 @@ func TestRuleRequiresSource(t *testing.T) {
 	before := len(r.calls)
 	s.editRule(defaultRule())
 	for _, b := range findAll[*widget.Button](c) {
-		if b.Label() == words.T("common.save") {
+		if b.Label() == i18n.T("common.save") {
 			b.Tapped(nil)
 		}
 	}
@@ -106,21 +106,21 @@ func TestRuleScreenshots(t *testing.T) {
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Screen)
 	}{
-		{"rules", upright, words.Vietnamese, light, (*Screen).openRules},
-		{"rules-phone-en-dark", phone, words.English, dark, (*Screen).openRules},
-		{"days-off", upright, words.Vietnamese, light, func(s *Screen) { s.editDaysOff(ownRules().Years[0]) }},
-		{"days-off-200", upright, words.Vietnamese, large, func(s *Screen) { s.editDaysOff(ownRules().Years[1]) }},
-		{"rule", wide, words.Vietnamese, light, func(s *Screen) { s.openRule("r-1") }},
-		{"rule-form", upright, words.Vietnamese, light, func(s *Screen) { s.editRule(ownRules().Custom[0].Rule) }},
-		{"rule-form-phone-200-en", phone, words.English, large, func(s *Screen) { s.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) }},
+		{"rules", upright, i18n.Vietnamese, light, (*Screen).openRules},
+		{"rules-phone-en-dark", phone, i18n.English, dark, (*Screen).openRules},
+		{"days-off", upright, i18n.Vietnamese, light, func(s *Screen) { s.editDaysOff(ownRules().Years[0]) }},
+		{"days-off-200", upright, i18n.Vietnamese, large, func(s *Screen) { s.editDaysOff(ownRules().Years[1]) }},
+		{"rule", wide, i18n.Vietnamese, light, func(s *Screen) { s.openRule("r-1") }},
+		{"rule-form", upright, i18n.Vietnamese, light, func(s *Screen) { s.editRule(ownRules().Custom[0].Rule) }},
+		{"rule-form-phone-200-en", phone, i18n.English, large, func(s *Screen) { s.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) }},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			words.SetLanguage(p.language)
-			defer words.SetLanguage(words.Vietnamese)
+			i18n.SetLanguage(p.language)
+			defer i18n.SetLanguage(i18n.Vietnamese)
 			r := newFakeActions(draftView())
 			r.rules = ownRules()
 			s, c := showScreen(t, r, "", p.options, p.size)

@@ -5,17 +5,17 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	desks "phonghop/shared/desk"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	desks "phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
-	"phonghop/shared/task"
-	"phonghop/shared/workday"
 )
 
 // Actions is the part of the controller that the screen uses. A sole or last string result is a refusal code, "" if
@@ -24,19 +24,19 @@ type Actions interface {
 	pane.DraftStore
 	StatusActions
 	Meetings() agenda.MeetingsView
-	MeetingEditor(meeting string) preparing.EditorView
+	MeetingEditor(meeting string) admin.EditorView
 	OpenMeeting(meeting string)
 	LeaveMeeting(meeting string)
 
-	PreviewCopy(meeting string) (n preparing.CopySummary, ok bool)
-	CopyMeeting(meeting string, f preparing.MeetingForm, documents bool) (id, code string)
-	CreateMeeting(preparing.MeetingForm) (id, code string)
-	SetMeeting(meeting string, f preparing.MeetingForm) string
+	PreviewCopy(meeting string) (n admin.CopySummary, ok bool)
+	CopyMeeting(meeting string, f admin.MeetingForm, documents bool) (id, code string)
+	CreateMeeting(admin.MeetingForm) (id, code string)
+	SetMeeting(meeting string, f admin.MeetingForm) string
 	Publish(meeting string) string
 	DiscardMeeting(meeting, reason string, done func(code string))
 	RestoreMeeting(meeting string) string
-	AddItem(meeting string, f preparing.ItemForm, before meeting.ItemID) (meeting.ItemID, string)
-	SetItem(meeting string, item meeting.ItemID, f preparing.ItemForm) string
+	AddItem(meeting string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, string)
+	SetItem(meeting string, item meeting.ItemID, f admin.ItemForm) string
 	MoveItem(meeting string, item, parent, before meeting.ItemID) string
 	RestoreItem(meeting string, item, parent, before meeting.ItemID) string
 	RemoveItem(meeting string, item meeting.ItemID) string
@@ -57,8 +57,8 @@ type Actions interface {
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
 	SetContact(person meeting.PersonID, to roster.Contact, done func(code string))
 
-	AttachFile(meeting string, item meeting.ItemID, f preparing.File) (upload string)
-	ReplaceFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, f preparing.File) (upload string)
+	AttachFile(meeting string, item meeting.ItemID, f admin.File) (upload string)
+	ReplaceFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (upload string)
 	CancelUpload(upload string)
 	RetryUpload(upload string)
 	RequestSubmission(meeting string, item meeting.ItemID, from meeting.PersonID, due string) string
@@ -77,7 +77,7 @@ type Actions interface {
 	RenameDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) string
 	MoveDocument(meeting string, item meeting.ItemID, doc, before meeting.DocumentID) string
 
-	People() preparing.PeopleView
+	People() admin.PeopleView
 	AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) meeting.PersonID
 	// FindPeople searches the people of all rooms. The code protocol.CodeNotFound means that there are no other rooms.
 	FindPeople(typedText string, done func(found []protocol.DirectoryPerson, code string))
@@ -85,15 +85,15 @@ type Actions interface {
 	RemovePerson(id meeting.PersonID, done func(code string))
 	SetPIN(id meeting.PersonID, old, pin string, done func(code string))
 	SetRoomName(name string, done func(code string))
-	SetPINs(people []meeting.PersonID, newPIN func() string, told func(preparing.PINBatch))
-	PrintPINs(p preparing.PINBatch, told func(preparing.PINBatch))
+	SetPINs(people []meeting.PersonID, newPIN func() string, told func(admin.PINBatch))
+	PrintPINs(p admin.PINBatch, told func(admin.PINBatch))
 	SetList(list roster.ListName, entries []string, done func(code string))
 	ResetList(list roster.ListName, done func(code string))
-	Rules() preparing.RulesView
+	Rules() admin.RulesView
 	SetRule(r roster.Rule, done func(code string))
 	RemoveRule(id roster.RuleID, done func(code string))
-	SignIns(q preparing.SignInQuery, done func(found protocol.SignInLog, code string))
-	SignInsCSV(q preparing.SignInQuery, done func(data []byte, code string))
+	SignIns(q admin.SignInQuery, done func(found protocol.SignInLog, code string))
+	SignInsCSV(q admin.SignInQuery, done func(data []byte, code string))
 	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string))
 	Admit(person meeting.PersonID, done func(admission protocol.Admission, code string))
 	ReportDeviceLost(person meeting.PersonID, device string, done func(code string))
@@ -105,9 +105,9 @@ type Actions interface {
 // cancels.
 type Files interface {
 	// Pick selects one file, or several if the device's dialog supports that.
-	Pick(chosen func([]preparing.File))
+	Pick(chosen func([]admin.File))
 	// PickFolder selects all supported files of a folder.
-	PickFolder(chosen func([]preparing.File))
+	PickFolder(chosen func([]admin.File))
 	// CanPickFolder reports whether PickFolder is available.
 	CanPickFolder() bool
 	// Browser returns the source for the built-in file chooser, or nil if Pick should be used instead.

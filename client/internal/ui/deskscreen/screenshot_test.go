@@ -7,15 +7,15 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
-	"phonghop/shared/roster"
 )
 
 // The golden images in testdata were reviewed by a person.
@@ -29,126 +29,126 @@ func TestScreenshots(t *testing.T) {
 	for _, p := range []struct {
 		name     string
 		meeting  string
-		view     func() preparing.EditorView
+		view     func() admin.EditorView
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Screen)
 	}{
-		{"home", "", draftView, wide, words.Vietnamese, light, nil},
-		{"home-phone-en", "", draftView, phone, words.English, light, nil},
-		{"home-upkeep", "", draftView, wide, words.Vietnamese, light, showMaintenanceAlerts},
-		{"home-recovery-phone", "", draftView, phone, words.Vietnamese, light, sheetUnconfirmed},
-		{"home-upkeep-phone-en-dark", "", draftView, phone, words.English, dark, showMaintenanceAlerts},
-		{"new-meeting", "", draftView, wide, words.Vietnamese, light, (*Screen).openNewMeetingForm},
-		{"copy-list-en", "", draftView, upright, words.English, light, (*Screen).openCopySourceList},
-		{"copy-form", "m", publishedView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.copyMeeting() }},
-		{"copy-form-phone-en", "m", publishedView, phone, words.English, light, func(s *Screen) { s.desk.copyMeeting() }},
-		{"suggestions", "", draftView, upright, words.Vietnamese, light, func(s *Screen) {
+		{"home", "", draftView, wide, i18n.Vietnamese, light, nil},
+		{"home-phone-en", "", draftView, phone, i18n.English, light, nil},
+		{"home-upkeep", "", draftView, wide, i18n.Vietnamese, light, showMaintenanceAlerts},
+		{"home-recovery-phone", "", draftView, phone, i18n.Vietnamese, light, sheetUnconfirmed},
+		{"home-upkeep-phone-en-dark", "", draftView, phone, i18n.English, dark, showMaintenanceAlerts},
+		{"new-meeting", "", draftView, wide, i18n.Vietnamese, light, (*Screen).openNewMeetingForm},
+		{"copy-list-en", "", draftView, upright, i18n.English, light, (*Screen).openCopySourceList},
+		{"copy-form", "m", publishedView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.copyMeeting() }},
+		{"copy-form-phone-en", "m", publishedView, phone, i18n.English, light, func(s *Screen) { s.desk.copyMeeting() }},
+		{"suggestions", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) {
 			s.openNewMeetingForm()
 			c := fyne.CurrentApp().Driver().CanvasForObject(s.Object())
 			findAll[*widget.TextField](c)[1].Focusable().FocusGained()
 			findAll[*widget.TextField](c)[1].SetText("phien")
 		}},
-		{"other-rooms-phone", "", draftView, phone, words.Vietnamese, light, func(s *Screen) {
+		{"other-rooms-phone", "", draftView, phone, i18n.Vietnamese, light, func(s *Screen) {
 			s.actions.(*fakeActions).directory = directoryPeople()
 			typeNewPersonName(s, "Nguyễn")
 		}},
-		{"new-meeting-wrong-en", "", draftView, upright, words.English, light, func(s *Screen) { s.openNewMeetingForm(); submitInvalidMeeting(s) }},
-		{"desk", "m", draftView, wide, words.Vietnamese, light, choose("i2")},
-		{"desk-en-dark", "m", draftView, wide, words.English, dark, choose("i2")},
-		{"desk-200", "m", draftView, wide, words.Vietnamese, large, nil},
-		{"desk-upright", "m", draftView, upright, words.Vietnamese, light, choose("i4")},
-		{"desk-phone", "m", draftView, phone, words.Vietnamese, light, nil},
-		{"desk-bare", "m", emptyView, wide, words.Vietnamese, light, nil},
-		{"desk-review", "m", draftView, wide, words.Vietnamese, light, offerTaskReview},
-		{"desk-review-phone-en-dark", "m", draftView, fyne.NewSize(360, 1600), words.English, dark, offerTaskReview},
-		{"desk-overfull-en", "m", crowdedView, wide, words.English, light, nil},
-		{"desk-complete", "m", completeView, wide, words.Vietnamese, light, nil},
-		{"desk-branched", "m", nestedView, wide, words.Vietnamese, light, func(s *Screen) {
+		{"new-meeting-wrong-en", "", draftView, upright, i18n.English, light, func(s *Screen) { s.openNewMeetingForm(); submitInvalidMeeting(s) }},
+		{"desk", "m", draftView, wide, i18n.Vietnamese, light, choose("i2")},
+		{"desk-en-dark", "m", draftView, wide, i18n.English, dark, choose("i2")},
+		{"desk-200", "m", draftView, wide, i18n.Vietnamese, large, nil},
+		{"desk-upright", "m", draftView, upright, i18n.Vietnamese, light, choose("i4")},
+		{"desk-phone", "m", draftView, phone, i18n.Vietnamese, light, nil},
+		{"desk-bare", "m", emptyView, wide, i18n.Vietnamese, light, nil},
+		{"desk-review", "m", draftView, wide, i18n.Vietnamese, light, offerTaskReview},
+		{"desk-review-phone-en-dark", "m", draftView, fyne.NewSize(360, 1600), i18n.English, dark, offerTaskReview},
+		{"desk-overfull-en", "m", crowdedView, wide, i18n.English, light, nil},
+		{"desk-complete", "m", completeView, wide, i18n.Vietnamese, light, nil},
+		{"desk-branched", "m", nestedView, wide, i18n.Vietnamese, light, func(s *Screen) {
 			s.desk.stepItem("i4", moveIndent)
 			s.desk.selectItem("i2b")
 			startDrag(s, "i3", "i2a")
 		}},
-		{"desk-branched-en-dark", "m", nestedView, upright, words.English, dark, choose("i5a")},
-		{"sub-item-form", "m", nestedView, upright, words.Vietnamese, light, func(s *Screen) { i, _ := s.desk.findItem("i5"); s.desk.addSubItem(i) }},
-		{"desk-sent-en", "m", publishedView, wide, words.English, light, nil},
-		{"desk-answers", "m", repliedView, wide, words.Vietnamese, light, nil},
-		{"answers", "m", repliedView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.openAnswers() }},
-		{"answers-phone-en", "m", repliedView, phone, words.English, dark, func(s *Screen) { s.desk.openAnswers() }},
-		{"answer", "m", repliedView, upright, words.Vietnamese, light, func(s *Screen) { s.desk.openAnswer("tuan") }},
-		{"answer-account", "m", repliedView, upright, words.Vietnamese, light, func(s *Screen) { row, _ := s.desk.answerRow("tuan"); s.desk.openStandInForm(row) }},
-		{"letters", "m", repliedView, upright, words.Vietnamese, light, showEmailPage},
-		{"letters-phone-en-dark", "m", repliedView, phone, words.English, dark, showEmailPage},
-		{"letter", "m", repliedView, upright, words.Vietnamese, light, func(s *Screen) { showEmailPage(s); s.desk.emails.openPerson("ha") }},
-		{"letters-away-200", "m", repliedView, wide, words.Vietnamese, large, showMailServerDown},
-		{"handin", "m", submissionsView, wide, words.Vietnamese, light, choose("i2")},
-		{"handin-phone-en-dark", "m", submissionsView, phone, words.English, dark, choose("i2")},
-		{"handin-200", "m", submissionsView, wide, words.Vietnamese, large, choose("i2")},
-		{"handin-ask", "m", submissionsView, upright, words.Vietnamese, light, func(s *Screen) { s.desk.openDocumentRequestForm(s.desk.view.Items[1]) }},
-		{"handin-look", "m", submissionsView, upright, words.Vietnamese, light, showSubmissionPreview},
-		{"item-phone", "m", draftView, phone, words.Vietnamese, light, choose("i2")},
-		{"item-form", "m", draftView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.editItem(s.desk.view.Items[1]) }},
-		{"item-form-phone-en", "m", draftView, phone, words.English, light, func(s *Screen) { s.desk.addItem() }},
-		{"item-form-200", "m", draftView, wide, words.Vietnamese, large, func(s *Screen) { s.desk.addItem() }},
-		{"discard-phone", "m", draftView, phone, words.Vietnamese, light, func(s *Screen) { s.desk.openDiscardForm() }},
-		{"discarded", "m", discardedView, wide, words.Vietnamese, light, nil},
-		{"document", "m", draftView, upright, words.Vietnamese, light, func(s *Screen) { s.desk.openDocument("i2", "b") }},
-		{"browse", "m", draftView, wide, words.Vietnamese, light, showFileChooser},
-		{"browse-phone-en", "m", draftView, phone, words.English, light, showFileChooser},
-		{"turn", "m", draftView, upright, words.Vietnamese, light, func(s *Screen) {
+		{"desk-branched-en-dark", "m", nestedView, upright, i18n.English, dark, choose("i5a")},
+		{"sub-item-form", "m", nestedView, upright, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.desk.findItem("i5"); s.desk.addSubItem(i) }},
+		{"desk-sent-en", "m", publishedView, wide, i18n.English, light, nil},
+		{"desk-answers", "m", repliedView, wide, i18n.Vietnamese, light, nil},
+		{"answers", "m", repliedView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.openAnswers() }},
+		{"answers-phone-en", "m", repliedView, phone, i18n.English, dark, func(s *Screen) { s.desk.openAnswers() }},
+		{"answer", "m", repliedView, upright, i18n.Vietnamese, light, func(s *Screen) { s.desk.openAnswer("tuan") }},
+		{"answer-account", "m", repliedView, upright, i18n.Vietnamese, light, func(s *Screen) { row, _ := s.desk.answerRow("tuan"); s.desk.openStandInForm(row) }},
+		{"letters", "m", repliedView, upright, i18n.Vietnamese, light, showEmailPage},
+		{"letters-phone-en-dark", "m", repliedView, phone, i18n.English, dark, showEmailPage},
+		{"letter", "m", repliedView, upright, i18n.Vietnamese, light, func(s *Screen) { showEmailPage(s); s.desk.emails.openPerson("ha") }},
+		{"letters-away-200", "m", repliedView, wide, i18n.Vietnamese, large, showMailServerDown},
+		{"handin", "m", submissionsView, wide, i18n.Vietnamese, light, choose("i2")},
+		{"handin-phone-en-dark", "m", submissionsView, phone, i18n.English, dark, choose("i2")},
+		{"handin-200", "m", submissionsView, wide, i18n.Vietnamese, large, choose("i2")},
+		{"handin-ask", "m", submissionsView, upright, i18n.Vietnamese, light, func(s *Screen) { s.desk.openDocumentRequestForm(s.desk.view.Items[1]) }},
+		{"handin-look", "m", submissionsView, upright, i18n.Vietnamese, light, showSubmissionPreview},
+		{"item-phone", "m", draftView, phone, i18n.Vietnamese, light, choose("i2")},
+		{"item-form", "m", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.editItem(s.desk.view.Items[1]) }},
+		{"item-form-phone-en", "m", draftView, phone, i18n.English, light, func(s *Screen) { s.desk.addItem() }},
+		{"item-form-200", "m", draftView, wide, i18n.Vietnamese, large, func(s *Screen) { s.desk.addItem() }},
+		{"discard-phone", "m", draftView, phone, i18n.Vietnamese, light, func(s *Screen) { s.desk.openDiscardForm() }},
+		{"discarded", "m", discardedView, wide, i18n.Vietnamese, light, nil},
+		{"document", "m", draftView, upright, i18n.Vietnamese, light, func(s *Screen) { s.desk.openDocument("i2", "b") }},
+		{"browse", "m", draftView, wide, i18n.Vietnamese, light, showFileChooser},
+		{"browse-phone-en", "m", draftView, phone, i18n.English, light, showFileChooser},
+		{"turn", "m", draftView, upright, i18n.Vietnamese, light, func(s *Screen) {
 			i, doc, _ := s.desk.findDocument("i2", "b")
 			s.desk.openRotateForm(i.ID, doc)
 		}},
-		{"people", "m", draftView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.openPeople() }},
-		{"participant-en", "m", draftView, upright, words.English, light, func(s *Screen) { s.desk.editParticipant(s.desk.view.People[0]) }},
-		{"add-people", "m", draftView, upright, words.Vietnamese, light, func(s *Screen) { s.desk.addPeople() }},
-		{"files", "m", draftView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.openAssignPage(manyFiles, "i6", nil) }},
-		{"files-phone-en", "m", draftView, phone, words.English, light, func(s *Screen) { s.desk.openAssignPage(manyFiles, "", nil) }},
-		{"files-many-200-en-dark", "m", hugeView, wide, words.English, theme.Options{Mode: theme.Dark, Scale: 2}, func(s *Screen) { files, no := bulkFiles(200); s.desk.openAssignPage(files, "", no) }},
-		{"files-many", "m", hugeView, wide, words.Vietnamese, light, func(s *Screen) {
+		{"people", "m", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.openPeople() }},
+		{"participant-en", "m", draftView, upright, i18n.English, light, func(s *Screen) { s.desk.editParticipant(s.desk.view.People[0]) }},
+		{"add-people", "m", draftView, upright, i18n.Vietnamese, light, func(s *Screen) { s.desk.addPeople() }},
+		{"files", "m", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.openAssignPage(manyFiles, "i6", nil) }},
+		{"files-phone-en", "m", draftView, phone, i18n.English, light, func(s *Screen) { s.desk.openAssignPage(manyFiles, "", nil) }},
+		{"files-many-200-en-dark", "m", hugeView, wide, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, func(s *Screen) { files, no := bulkFiles(200); s.desk.openAssignPage(files, "", no) }},
+		{"files-many", "m", hugeView, wide, i18n.Vietnamese, light, func(s *Screen) {
 			files, no := bulkFiles(200)
 			s.desk.openAssignPage(files, "i6", no)
 			findAll[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0].OnSelected(1)
 		}},
-		{"desk-sending", "m", uploadingView, wide, words.Vietnamese, light, nil},
-		{"publish", "m", draftView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.openPublish() }},
-		{"publish-phone-en", "m", completeView, phone, words.English, light, func(s *Screen) { s.desk.openPublish() }},
-		{"invitation", "m", draftView, wide, words.Vietnamese, light, func(s *Screen) { s.desk.openInvitation() }},
-		{"invitation-phone-en", "m", draftView, phone, words.English, light, func(s *Screen) { s.desk.openInvitation() }},
-		{"roster", "", draftView, wide, words.Vietnamese, light, (*Screen).openRoster},
-		{"roster-phone-en", "", draftView, phone, words.English, light, (*Screen).openRoster},
-		{"roster-by-name", "", draftView, upright, words.Vietnamese, light, func(s *Screen) {
+		{"desk-sending", "m", uploadingView, wide, i18n.Vietnamese, light, nil},
+		{"publish", "m", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.openPublish() }},
+		{"publish-phone-en", "m", completeView, phone, i18n.English, light, func(s *Screen) { s.desk.openPublish() }},
+		{"invitation", "m", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.openInvitation() }},
+		{"invitation-phone-en", "m", draftView, phone, i18n.English, light, func(s *Screen) { s.desk.openInvitation() }},
+		{"roster", "", draftView, wide, i18n.Vietnamese, light, (*Screen).openRoster},
+		{"roster-phone-en", "", draftView, phone, i18n.English, light, (*Screen).openRoster},
+		{"roster-by-name", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) {
 			s.openRoster()
 			c := findAll[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0]
 			c.SetSelected(1)
 			c.OnSelected(1)
 		}},
-		{"sign-ins", "", draftView, wide, words.Vietnamese, light, showSignInLog},
-		{"sign-ins-phone-en", "", draftView, phone, words.English, dark, showSignInLog},
-		{"pins-choose", "", draftView, wide, words.Vietnamese, light, (*Screen).openPINReset},
-		{"pins-done-phone-en", "", draftView, phone, words.English, light, func(s *Screen) {
+		{"sign-ins", "", draftView, wide, i18n.Vietnamese, light, showSignInLog},
+		{"sign-ins-phone-en", "", draftView, phone, i18n.English, dark, showSignInLog},
+		{"pins-choose", "", draftView, wide, i18n.Vietnamese, light, (*Screen).openPINReset},
+		{"pins-done-phone-en", "", draftView, phone, i18n.English, light, func(s *Screen) {
 			s.callbacks.Save = func(string, []byte, func(string)) {}
 			s.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
-			s.actions.(*fakeActions).onPINProgress(preparing.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte{1}})
+			s.actions.(*fakeActions).onPINProgress(admin.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte{1}})
 		}},
-		{"lists", "", draftView, wide, words.Vietnamese, light, (*Screen).openLists},
-		{"list-phone-en", "", draftView, phone, words.English, dark, func(s *Screen) { s.openList(roster.ListPositions) }},
-		{"list-changed-200", "", draftView, wide, words.Vietnamese, large, func(s *Screen) { showReorderedList(s) }},
-		{"roster-changed-phone-en", "", draftView, phone, words.English, dark, func(s *Screen) {
+		{"lists", "", draftView, wide, i18n.Vietnamese, light, (*Screen).openLists},
+		{"list-phone-en", "", draftView, phone, i18n.English, dark, func(s *Screen) { s.openList(roster.ListPositions) }},
+		{"list-changed-200", "", draftView, wide, i18n.Vietnamese, large, func(s *Screen) { showReorderedList(s) }},
+		{"roster-changed-phone-en", "", draftView, phone, i18n.English, dark, func(s *Screen) {
 			s.openRoster()
-			s.roomHistory.record(&roomUndoStep{description: words.T("desk.did_room_person", "Đỗ Văn Hưng")})
+			s.roomHistory.record(&roomUndoStep{description: i18n.T("desk.did_room_person", "Đỗ Văn Hưng")})
 			s.Refresh()
 		}},
-		{"list-entry", "", draftView, upright, words.Vietnamese, light, func(s *Screen) { s.editEntry(roster.ListPlaces, "Phòng họp số 2") }},
-		{"paste", "", draftView, wide, words.Vietnamese, light, func(s *Screen) { s.openPastePeople(); pasteEntry(s).SetText(tableWithContacts) }},
-		{"paste-phone-en", "", draftView, phone, words.English, light, func(s *Screen) { s.openPastePeople(); pasteEntry(s).SetText(tableWithContacts) }},
-		{"person", "", draftView, upright, words.Vietnamese, light, func(s *Screen) { s.openPerson("ha") }},
-		{"lost", "", draftView, upright, words.Vietnamese, light, showDevices},
-		{"lost-phone-en", "", draftView, phone, words.English, dark, showDevices},
-		{"lost-200", "", draftView, wide, words.Vietnamese, large, showDevices},
-		{"person-form", "", draftView, upright, words.Vietnamese, light, func(s *Screen) { s.openPerson("ha"); p, _ := s.rosterPerson("ha"); s.editPerson(p) }},
-		{"pin", "", draftView, upright, words.Vietnamese, light, func(s *Screen) { s.showPIN("Lê Thu Hà", "480217") }},
+		{"list-entry", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) { s.editEntry(roster.ListPlaces, "Phòng họp số 2") }},
+		{"paste", "", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.openPastePeople(); pasteEntry(s).SetText(tableWithContacts) }},
+		{"paste-phone-en", "", draftView, phone, i18n.English, light, func(s *Screen) { s.openPastePeople(); pasteEntry(s).SetText(tableWithContacts) }},
+		{"person", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) { s.openPerson("ha") }},
+		{"lost", "", draftView, upright, i18n.Vietnamese, light, showDevices},
+		{"lost-phone-en", "", draftView, phone, i18n.English, dark, showDevices},
+		{"lost-200", "", draftView, wide, i18n.Vietnamese, large, showDevices},
+		{"person-form", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) { s.openPerson("ha"); p, _ := s.rosterPerson("ha"); s.editPerson(p) }},
+		{"pin", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) { s.showPIN("Lê Thu Hà", "480217") }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			s, c := showScreen(t, newFakeActions(p.view()), p.meeting, o, size)

@@ -7,11 +7,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 func itemID(s string) meeting.ItemID { return meeting.ItemID(s) }
@@ -20,7 +20,7 @@ func itemID(s string) meeting.ItemID { return meeting.ItemID(s) }
 func showScreen(t *testing.T, r *fakeActions, id string, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	s := New(r, id, fakeFiles{[]preparing.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}, Callbacks{})
+	s := New(r, id, fakeFiles{[]admin.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}, Callbacks{})
 	s.now = func() time.Time { return meetingStart.AddDate(0, 0, 1) }
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())

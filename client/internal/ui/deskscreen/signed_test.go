@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
 	"phonghop/shared/protocol"
 )
 
@@ -19,7 +19,7 @@ func signers() []protocol.Signature {
 
 func TestSignaturesScreenshot(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	uitest.AssertScreenshot(t, "document-signed", words.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 1280), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+	uitest.AssertScreenshot(t, "document-signed", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 1280), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := newFakeActions(draftView())
 		r.signatures = signers()
 		s, c := showScreen(t, r, "m", o, size)
@@ -33,7 +33,7 @@ func TestDocumentShowsSignatures(t *testing.T) {
 		b.r.signatures = signers()
 		b.s.desk.openDocument("i2", "b")
 		b.press("Chữ ký số mang tên Nguyễn Văn Minh · 20/11/2026 09:30 · còn nguyên vẹn")
-		if !b.showsText(words.T("signed.says_whole")) || !b.showsText(words.T("signed.offline")) {
+		if !b.showsText(i18n.T("signed.says_whole")) || !b.showsText(i18n.T("signed.offline")) {
 			t.Error("a press does not tell more")
 		}
 		b.s.back()

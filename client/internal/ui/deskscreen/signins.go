@@ -8,14 +8,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/workday"
 )
 
 // signInDays lists the selectable periods, in days up to today; 0 means all.
@@ -43,16 +43,16 @@ type signInLogPage struct {
 // openSignIns shows the sign-in log, initially for the last seven days. If who is not "", it shows only that person.
 func (s *Screen) openSignIns(who meeting.PersonID) {
 	l := &signInLogPage{screen: s, person: who, header: pane.NewComponent(), footer: pane.NewComponent(), part: pane.NewFillComponent(), rows: newSortableList(s.lifecycle, func() *widget.Scroll { return nil })}
-	l.days = newOptionGroup(false, []string{words.T("sign_ins.today"), words.T("sign_ins.week"), words.T("sign_ins.month"), words.T("sign_ins.all")}, 1)
-	l.refusedOnly = newOptionGroup(true, []string{words.T("sign_ins.only_refused")})
+	l.days = newOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
+	l.refusedOnly = newOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
 	l.days.onChange, l.refusedOnly.onChange = l.reload, l.reload
 	l.fetchNext()
 	l.refresh()
 	s.stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
 }
 
-func (l *signInLogPage) query() preparing.SignInQuery {
-	q := preparing.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.chosen[0], Before: l.cursor}
+func (l *signInLogPage) query() admin.SignInQuery {
+	q := admin.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.chosen[0], Before: l.cursor}
 	if days := signInDays[l.days.index()]; days > 0 {
 		q.From = l.screen.now().In(workday.Zone).AddDate(0, 0, 1-days).Format(time.DateOnly)
 	}
@@ -93,17 +93,17 @@ func (l *signInLogPage) refresh() bool {
 	l.rows.setRows(cards, false, true)
 	l.header.Show(l.saved, l.buildHeader)
 	l.footer.Show([]any{len(l.records), l.requestSeq, l.pending, l.refusalCode}, l.buildFooter)
-	whole := l.part.Show([]any{l.person, words.Current()}, func() fyne.CanvasObject {
-		of := words.T("sign_ins.everybody")
+	whole := l.part.Show([]any{l.person, i18n.Current()}, func() fyne.CanvasObject {
+		of := i18n.T("sign_ins.everybody")
 		if p, ok := l.screen.rosterPerson(l.person); ok {
 			of = p.Name
 		}
 		var footer fyne.CanvasObject
 		if l.screen.callbacks.Save != nil {
-			footer = widget.Flow(theme.Gap, widget.NewButton(words.T("sign_ins.save"), widget.Outlined, l.export).WithIcon(icons.Download))
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.Outlined, l.export).WithIcon(icons.Download))
 		}
-		return pane.FormLayout(words.T("sign_ins.title"), l.screen.back, footer, widget.NewText(words.T("sign_ins.help"), widget.StyleSecondary),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.pickPerson), l.days.object(words.T("sign_ins.days")), l.refusedOnly.object(""), l.header.Object(), l.rows, l.footer.Object())
+		return pane.FormLayout(i18n.T("sign_ins.title"), l.screen.back, footer, widget.NewText(i18n.T("sign_ins.help"), widget.StyleSecondary),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.pickPerson), l.days.object(i18n.T("sign_ins.days")), l.refusedOnly.object(""), l.header.Object(), l.rows, l.footer.Object())
 	})
 	if !whole {
 		l.part.Object().Refresh()
@@ -120,28 +120,28 @@ func (l *signInLogPage) pickPerson() {
 		s.back()
 		l.reload()
 	}
-	all := widget.NewButton(words.T("sign_ins.everybody"), widget.Outlined, func() { p.onPick("") })
-	s.stack.Push(p.page(words.T("sign_ins.whose"), s.back, all, words.T("desk.roster_empty")))
+	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.Outlined, func() { p.onPick("") })
+	s.stack.Push(p.page(i18n.T("sign_ins.whose"), s.back, all, i18n.T("desk.roster_empty")))
 }
 
 func (l *signInLogPage) buildHeader() fyne.CanvasObject {
 	if !l.saved {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, words.T("vote.chair.saved"), "", nil)
+	return widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.saved"), "", nil)
 }
 
 // buildFooter builds the "more" button or a loading, error or empty message.
 func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	switch {
 	case l.refusalCode != "":
-		return widget.NewBanner(widget.BannerError, words.Refusal(l.refusalCode), words.T("common.retry"), func() { l.fetchNext(); l.refresh() })
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.fetchNext(); l.refresh() })
 	case l.pending:
-		return widget.NewText(words.T("common.loading"), widget.StyleSecondary)
+		return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 	case len(l.records) == 0:
-		return widget.NewText(words.T("sign_ins.none"), widget.StyleSecondary)
+		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
 	case l.cursor > 0:
-		return widget.NewButton(words.T("sign_ins.more"), widget.Outlined, func() { l.fetchNext(); l.refresh() })
+		return widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { l.fetchNext(); l.refresh() })
 	}
 	return nil
 }
@@ -150,45 +150,45 @@ func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 func signInRow(r protocol.SignInRecord) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: r.Name}
 	if r.Name == "" {
-		data.Title = words.T("sign_ins.nobody")
+		data.Title = i18n.T("sign_ins.nobody")
 	}
 	at := r.At.In(workday.Zone)
-	when := at.Format("15:04:05") + ", " + words.Date(at)
+	when := at.Format("15:04:05") + ", " + i18n.Date(at)
 	where := r.Device.Name
 	if r.From != "" {
-		where = joinWithDot(where, words.T("sign_ins.from."+r.From))
+		where = joinWithDot(where, i18n.T("sign_ins.from."+r.From))
 	}
 	if r.Unencrypted {
-		where = joinWithDot(where, words.T("sign_ins.clear"))
+		where = joinWithDot(where, i18n.T("sign_ins.clear"))
 	}
 	switch r.What {
 	case protocol.SignInRefused:
 		data.Badge.Icon = icons.X
-		chip := words.T("sign_ins.did.refused")
+		chip := i18n.T("sign_ins.did.refused")
 		if r.Times > 1 {
-			chip = words.T("sign_ins.refused_times", words.Number(r.Times))
+			chip = i18n.T("sign_ins.refused_times", i18n.Number(r.Times))
 		}
 		data.Chips = append(data.Chips, widget.NewChip(chip, widget.ChipNotice))
-		where = joinWithDot(words.T("sign_ins.code."+r.Code), where)
+		where = joinWithDot(i18n.T("sign_ins.code."+r.Code), where)
 	case protocol.SignedIn:
 	case protocol.SignedOut:
 		data.Badge.Icon = icons.LogOut
 		if r.By != "" {
-			where = joinWithDot(where, words.T("sign_ins.done_by", r.By))
+			where = joinWithDot(where, i18n.T("sign_ins.done_by", r.By))
 		}
-		where = joinWithDot(words.T("sign_ins.did."+r.What), where)
+		where = joinWithDot(i18n.T("sign_ins.did."+r.What), where)
 	default:
 		data.Badge.Icon = icons.KeyRound
 		if r.By != "" { // otherwise the device itself did it
-			where = joinWithDot(r.Device.Name, words.T("sign_ins.done_by", r.By))
+			where = joinWithDot(r.Device.Name, i18n.T("sign_ins.done_by", r.By))
 		}
-		where = joinWithDot(words.T("sign_ins.did."+r.What), where)
+		where = joinWithDot(i18n.T("sign_ins.did."+r.What), where)
 	}
 	if r.Times > 1 && r.What != protocol.SignInRefused {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("sign_ins.repeated", words.Number(r.Times)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.Number(r.Times)), widget.ChipNotice))
 	}
 	if r.What == protocol.GuessingSeen && r.Name == "" {
-		data.Title, where = words.T("sign_ins.did.guessing"), ""
+		data.Title, where = i18n.T("sign_ins.did.guessing"), ""
 	}
 	data.Subtitle = joinNonEmpty("\n", when, where)
 	return data
@@ -205,7 +205,7 @@ func (l *signInLogPage) export() {
 				l.screen.stack.Refresh()
 				return
 			}
-			l.screen.callbacks.Save(words.T("sign_ins.file"), data, l.screen.lifecycle.Callback(func(code string) {
+			l.screen.callbacks.Save(i18n.T("sign_ins.file"), data, l.screen.lifecycle.Callback(func(code string) {
 				l.saved, l.refusalCode = code == "", code
 				l.screen.stack.Refresh()
 			}))

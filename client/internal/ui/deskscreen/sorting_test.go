@@ -10,14 +10,14 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"phonghop/assets/lists"
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
-var manyFiles = []preparing.File{
+var manyFiles = []admin.File{
 	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000}, {Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
 	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
 }
@@ -108,8 +108,8 @@ func TestAssignFiles(t *testing.T) {
 		b.tapCard("scan0001.pdf")
 		b.tapCard("Công tác nhân sự")
 		b.tapCard("De an chuyen doi so.pdf")
-		b.tapCard(words.T("desk.file_none"))
-		b.press(words.N("desk.files_send", 4))
+		b.tapCard(i18n.T("desk.file_none"))
+		b.press(i18n.N("desk.files_send", 4))
 		b.wantCalls("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
 			"replace d of i3 by Mục 3 - Tờ trình quy hoạch.pdf", "attach scan0001.pdf to i5")
 		if b.s.stack.Depth() != 0 {
@@ -118,7 +118,7 @@ func TestAssignFiles(t *testing.T) {
 	})
 	withDesk(t, "m", view, func(b harness) { // cancelled, so nothing is uploaded
 		b.s.desk.openAssignPage(manyFiles, "i6", nil)
-		b.press(words.T("common.cancel"))
+		b.press(i18n.T("common.cancel"))
 		b.wantCalls()
 	})
 }
@@ -127,33 +127,33 @@ func TestAssignFiles(t *testing.T) {
 func TestCombinedUploadProgress(t *testing.T) {
 	v := emptyView()
 	withDesk(t, "m", v, func(b harness) {
-		show := func(uploads ...preparing.Upload) {
+		show := func(uploads ...admin.Upload) {
 			b.r.view.Uploads = uploads
 			b.s.Refresh()
 		}
-		up := func(n int, stage preparing.UploadStage, code string) preparing.Upload {
-			return preparing.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", Bytes: 100, Stage: stage, Code: code}
+		up := func(n int, stage admin.UploadStage, code string) admin.Upload {
+			return admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", Bytes: 100, Stage: stage, Code: code}
 		}
-		wait, fail := preparing.UploadWaiting, preparing.UploadFailed
+		wait, fail := admin.UploadWaiting, admin.UploadFailed
 		show(up(1, wait, ""), up(2, wait, ""))
-		if b.showsText(words.T("desk.all_files", 0, 2)) {
+		if b.showsText(i18n.T("desk.all_files", 0, 2)) {
 			t.Error("two files need no row of their own")
 		}
 		show(up(1, wait, ""), up(2, wait, ""), up(3, wait, ""), up(4, wait, ""))
 		show(up(2, wait, ""), up(3, fail, "network"), up(4, wait, ""))
-		if !b.showsText(words.T("desk.all_files", 1, 4)) {
+		if !b.showsText(i18n.T("desk.all_files", 1, 4)) {
 			t.Error("one of four is not told")
 		}
 		b.s.desk.uploads.totalRow.OnCancel()
-		b.press(words.T("desk.cancel_all"))
+		b.press(i18n.T("desk.cancel_all"))
 		b.wantCalls("cancel 2", "cancel 4")
 		show(up(3, fail, "network"))
-		if b.showsText(words.T("desk.all_files_failed", 1, 2, 1)) {
+		if b.showsText(i18n.T("desk.all_files_failed", 1, 2, 1)) {
 			t.Error("what is left of two needs no row of its own")
 		}
 		show()
 		show(up(5, fail, "network"), up(6, fail, "pdf_encrypted"), up(7, fail, "network"), up(8, fail, "network"))
-		if !b.showsText(words.T("desk.all_files_failed", 0, 4, 4)) {
+		if !b.showsText(i18n.T("desk.all_files_failed", 0, 4, 4)) {
 			t.Error("failed ones are not told")
 		}
 		b.r.calls = nil
@@ -166,9 +166,9 @@ func TestCombinedUploadProgress(t *testing.T) {
 func TestMissingGlyphsWarning(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.tapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
-		b.r.view.Uploads = []preparing.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: preparing.UploadDone, LacksLetters: true}}
+		b.r.view.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: admin.UploadDone, LacksLetters: true}}
 		b.s.Refresh()
-		if !b.showsText(words.T("desk.lacks_letters")) {
+		if !b.showsText(i18n.T("desk.lacks_letters")) {
 			t.Error("nobody is told")
 		}
 		if b.s.desk.uploads.showsTotal() || len(b.s.desk.uploads.batch) != 0 {
@@ -176,17 +176,17 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		}
 		b.r.view.Uploads[0].LacksLetters, b.r.view.Uploads[0].Pages, b.r.view.Uploads[0].Replaced = false, 12, []string{"Tahoma", ".VnAristote"}
 		b.s.Refresh()
-		if !b.showsText(words.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
+		if !b.showsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
 			t.Error("nobody is told of the fonts")
 		}
-		b.press(words.T("common.close"))
+		b.press(i18n.T("common.close"))
 		b.wantCalls("cancel 1")
 	})
 }
 
 // bulkFiles returns 500 realistic files: some match items by number or name, some are duplicates, some match nothing
 // and some have no spaces. It also returns some unsupported names.
-func bulkFiles(items int) (files []preparing.File, rejected []string) {
+func bulkFiles(items int) (files []admin.File, rejected []string) {
 	for n := range 500 {
 		name := fmt.Sprintf("%d. Tờ trình số %d.pdf", n%items+1, n)
 		switch n % 10 {
@@ -197,7 +197,7 @@ func bulkFiles(items int) (files []preparing.File, rejected []string) {
 		case 7:
 			name = files[n-1].Name
 		}
-		files = append(files, preparing.File{Name: name, Size: int64(1000 + n%10)})
+		files = append(files, admin.File{Name: name, Size: int64(1000 + n%10)})
 	}
 	for n := range 40 {
 		rejected = append(rejected, fmt.Sprintf("Ảnh %d.jpg", n))
@@ -220,7 +220,7 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if cut := uitest.HorizontalOverflows(b.c); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
 			}
-			if !b.showsText(words.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + words.T("desk.files_others", "35")) {
+			if !b.showsText(i18n.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + i18n.T("desk.files_others", "35")) {
 				t.Error("what is not taken is not told")
 			}
 			// 50 files are unmatched and 50 have duplicate names; one of those is an identical file.
@@ -228,7 +228,7 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if len(list.rows) != 100 {
 				t.Errorf("%d files are doubtful", len(list.rows))
 			}
-			b.press(words.N("desk.files_send", 449))
+			b.press(i18n.N("desk.files_send", 449))
 			if n := len(b.r.calls); n != 449 {
 				t.Errorf("%d files were sent", n)
 			}
@@ -239,7 +239,7 @@ func TestManyFilesAtOnce(t *testing.T) {
 // Once no file is uncertain, all files are listed again.
 func TestManualAssignmentClearsUncertainty(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
-		b.s.desk.openAssignPage(append(manyFiles[:4:4], preparing.File{Name: "scan.pdf", Size: 5}, preparing.File{Name: "scan.pdf", Size: 6}), "", nil)
+		b.s.desk.openAssignPage(append(manyFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
 		list := findAll[*sortableList](b.c)[0]
 		findAll[*widget.Choice](b.c)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
@@ -249,7 +249,7 @@ func TestManualAssignmentClearsUncertainty(t *testing.T) {
 				t.Errorf("%d rows, want %d", len(list.rows), left)
 			}
 		}
-		b.press(words.N("desk.files_send", 6))
+		b.press(i18n.N("desk.files_send", 6))
 		if got := b.r.calls[len(b.r.calls)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
 			t.Errorf("sent: %q", got)
 		}
@@ -259,8 +259,8 @@ func TestManualAssignmentClearsUncertainty(t *testing.T) {
 // The page reports the files beyond the limit.
 func TestTooManyFiles(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
-		b.s.desk.openAssignPage(make([]preparing.File, maxFiles+3), "", nil)
-		if !b.showsText(words.T("desk.files_over", words.Number(maxFiles), "3")) {
+		b.s.desk.openAssignPage(make([]admin.File, maxFiles+3), "", nil)
+		if !b.showsText(i18n.T("desk.files_over", i18n.Number(maxFiles), "3")) {
 			t.Error("it is not told")
 		}
 	})
@@ -271,9 +271,9 @@ func TestManyUploads(t *testing.T) {
 	v := draftView()
 	v.Uploads = nil
 	for n := range 500 {
-		v.Uploads = append(v.Uploads, preparing.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), Bytes: 100})
+		v.Uploads = append(v.Uploads, admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), Bytes: 100})
 	}
-	v.Uploads[400].Stage, v.Uploads[400].Code = preparing.UploadFailed, "network"
+	v.Uploads[400].Stage, v.Uploads[400].Code = admin.UploadFailed, "network"
 	withDesk(t, "m", v, func(b harness) {
 		if n := len(findAll[*widget.ProgressRow](b.c)); n != maxUploadRows+1 {
 			t.Errorf("%d rows are there", n)
@@ -281,7 +281,7 @@ func TestManyUploads(t *testing.T) {
 		if _, ok := b.s.desk.uploads.rowsByID["400"]; !ok {
 			t.Error("the one that failed is not shown")
 		}
-		if !b.showsText(words.T("desk.more_files", "480")) {
+		if !b.showsText(i18n.T("desk.more_files", "480")) {
 			t.Error("it is not told how many more there are")
 		}
 	})

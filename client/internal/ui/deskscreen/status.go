@@ -8,13 +8,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
-	"phonghop/shared/workday"
 )
 
 // StatusActions is the part of the controller that the server and device status page uses. The done callbacks may run
@@ -61,9 +61,9 @@ func (a *asyncResult[T]) state() any { return []any{a.requestSeq, a.pending, a.r
 func (a *asyncResult[T]) placeholder(again func()) []fyne.CanvasObject {
 	switch {
 	case a.refusalCode != "":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(a.refusalCode), words.T("common.retry"), again)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(a.refusalCode), i18n.T("common.retry"), again)}
 	case !a.loaded:
-		return []fyne.CanvasObject{widget.NewText(words.T("common.loading"), widget.StyleSecondary)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)}
 	}
 	return nil
 }
@@ -74,8 +74,8 @@ type statusPage struct {
 	screen         *Screen
 	part           *pane.Component
 	health         asyncResult[protocol.HealthReport]
-	healthLanguage words.Language // language of the health report
-	expanded       bool           // passed checks are listed too
+	healthLanguage i18n.Language // language of the health report
+	expanded       bool          // passed checks are listed too
 	devices        asyncResult[protocol.AllDevices]
 	log            asyncResult[protocol.ServerLog]
 }
@@ -97,7 +97,7 @@ func (m *statusPage) fetchAll() {
 }
 
 func (m *statusPage) fetchHealth() {
-	m.healthLanguage = words.Current()
+	m.healthLanguage = i18n.Current()
 	m.health.fetch(m.screen, func(done func(protocol.HealthReport, string)) {
 		m.screen.actions.HealthReport(string(m.healthLanguage), done)
 	})
@@ -107,7 +107,7 @@ func (m *statusPage) fetchDevices() { m.devices.fetch(m.screen, m.screen.actions
 func (m *statusPage) fetchLog()     { m.log.fetch(m.screen, m.screen.actions.ServerLog) }
 
 func (m *statusPage) refresh() {
-	if m.healthLanguage != words.Current() {
+	if m.healthLanguage != i18n.Current() {
 		m.fetchHealth()
 	}
 	m.part.Show([]any{m.health.state(), m.expanded, m.devices.state(), m.log.state()}, m.build)
@@ -117,18 +117,18 @@ func (m *statusPage) build() fyne.CanvasObject {
 	s := m.screen
 	again := func() { m.fetchAll(); s.Refresh() }
 	objects := slices.Concat(m.placeholder(again), m.buildHealth(), []fyne.CanvasObject{widget.Divider()}, m.devicesCard(), []fyne.CanvasObject{
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: words.T("sign_ins.title"), Subtitle: words.T("machine.sign_ins_help"), Chevron: true},
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), Chevron: true},
 			func() { s.openSignIns("") }),
 	}, m.logCard())
 	if m.devices.loaded {
-		objects = append(objects, widget.NewText(words.T("machine.version", versionOf(m.devices.value.Program)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("machine.version", versionOf(m.devices.value.Program)), widget.StyleSecondary))
 	}
-	check := widget.NewButton(words.T("machine.check_again"), widget.Outlined, again).WithIcon(icons.RefreshCw)
+	check := widget.NewButton(i18n.T("machine.check_again"), widget.Outlined, again).WithIcon(icons.RefreshCw)
 	if m.health.pending {
-		check = widget.NewButton(words.T("machine.checking"), widget.Outlined, func() {}).WithIcon(icons.RefreshCw)
+		check = widget.NewButton(i18n.T("machine.checking"), widget.Outlined, func() {}).WithIcon(icons.RefreshCw)
 		check.Disable()
 	}
-	return pane.FormLayout(words.T("machine.title"), s.leave, widget.Flow(theme.Gap, check), objects...)
+	return pane.FormLayout(i18n.T("machine.title"), s.leave, widget.Flow(theme.Gap, check), objects...)
 }
 
 // placeholder returns at most one placeholder, because all three requests fail together when the server is
@@ -161,10 +161,10 @@ func (m *statusPage) devicesCard() []fyne.CanvasObject {
 			needAttention++
 		}
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: words.T("machine.devices"), Chevron: true,
-		Subtitle: words.T("machine.devices_now", words.Number(online), words.Number(signedIn))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("machine.devices"), Chevron: true,
+		Subtitle: i18n.T("machine.devices_now", i18n.Number(online), i18n.Number(signedIn))}
 	if needAttention > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.to_see", words.Number(needAttention)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.Number(needAttention)), widget.ChipNotice))
 	}
 	return []fyne.CanvasObject{widget.NewCard(data, m.openDevices)}
 }
@@ -174,21 +174,21 @@ func (m *statusPage) logCard() []fyne.CanvasObject {
 	if !m.log.loaded {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("machine.log"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), Chevron: true}
 	if lines := m.log.value.Lines; len(lines) == 0 {
 		data.Badge = widget.Badge{Done: true}
-		data.Subtitle = words.T("machine.log_none", formatDateTime(m.log.value.Since))
+		data.Subtitle = i18n.T("machine.log_none", formatDateTime(m.log.value.Since))
 		data.Chevron = false
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
-	data.Subtitle = words.T("machine.log_last", formatDateTime(m.log.value.Lines[0].At))
+	data.Subtitle = i18n.T("machine.log_last", formatDateTime(m.log.value.Lines[0].At))
 	return []fyne.CanvasObject{widget.NewCard(data, m.openLog)}
 }
 
 // formatDateTime formats a time and date in the room's time zone.
 func formatDateTime(t time.Time) string {
 	t = t.In(workday.Zone)
-	return words.Clock(t) + ", " + words.Date(t)
+	return i18n.Clock(t) + ", " + i18n.Date(t)
 }
 
 // versionOf extracts the version from a program string such as "phonghop 1.0".

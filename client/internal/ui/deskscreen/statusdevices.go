@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -69,11 +69,11 @@ const (
 func (m *statusPage) openDevices() {
 	s := m.screen
 	p := &devicesPage{status: m, limit: devicesPageSize, part: pane.NewFillComponent(), footer: pane.NewComponent(), rows: newSortableList(s.lifecycle, func() *widget.Scroll { return nil })}
-	p.searchField = widget.NewTextField("", words.T("machine.find"))
+	p.searchField = widget.NewTextField("", i18n.T("machine.find"))
 	p.searchField.OnCancelled = s.back
 	reload := func() { p.limit = devicesPageSize; p.refresh() }
 	p.searchField.OnChanged = func(string) { reload() }
-	p.filter = widget.NewChoice([]string{words.T("machine.all"), words.T("machine.online"), words.T("machine.wanting")}, filterAll, func(int) { reload() })
+	p.filter = widget.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
 	p.rows.onTap = m.openDevice
 	p.refresh()
 	s.stack.Push(pane.Page{Object: p.part.Object(), Refresh: p.refresh})
@@ -91,20 +91,20 @@ func (p *devicesPage) refresh() bool {
 	p.footer.Show([]any{len(found), len(rows), m.devices.state()}, func() fyne.CanvasObject {
 		rest := m.devices.placeholder(func() { m.fetchDevices(); m.screen.Refresh() })
 		if len(rest) == 0 && len(found) == 0 {
-			rest = append(rest, widget.NewText(words.T("machine.none"), widget.StyleSecondary))
+			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
-			rest = append(rest, widget.NewButton(words.T("sign_ins.more"), widget.Outlined, func() { p.limit += devicesPageSize; p.refresh() }))
+			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.limit += devicesPageSize; p.refresh() }))
 		} else if more := m.devices.value.More; more > 0 {
-			rest = append(rest, widget.NewText(words.T("machine.more", words.Number(more)), widget.StyleSecondary))
+			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.Number(more)), widget.StyleSecondary))
 		}
 		if len(rest) == 0 {
 			return nil
 		}
 		return widget.Column(8, rest...)
 	})
-	if !p.part.Show(words.Current(), func() fyne.CanvasObject {
-		return pane.FormLayout(words.T("machine.devices"), m.screen.back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
+	if !p.part.Show(i18n.Current(), func() fyne.CanvasObject {
+		return pane.FormLayout(i18n.T("machine.devices"), m.screen.back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
 	}) {
 		p.part.Object().Refresh()
 	}
@@ -131,7 +131,7 @@ func (s *Screen) namesByID() map[meeting.PersonID]string {
 
 func deviceName(d protocol.DeviceState) string {
 	if d.Device.Name == "" {
-		return words.T("lost.unnamed")
+		return i18n.T("lost.unnamed")
 	}
 	return d.Device.Name
 }
@@ -140,7 +140,7 @@ func deviceName(d protocol.DeviceState) string {
 func (m *statusPage) deviceCard(d protocol.DeviceState, person string) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: joinNonEmpty("\n", person, lastSeenText(d)), Chevron: true}
 	if d.Online {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.online"), widget.ChipLive))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipLive))
 	}
 	for _, key := range deviceProblems(m.devices.value.Program, d) {
 		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
@@ -150,24 +150,24 @@ func (m *statusPage) deviceCard(d protocol.DeviceState, person string) widget.Ca
 
 func problemText(key string, d protocol.DeviceState) string {
 	if key == problemMissingDocuments {
-		return words.N(key, d.Documents-d.Ready)
+		return i18n.N(key, d.Documents-d.Ready)
 	}
-	return words.T(key)
+	return i18n.T(key)
 }
 
 // lastSeenText describes when an offline device was last seen. It returns "" for a connected device.
 func lastSeenText(d protocol.DeviceState) string {
 	switch {
 	case d.Wipe == protocol.WipeAll:
-		return words.T("lost.reported")
+		return i18n.T("lost.reported")
 	case d.Wipe != "":
-		return words.T("lost.signed_out")
+		return i18n.T("lost.signed_out")
 	case d.Online:
 		return ""
 	case d.Seen.IsZero():
-		return words.T("machine.since", formatDateTime(d.Since))
+		return i18n.T("machine.since", formatDateTime(d.Since))
 	}
-	return words.T("machine.seen", formatDateTime(d.Seen))
+	return i18n.T("machine.seen", formatDateTime(d.Seen))
 }
 
 // openDevice shows the details and actions of one device.
@@ -181,12 +181,12 @@ func (m *statusPage) openDevice(id string) {
 		p, _ := s.rosterPerson(meeting.PersonID(d.Person))
 		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(m.deviceDetails(d), widget.StyleSecondary)}
 		for _, key := range deviceProblems(m.devices.value.Program, d) {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, joinNonEmpty(". ", problemText(key, d), words.T(problemAdvice[key])), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, joinNonEmpty(". ", problemText(key, d), i18n.T(problemAdvice[key])), "", nil))
 		}
 		if m.devices.refusalCode != "" {
-			objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(m.devices.refusalCode), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(m.devices.refusalCode), "", nil))
 		}
-		return pane.FormLayout(words.T("machine.device"), s.back, nil, append(objects, m.deviceButtons(d, p.Name)...)...)
+		return pane.FormLayout(i18n.T("machine.device"), s.back, nil, append(objects, m.deviceButtons(d, p.Name)...)...)
 	})
 }
 
@@ -203,29 +203,29 @@ func (m *statusPage) device(id string) (protocol.DeviceState, bool) {
 func (m *statusPage) deviceDetails(d protocol.DeviceState) string {
 	here := lastSeenText(d)
 	if d.Online {
-		here = words.T("machine.online")
+		here = i18n.T("machine.online")
 	}
 	system, program := "", ""
-	if key := "machine.system." + d.System; d.System != "" && words.Has(key) {
-		system = words.T(key)
+	if key := "machine.system." + d.System; d.System != "" && i18n.Has(key) {
+		system = i18n.T(key)
 	}
 	if d.Browser {
-		program = words.T("machine.browser")
+		program = i18n.T("machine.browser")
 	} else if d.Program != "" {
-		program = words.T("machine.app", versionOf(d.Program))
+		program = i18n.T("machine.app", versionOf(d.Program))
 	}
 	documents := ""
 	if d.Documents > 0 {
-		documents = words.T("machine.documents", words.Number(d.Ready), words.Number(d.Documents))
+		documents = i18n.T("machine.documents", i18n.Number(d.Ready), i18n.Number(d.Documents))
 	}
-	return joinNonEmpty("\n", here, joinWithDot(system, program), documents, words.T("machine.since", formatDateTime(d.Since)))
+	return joinNonEmpty("\n", here, joinWithDot(system, program), documents, i18n.T("machine.since", formatDateTime(d.Since)))
 }
 
 // deviceButtons returns the sign-out and report-lost buttons with their explanations. Neither is offered for the
 // current device.
 func (m *statusPage) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
 	if d.Current {
-		return []fyne.CanvasObject{widget.NewText(words.T("lost.here"), widget.StyleSecondary)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
 	}
 	if d.Wipe == protocol.WipeAll {
 		return nil
@@ -234,15 +234,15 @@ func (m *statusPage) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 	person := meeting.PersonID(d.Person)
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
-		out = append(out, widget.NewButton(words.T("machine.sign_out"), widget.Outlined, func() {
-			s.confirm(widget.Confirmation{Title: words.T("machine.sign_out_ask", title), Help: words.T("machine.sign_out_help", name), Yes: words.T("signin.sign_out"), No: words.T("common.cancel")},
+		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.Outlined, func() {
+			s.confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), Help: i18n.T("machine.sign_out_help", name), Yes: i18n.T("signin.sign_out"), No: i18n.T("common.cancel")},
 				func() { s.actions.SignOutDevice(person, d.ID, m.afterDeviceAction()) })
-		}).WithIcon(icons.LogOut), widget.NewText(words.T("machine.sign_out_help", name), widget.StyleSecondary))
+		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
 	}
-	return append(out, widget.NewButton(words.T("machine.lose"), widget.Danger, func() {
-		s.confirm(widget.Confirmation{Title: words.T("lost.ask", title), Help: words.T("lost.ask_help", name), Yes: words.T("lost.report"), No: words.T("common.cancel"), Destructive: true},
+	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.Danger, func() {
+		s.confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), Help: i18n.T("lost.ask_help", name), Yes: i18n.T("lost.report"), No: i18n.T("common.cancel"), Destructive: true},
 			func() { s.actions.ReportDeviceLost(person, d.ID, m.afterDeviceAction()) })
-	}).WithIcon(icons.Trash2), widget.NewText(words.T("lost.ask_help", name), widget.StyleSecondary))
+	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }
 
 // afterDeviceAction returns a callback that reloads the devices after an action. "Not found" counts as success: the

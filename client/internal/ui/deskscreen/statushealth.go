@@ -4,8 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
@@ -22,11 +22,11 @@ func (m *statusPage) buildHealth() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
 	case len(bad) > 0:
-		out = append(out, widget.NewText(words.N("machine.bad", len(bad)), widget.StyleHeading))
+		out = append(out, widget.NewText(i18n.N("machine.bad", len(bad)), widget.StyleHeading))
 	case len(warnings) > 0:
-		out = append(out, widget.NewText(words.N("machine.warning", len(warnings)), widget.StyleHeading))
+		out = append(out, widget.NewText(i18n.N("machine.warning", len(warnings)), widget.StyleHeading))
 	default:
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: words.T("machine.well"), Subtitle: words.T("machine.checked", formatDateTime(m.health.value.Checked))}, nil))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(m.health.value.Checked))}, nil))
 	}
 	for _, c := range bad {
 		out = append(out, widget.NewBanner(widget.BannerError, joinNonEmpty("\n", c.Summary, c.Advice), "", nil))
@@ -40,10 +40,10 @@ func (m *statusPage) buildHealth() []fyne.CanvasObject {
 	}
 	var told []string
 	if len(good) > 0 {
-		told = append(told, words.N("machine.good", len(good)))
+		told = append(told, i18n.N("machine.good", len(good)))
 	}
 	if len(unknown) > 0 {
-		told = append(told, words.N("machine.unknown", len(unknown)))
+		told = append(told, i18n.N("machine.unknown", len(unknown)))
 	}
 	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: joinWithDot(told...), Chevron: !m.expanded, Compact: true}, func() {
 		m.expanded = !m.expanded

@@ -7,10 +7,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
@@ -29,26 +29,26 @@ func (m *statusPage) openLog() {
 		}
 		rows.setRows(cards, false, true)
 		if !part.Show([]any{m.log.state(), len(lines), copied}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(words.T("machine.log_help", formatDateTime(m.log.value.Since)), widget.StyleSecondary), only}
+			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(m.log.value.Since)), widget.StyleSecondary), only}
 			if len(lines) == 0 {
-				objects = append(objects, widget.NewText(words.T("machine.log_no_errors"), widget.StyleSecondary))
+				objects = append(objects, widget.NewText(i18n.T("machine.log_no_errors"), widget.StyleSecondary))
 			}
 			var told []fyne.CanvasObject
 			if copied {
-				told = append(told, widget.NewBanner(widget.BannerNotice, words.T("machine.copied"), "", nil))
+				told = append(told, widget.NewBanner(widget.BannerNotice, i18n.T("machine.copied"), "", nil))
 			}
-			footer := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(words.T("machine.copy"), widget.Outlined, func() {
+			footer := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.Outlined, func() {
 				widget.CopyText(m.logText())
 				copied = true
 				s.Refresh()
 			}).WithIcon(icons.Copy)), told...)
-			return pane.FormLayout(words.T("machine.log"), s.back, footer, append(objects, rows)...)
+			return pane.FormLayout(i18n.T("machine.log"), s.back, footer, append(objects, rows)...)
 		}) {
 			part.Object().Refresh()
 		}
 		return true
 	}
-	only = widget.NewChoice([]string{words.T("machine.log_all"), words.T("machine.log_errors")}, 0, func(int) { refresh() })
+	only = widget.NewChoice([]string{i18n.T("machine.log_all"), i18n.T("machine.log_errors")}, 0, func(int) { refresh() })
 	refresh()
 	s.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
@@ -66,10 +66,10 @@ func logEntryCard(l protocol.LogEntry) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: joinNonEmpty("\n", formatDateTime(l.At), l.Details)}
 	if l.Error {
 		data.Badge.Icon = icons.TriangleAlert
-		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.error"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.error"), widget.ChipNotice))
 	}
 	if l.Count > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("machine.times", words.Number(l.Count)), widget.ChipNeutral))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.times", i18n.Number(l.Count)), widget.ChipNeutral))
 	}
 	return data
 }

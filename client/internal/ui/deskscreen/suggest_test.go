@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/assets/lists"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 func TestMatchSuggestions(t *testing.T) {
@@ -46,7 +46,7 @@ func (b harness) suggestions() []string {
 // Suggestions can be tapped, appear only for the focused field and are not Tab stops.
 func TestSuggestions(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
-		b.press(words.T("desk.new_meeting"))
+		b.press(i18n.T("desk.new_meeting"))
 		if got := b.suggestions(); got != nil {
 			t.Fatalf("offered beside the title: %q", got)
 		}

@@ -8,12 +8,12 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/assets/lists"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
 )
 
 // defaultEntries returns the built-in entries of a suggestion list.
@@ -36,7 +36,7 @@ func defaultEntries(list roster.ListName) []string {
 }
 
 // roomEntries returns the entries of a list and whether the room has customised it.
-func roomEntries(v preparing.PeopleView, list roster.ListName) (entries []string, own bool) {
+func roomEntries(v admin.PeopleView, list roster.ListName) (entries []string, own bool) {
 	if entries, own = v.Lists[list]; own {
 		return entries, true
 	}
@@ -49,25 +49,25 @@ func (s *Screen) listEntries(list roster.ListName) []string {
 	return entries
 }
 
-func listTitle(list roster.ListName) string { return words.T("lists." + string(list)) }
+func listTitle(list roster.ListName) string { return i18n.T("lists." + string(list)) }
 
 func listSummary(entries []string, own bool) string {
 	if own {
-		return joinWithDot(words.N("lists.count", len(entries)), words.T("lists.own"))
+		return joinWithDot(i18n.N("lists.count", len(entries)), i18n.T("lists.own"))
 	}
-	return joinWithDot(words.N("lists.count", len(entries)), words.T("lists.default"))
+	return joinWithDot(i18n.N("lists.count", len(entries)), i18n.T("lists.default"))
 }
 
 // openLists shows the room's suggestion lists.
 func (s *Screen) openLists() {
 	s.push(func() (any, bool) { v := s.actions.People(); return []any{v.Lists, v.CanEdit}, true }, func() fyne.CanvasObject {
 		v := s.actions.People()
-		objects := []fyne.CanvasObject{widget.NewText(words.T("lists.help"), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: listTitle(list), Subtitle: listSummary(roomEntries(v, list)), Chevron: true},
 				func() { s.openList(list) }))
 		}
-		return pane.FormLayout(words.T("lists.title"), s.back, nil, objects...)
+		return pane.FormLayout(i18n.T("lists.title"), s.back, nil, objects...)
 	})
 }
 
@@ -82,7 +82,7 @@ func (s *Screen) openList(list roster.ListName) {
 		entries, own := roomEntries(v, list)
 		cards := make([]listRow, len(entries))
 		for n, e := range entries {
-			cards[n] = listRow{treeNode: treeNode{id: e}, card: widget.CardData{Badge: widget.Badge{Text: words.Number(n + 1)}, Title: e, Chevron: v.CanEdit, Compact: true}}
+			cards[n] = listRow{treeNode: treeNode{id: e}, card: widget.CardData{Badge: widget.Badge{Text: i18n.Number(n + 1)}, Title: e, Chevron: v.CanEdit, Compact: true}}
 		}
 		rows.setRows(cards, v.CanEdit && len(entries) > 1, true)
 		return []any{len(entries), own, v.CanEdit, s.roomHistory.state()}, true
@@ -91,14 +91,14 @@ func (s *Screen) openList(list roster.ListName) {
 		entries, own := roomEntries(v, list)
 		objects := []fyne.CanvasObject{widget.NewText(listSummary(entries, own), widget.StyleSecondary)}
 		if v.CanEdit {
-			buttons := []fyne.CanvasObject{widget.NewButton(words.T("lists.add"), widget.Filled, func() { s.addEntries(list) }).WithIcon(icons.Plus)}
+			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.Filled, func() { s.addEntries(list) }).WithIcon(icons.Plus)}
 			if own {
-				buttons = append(buttons, widget.NewButton(words.T("lists.back"), widget.Outlined, func() { s.resetList(list) }).WithIcon(icons.List))
+				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.Outlined, func() { s.resetList(list) }).WithIcon(icons.List))
 			}
 			objects = append(objects, widget.Flow(theme.Gap, append(buttons, s.roomHistory.buttons()...)...))
 		}
 		if len(entries) == 0 {
-			objects = append(objects, widget.EmptyState(icons.List, words.T("lists.none"), "", nil))
+			objects = append(objects, widget.EmptyState(icons.List, i18n.T("lists.none"), "", nil))
 		}
 		return pane.FormLayout(listTitle(list), s.back, nil, append(objects, rows)...)
 	})
@@ -106,10 +106,10 @@ func (s *Screen) openList(list roster.ListName) {
 
 // resetList restores the default entries after a confirmation. It can be undone.
 func (s *Screen) resetList(list roster.ListName) {
-	s.confirm(widget.Confirmation{Title: words.T("lists.back_ask", listTitle(list)), Help: words.T("lists.back_help"), Yes: words.T("lists.back"), No: words.T("common.cancel"), Destructive: true}, func() {
+	s.confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", listTitle(list)), Help: i18n.T("lists.back_help"), Yes: i18n.T("lists.back"), No: i18n.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(s.listEntries(list))
 		reset := func(done func(string)) { s.actions.ResetList(list, done) }
-		s.runRoomStep(&roomUndoStep{description: words.T("lists.did_back", listTitle(list)), redo: reset,
+		s.runRoomStep(&roomUndoStep{description: i18n.T("lists.did_back", listTitle(list)), redo: reset,
 			undo: func(done func(string)) { s.actions.SetList(list, before, done) }}, s.roomHistory.showRefusal)
 	})
 }
@@ -139,7 +139,7 @@ func (s *Screen) changeList(list roster.ListName, what string, there, back func(
 // single-line fields.
 func (s *Screen) addEntries(list roster.ListName) {
 	f := newForm(s, "words", string(list))
-	area := widget.NewTextArea(words.T("lists.add"), words.T("lists.add_hint"), 6)
+	area := widget.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
 	area.OnSubmitted = func(string) { f.submit() }
 	area.OnCancelled = f.leave
 	f.textArea, f.extraState = area, func() any { return area.Text() }
@@ -152,13 +152,13 @@ func (s *Screen) addEntries(list roster.ListName) {
 			}
 		}
 		f.setBusy(true)
-		s.changeList(list, words.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
+		s.changeList(list, i18n.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
 			func(entries []string) []string {
 				return slices.DeleteFunc(entries, func(e string) bool { return slices.Contains(added, e) })
 			}, s.closeOnSuccess(f))
 		return ""
 	}
-	f.open(listTitle(list), words.T("common.add"), area, widget.NewText(words.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
+	f.open(listTitle(list), i18n.T("common.add"), area, widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
 }
 
 // closeOnSuccess returns a callback that closes the form on success and shows a refusal otherwise.
@@ -177,8 +177,8 @@ func (s *Screen) closeOnSuccess(f *form) func(code string) {
 // text, because the list may change meanwhile.
 func (s *Screen) editEntry(list roster.ListName, entry string) {
 	f := newForm(s, "word", string(list), entry)
-	line := f.addInput(words.T("lists.entry"), "", entry, true, roster.MaxEntry)
-	e := &roomEditSession[string]{screen: s, base: entry, describe: func() string { return words.T("lists.did_change", line.value()) },
+	line := f.addInput(i18n.T("lists.entry"), "", entry, true, roster.MaxEntry)
+	e := &roomEditSession[string]{screen: s, base: entry, describe: func() string { return i18n.T("lists.did_change", line.value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			mergeField(&now, from, to, ifUnchanged)
 			return now
@@ -199,12 +199,12 @@ func (s *Screen) editEntry(list roster.ListName, entry string) {
 	}
 	line.validate = func(text string) string {
 		if text != have && slices.Contains(s.listEntries(list), text) {
-			return words.T("lists.twice")
+			return i18n.T("lists.twice")
 		}
 		return ""
 	}
 	f.autosaveAsync = func(done func(string)) bool { return e.send(line.valueOr(e.base), done) }
-	f.open(listTitle(list), words.T("common.done"), line.field, s.entryButtons(list, f, func() string { return have }))
+	f.open(listTitle(list), i18n.T("common.done"), line.field, s.entryButtons(list, f, func() string { return have }))
 }
 
 // entryButtons returns the buttons that move or remove an entry. They take effect immediately.
@@ -232,14 +232,14 @@ func (s *Screen) entryButtons(list roster.ListName, f *form, have func() string)
 			f.close()
 			return
 		}
-		s.changeList(list, words.T("lists.did_remove", entry), func(entries []string) []string {
+		s.changeList(list, i18n.T("lists.did_remove", entry), func(entries []string) []string {
 			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
 		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, s.closeOnSuccess(f))
 	}
-	return widget.Flow(theme.Gap, widget.NewButton(words.T("lists.up"), widget.Outlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
-		widget.NewButton(words.T("lists.down"), widget.Outlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
-		widget.NewButton(words.T("lists.first"), widget.Outlined, move(func(int, int) int { return 0 })),
-		widget.NewButton(words.T("common.remove"), widget.Danger, remove).WithIcon(icons.Trash2))
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.Outlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
+		widget.NewButton(i18n.T("lists.down"), widget.Outlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
+		widget.NewButton(i18n.T("lists.first"), widget.Outlined, move(func(int, int) int { return 0 })),
+		widget.NewButton(i18n.T("common.remove"), widget.Danger, remove).WithIcon(icons.Trash2))
 }
 
 // moveEntry moves an entry before another one, or to the end if before is "".
@@ -266,5 +266,5 @@ func (s *Screen) moveEntry(list roster.ListName, entry, before string, told func
 			return append(entries, entry)
 		}
 	}
-	s.changeList(list, words.T("lists.did_move", entry), put(before), put(was), told)
+	s.changeList(list, i18n.T("lists.did_move", entry), put(before), put(was), told)
 }

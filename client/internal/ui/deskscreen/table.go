@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/client/internal/device"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/core/device"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
 

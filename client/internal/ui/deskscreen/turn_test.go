@@ -5,7 +5,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 func TestParsePageList(t *testing.T) {
@@ -25,23 +25,23 @@ func TestParsePageList(t *testing.T) {
 func TestRotatePages(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.openDocument("i2", "b")
-		b.press(words.T("desk.turn"))
+		b.press(i18n.T("desk.turn"))
 		b.field(0).SetText("99")
-		b.press(words.T("desk.turn_do"))
-		if !b.showsText(words.T("desk.turn_pages_bad", 27)) {
+		b.press(i18n.T("desk.turn_do"))
+		if !b.showsText(i18n.T("desk.turn_pages_bad", 27)) {
 			t.Error("a page that is not there is not told")
 		}
 		b.field(0).SetText("2-3")
-		b.tapIconButton(words.T("desk.turn_over"))
-		b.press(words.T("desk.turn_do"))
+		b.tapIconButton(i18n.T("desk.turn_over"))
+		b.press(i18n.T("desk.turn_do"))
 		b.r.pending[0]("document_no_export")
-		if b.s.stack.Depth() != 2 || !b.showsText(words.Refusal("document_no_export")) {
+		if b.s.stack.Depth() != 2 || !b.showsText(i18n.Refusal("document_no_export")) {
 			t.Error("a refusal is not told on the form")
 		}
-		b.press(words.T("desk.turn_do"))
+		b.press(i18n.T("desk.turn_do"))
 		b.r.pending[1]("")
 		b.s.back()
-		b.press(words.T("common.undo"))
+		b.press(i18n.T("common.undo"))
 		b.wantCalls("turn [2 3] of b of i2 by 180", "turn [2 3] of b of i2 by 180", "version 1 of b of i2")
 	})
 }
@@ -54,12 +54,12 @@ func TestTheOriginalFileIsSaved(t *testing.T) {
 		saved := ""
 		b.s.callbacks.Save = func(name string, data []byte, told func(string)) { saved = name + ": " + string(data); told("") }
 		b.s.desk.openDocument("i2", "c")
-		if b.showsText(words.T("desk.original", "PDF")) {
+		if b.showsText(i18n.T("desk.original", "PDF")) {
 			t.Error("a PDF has no other original")
 		}
 		b.s.back()
 		b.s.desk.openDocument("i2", "b")
-		b.press(words.T("desk.original", "DOCX"))
+		b.press(i18n.T("desk.original", "DOCX"))
 		synctest.Wait()
 		if saved != "Tờ trình.docx: the original of b of i2" {
 			t.Errorf("saved %q", saved)

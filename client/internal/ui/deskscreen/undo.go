@@ -5,10 +5,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // undoStep is a change to a meeting that can be undone and redone. Both functions return the refusal code.
@@ -72,7 +72,7 @@ func (d *desk) undoLast() {
 	}
 	s := h.done[n-1]
 	if s.undo == nil {
-		d.showUndoNotice(words.T("desk.undo_not", s.description))
+		d.showUndoNotice(i18n.T("desk.undo_not", s.description))
 		d.screen.Refresh()
 		return
 	}
@@ -80,9 +80,9 @@ func (d *desk) undoLast() {
 	code := s.undo()
 	if code == "" {
 		h.undone = append(h.undone, s)
-		d.showUndoNotice(words.T("desk.undone", s.description))
+		d.showUndoNotice(i18n.T("desk.undone", s.description))
 	} else {
-		d.showUndoNotice(words.T("desk.undo_not", s.description))
+		d.showUndoNotice(i18n.T("desk.undo_not", s.description))
 	}
 	d.showResult(code)
 }
@@ -112,9 +112,9 @@ func (d *desk) undoBanner() fyne.CanvasObject {
 	}
 	action, do := "", func() {}
 	if n := len(h.done); n > 0 && h.notice == h.done[n-1].description && h.done[n-1].undo != nil {
-		action, do = words.T("common.undo"), d.undoLast
-	} else if n := len(h.undone); n > 0 && h.notice == words.T("desk.undone", h.undone[n-1].description) {
-		action, do = words.T("common.redo"), d.redoLast
+		action, do = i18n.T("common.undo"), d.undoLast
+	} else if n := len(h.undone); n > 0 && h.notice == i18n.T("desk.undone", h.undone[n-1].description) {
+		action, do = i18n.T("common.redo"), d.redoLast
 	}
 	return widget.NewBanner(widget.BannerNotice, h.notice, action, do)
 }
@@ -135,7 +135,7 @@ func (h *undoHistory) isLast(s *undoStep) bool {
 }
 
 // setItem sends commands for the parts of an item that differ between now and want.
-func (d *desk) setItem(id meeting.ItemID, now, want preparing.ItemForm) string {
+func (d *desk) setItem(id meeting.ItemID, now, want admin.ItemForm) string {
 	a := d.screen.actions
 	brief, audience := now, now
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.Minutes = want.Title, want.Unit, want.Reporter, want.Kind, want.Minutes

@@ -3,13 +3,13 @@ package deskscreen
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // Every kind of step can be undone and redone.
 func TestUndo(t *testing.T) {
-	undo, redo := words.T("common.undo"), words.T("common.redo")
+	undo, redo := i18n.T("common.undo"), i18n.T("common.redo")
 	details := func(place string) string {
 		return "describe Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|" + place + "|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026"
 	}
@@ -21,28 +21,28 @@ func TestUndo(t *testing.T) {
 		"move to end": {func(b harness) { b.s.desk.stepItem("i5", moveDown) }, []string{`move i5 before ""`}, []string{`move i5 before "i6"`}, []string{`move i5 before ""`}},
 		"indent":      {func(b harness) { b.s.desk.stepItem("i3", moveIndent) }, []string{`move i3 in i2 before ""`}, []string{`move i3 before "i4"`}, []string{`move i3 in i2 before ""`}},
 		"details": {func(b harness) {
-			b.press(words.T("desk.edit_details"))
+			b.press(i18n.T("desk.edit_details"))
 			b.field(2).SetText("Phòng họp B")
-			b.press(words.T("common.done"))
+			b.press(i18n.T("common.done"))
 		}, []string{details("Phòng họp B")}, []string{details("Phòng họp A, Trụ sở Ủy ban nhân dân thành phố")}, []string{details("Phòng họp B")}},
 		"rename": {func(b harness) {
 			b.s.desk.openDocument("i2", "b")
-			b.press(words.T("desk.rename"))
+			b.press(i18n.T("desk.rename"))
 			b.field(0).SetText("Tờ trình 13")
-			b.press(words.T("common.done"))
+			b.press(i18n.T("common.done"))
 			b.s.back()
 		}, []string{"rename b of i2: Tờ trình 13|Tờ trình"}, []string{"rename b of i2: Tờ trình 12/TTr-STC|Tờ trình"}, []string{"rename b of i2: Tờ trình 13|Tờ trình"}},
 		"item and its audience": {func(b harness) {
 			b.s.desk.editItem(b.r.view.Items[4])
 			b.field(0).SetText("Nhân sự")
-			b.tapIconButton(words.T("desk.restrict"))
-			b.press(words.T("common.done"))
+			b.tapIconButton(i18n.T("desk.restrict"))
+			b.press(i18n.T("common.done"))
 		}, []string{"change i5: Nhân sự|Sở Nội vụ||discuss|30", "audience i5: false [lan]"},
 			[]string{"change i5: Công tác nhân sự|Sở Nội vụ||discuss|30", "audience i5: true [lan]"}, []string{"change i5: Nhân sự|Sở Nội vụ||discuss|30", "audience i5: false [lan]"}},
 		"new item": {func(b harness) {
 			b.s.desk.addItem()
 			b.field(0).SetText("Nội dung khác")
-			b.press(words.T("common.add"))
+			b.press(i18n.T("common.add"))
 		}, []string{"add Nội dung khác|||discuss|0|false|[]"}, []string{"remove new"}, []string{`restore new before ""`}},
 		"delete item": {func(b harness) { b.s.desk.removeItem(b.r.view.Items[1]) }, []string{"remove i2"}, []string{`restore i2 before "i3"`}, []string{"remove i2"}},
 		"documents": {func(b harness) { b.s.desk.attach("i2", manyFiles[:2]) },
@@ -64,15 +64,15 @@ func TestUndo(t *testing.T) {
 		}, []string{"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf"}, []string{"version 1 of b of i2"}, []string{"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf"}},
 		"what somebody does": {func(b harness) {
 			b.s.desk.editParticipant(b.r.view.People[4])
-			b.tapIconButton(words.T("role.secretary"))
-			b.press(words.T("common.done"))
+			b.tapIconButton(i18n.T("role.secretary"))
+			b.press(i18n.T("common.done"))
 		}, []string{"participant bao [guest secretary] false "}, []string{"participant bao [guest] false "}, []string{"participant bao [guest secretary] false "}},
 		"participant": {func(b harness) {
 			b.r.view.Items[0].Audience = []meeting.PersonID{"bao"}
 			b.s.Refresh()
 			b.s.desk.editParticipant(b.r.view.People[4])
-			b.press(words.T("desk.remove_participant"))
-			b.press(words.T("common.remove"))
+			b.press(i18n.T("desk.remove_participant"))
+			b.press(i18n.T("common.remove"))
 			b.r.view.Items[0].Audience = nil
 			b.s.Refresh()
 		}, []string{"remove participant bao"}, []string{"participant bao [guest] false ", "audience i1: false [bao]"}, []string{"remove participant bao"}},
@@ -122,16 +122,16 @@ func TestNothingToUndo(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.r.code = "forbidden"
 		b.s.desk.stepItem("i2", moveUp)
-		b.tapIconButton(words.T("common.undo"))
+		b.tapIconButton(i18n.T("common.undo"))
 		b.wantCalls(`move i2 before "i1"`)
 	})
 	withDesk(t, "m", completeView(), func(b harness) {
 		b.s.desk.stepItem("i2", moveUp)
 		b.s.desk.openPublish()
-		b.press(words.T("desk.publish"))
+		b.press(i18n.T("desk.publish"))
 		b.s.Undo()
 		b.wantCalls(`move i2 before "i1"`, "publish")
-		if !b.showsText(words.T("desk.undo_not", words.T("desk.did_publish"))) {
+		if !b.showsText(i18n.T("desk.undo_not", i18n.T("desk.did_publish"))) {
 			t.Error("it is not said")
 		}
 	})
@@ -139,7 +139,7 @@ func TestNothingToUndo(t *testing.T) {
 		b.s.desk.stepItem("i2", moveUp)
 		b.r.code = "in_use"
 		b.s.Undo()
-		if !b.showsText(words.T("desk.undo_not", words.T("desk.did_move", "2"))) || !b.showsText(words.Refusal("in_use")) {
+		if !b.showsText(i18n.T("desk.undo_not", i18n.T("desk.did_move", "2"))) || !b.showsText(i18n.Refusal("in_use")) {
 			t.Error("a refusal is not told")
 		}
 	})
@@ -149,14 +149,14 @@ func TestNothingToUndo(t *testing.T) {
 func TestFooterOffersUndo(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.stepItem("i2", moveUp)
-		if !b.showsText(words.T("desk.did_move", "2")) {
+		if !b.showsText(i18n.T("desk.did_move", "2")) {
 			t.Fatal("the step is not told")
 		}
-		b.press(words.T("common.undo"))
-		b.press(words.T("common.redo"))
+		b.press(i18n.T("common.undo"))
+		b.press(i18n.T("common.redo"))
 		b.wantCalls(`move i2 before "i1"`, `move i2 before "i3"`, `move i2 before "i1"`)
 		advanceTime(2 * noticeDuration)
-		if b.showsText(words.T("desk.did_move", "2")) {
+		if b.showsText(i18n.T("desk.did_move", "2")) {
 			t.Error("it is told for ever")
 		}
 	})
@@ -168,7 +168,7 @@ func TestUndoLeavesWhatOthersChanged(t *testing.T) {
 		b.s.desk.editItem(b.r.view.Items[0])
 		b.field(0).SetText("Báo cáo mới")
 		b.field(2).SetText("50")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.view.Items[0].Title, b.r.view.Items[0].Unit = "Báo cáo của người khác", "Sở Y tế"
 		b.s.Refresh()
 		b.r.calls = nil
@@ -186,7 +186,7 @@ func TestUndoLeavesWhatOthersChangedMeanwhile(t *testing.T) {
 		b.r.view.Items[0].Unit = "Sở Y tế"
 		b.s.Refresh()
 		b.field(2).SetText("50")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.r.calls = nil
 		b.s.Undo()
 		b.wantCalls("change i1: " + draftView().Items[0].Title + "|Sở Y tế||discuss|40")
@@ -195,13 +195,13 @@ func TestUndoLeavesWhatOthersChangedMeanwhile(t *testing.T) {
 	})
 	withDesk(t, "m", draftView(), func(b harness) {
 		was := b.r.view.Form
-		b.press(words.T("desk.edit_details"))
+		b.press(i18n.T("desk.edit_details"))
 		b.field(2).SetText("Phòng họp C")
 		advanceTime(2 * autosaveDelay)
 		b.r.view.Form.Title, b.r.view.Form.Place = "Phiên họp của người khác", "Phòng họp D"
 		b.s.Refresh()
 		b.field(1).SetText("Phiên họp bất thường")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.s.Undo()
 		if f := b.r.view.Form; f.Title != "Phiên họp của người khác" || f.Place != "Phòng họp D" || f.Kind != was.Kind {
 			t.Errorf("taken back to %q, %q, %q", f.Title, f.Place, f.Kind)

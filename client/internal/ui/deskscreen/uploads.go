@@ -8,17 +8,17 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // uploadTracker keeps a progress row for each visible upload. Rows are updated in place rather than rebuilt, so that a
 // press on a row's button is not lost.
 type uploadTracker struct {
 	screen   *Screen
-	list     []preparing.Upload
+	list     []admin.Upload
 	rowsByID map[string]*widget.ProgressRow
 	// batch holds the known sizes, in bytes, of all files queued since the list was last empty. totalRow shows their
 	// combined progress.
@@ -27,7 +27,7 @@ type uploadTracker struct {
 }
 
 func newUploadTracker(s *Screen) *uploadTracker {
-	return &uploadTracker{screen: s, rowsByID: map[string]*widget.ProgressRow{}, batch: map[string]int64{}, totalRow: widget.NewProgressRow(icons.Upload, words.T("desk.all_title"))}
+	return &uploadTracker{screen: s, rowsByID: map[string]*widget.ProgressRow{}, batch: map[string]int64{}, totalRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
 }
 
 // uploadModel holds the fields of an upload that require the item's rows to be rebuilt.
@@ -39,8 +39,8 @@ type uploadModel struct {
 
 // update applies the current upload states. Completed uploads appear as documents instead, so they are dropped unless
 // they have a warning.
-func (u *uploadTracker) update(list []preparing.Upload) {
-	u.list = slices.DeleteFunc(slices.Clone(list), func(x preparing.Upload) bool { return x.Stage == preparing.UploadDone && !x.HasWarnings() })
+func (u *uploadTracker) update(list []admin.Upload) {
+	u.list = slices.DeleteFunc(slices.Clone(list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone && !x.HasWarnings() })
 	under := make(map[string]bool, len(u.list))
 	for _, x := range u.list {
 		under[x.ID] = true
@@ -54,7 +54,7 @@ func (u *uploadTracker) update(list []preparing.Upload) {
 	u.updateTotal()
 }
 
-func (u *uploadTracker) updateRow(row *widget.ProgressRow, x preparing.Upload) {
+func (u *uploadTracker) updateRow(row *widget.ProgressRow, x admin.Upload) {
 	actions := u.screen.actions
 	row.OnCancel = func() { u.cancel(x.ID) }
 	row.OnRetry = nil
@@ -63,23 +63,23 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, x preparing.Upload) {
 		part = float32(x.Sent) / float32(x.Bytes)
 	}
 	switch x.Stage {
-	case preparing.UploadFailed:
+	case admin.UploadFailed:
 		if isRetryable(x.Code) {
 			row.OnRetry = func() { actions.RetryUpload(x.ID); u.screen.Refresh() }
 		}
-		row.Set(widget.Failed, part, words.Refusal(x.Code))
-	case preparing.UploadDone:
-		text := words.T("desk.lacks_letters")
+		row.Set(widget.Failed, part, i18n.Refusal(x.Code))
+	case admin.UploadDone:
+		text := i18n.T("desk.lacks_letters")
 		if !x.LacksLetters {
-			text = words.T("desk.fonts_replaced", words.Number(x.Pages), strings.Join(x.Replaced, ", "))
+			text = i18n.T("desk.fonts_replaced", i18n.Number(x.Pages), strings.Join(x.Replaced, ", "))
 		}
 		row.Set(widget.Done, 1, text)
-	case preparing.UploadSending:
-		row.Set(widget.Running, part, words.T("desk.sent_of", words.Bytes(x.Sent), words.Bytes(max(x.Bytes, x.Sent))))
-	case preparing.UploadProcessing:
-		row.Set(widget.Running, 1, words.T("desk.reading_file"))
+	case admin.UploadSending:
+		row.Set(widget.Running, part, i18n.T("desk.sent_of", i18n.Bytes(x.Sent), i18n.Bytes(max(x.Bytes, x.Sent))))
+	case admin.UploadProcessing:
+		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
-		row.Set(widget.Running, 0, words.T("desk.upload_waits"))
+		row.Set(widget.Running, 0, i18n.T("desk.upload_waits"))
 	}
 }
 
@@ -101,7 +101,7 @@ func (u *uploadTracker) updateTotal() {
 	for _, x := range left {
 		u.batch[x.ID] = max(x.Bytes, x.Sent, 1)
 		missing += u.batch[x.ID]
-		if x.Stage == preparing.UploadFailed {
+		if x.Stage == admin.UploadFailed {
 			failed++
 		} else {
 			missing -= x.Sent
@@ -115,27 +115,27 @@ func (u *uploadTracker) updateTotal() {
 	done := len(u.batch) - len(left)
 	if failed < len(left) {
 		u.totalRow.OnCancel = u.cancelAll
-		u.totalRow.Set(widget.Running, part, words.T("desk.all_files", done, len(u.batch)))
+		u.totalRow.Set(widget.Running, part, i18n.T("desk.all_files", done, len(u.batch)))
 		return
 	}
-	if slices.ContainsFunc(left, func(x preparing.Upload) bool { return isRetryable(x.Code) }) {
+	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.Code) }) {
 		u.totalRow.OnRetry = u.retryAll
 	}
-	u.totalRow.Set(widget.Failed, part, words.T("desk.all_files_failed", done, len(u.batch), failed))
+	u.totalRow.Set(widget.Failed, part, i18n.T("desk.all_files_failed", done, len(u.batch), failed))
 }
 
 // remaining returns the uploads that have not succeeded yet.
-func (u *uploadTracker) remaining() []preparing.Upload {
-	return slices.DeleteFunc(slices.Clone(u.list), func(x preparing.Upload) bool { return x.Stage == preparing.UploadDone })
+func (u *uploadTracker) remaining() []admin.Upload {
+	return slices.DeleteFunc(slices.Clone(u.list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
 }
 
 // showsTotal reports whether the batch is large enough to show the combined progress row.
 func (u *uploadTracker) showsTotal() bool { return len(u.batch) > 3 && len(u.remaining()) > 0 }
 
 func (u *uploadTracker) cancelAll() {
-	u.screen.confirm(widget.Confirmation{Title: words.T("desk.cancel_all_ask"), Yes: words.T("desk.cancel_all"), No: words.T("common.no"), Destructive: true}, func() {
+	u.screen.confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), Yes: i18n.T("desk.cancel_all"), No: i18n.T("common.no"), Destructive: true}, func() {
 		for _, x := range u.remaining() {
-			if x.Stage != preparing.UploadFailed {
+			if x.Stage != admin.UploadFailed {
 				u.cancel(x.ID)
 			}
 		}
@@ -144,7 +144,7 @@ func (u *uploadTracker) cancelAll() {
 
 func (u *uploadTracker) retryAll() {
 	for _, x := range u.list {
-		if x.Stage == preparing.UploadFailed && isRetryable(x.Code) {
+		if x.Stage == admin.UploadFailed && isRetryable(x.Code) {
 			u.screen.actions.RetryUpload(x.ID)
 		}
 	}
@@ -158,7 +158,7 @@ func isRetryable(code string) bool { return !strings.HasPrefix(code, "pdf_") || 
 const maxUploadRows = 20
 
 // visibleUploads returns the uploads to list for an item and the number of omitted ones.
-func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []preparing.Upload, more int) {
+func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload, more int) {
 	for _, x := range u.list {
 		if x.Item == item {
 			out = append(out, x)
@@ -167,16 +167,16 @@ func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []preparing.Upl
 	if len(out) <= maxUploadRows {
 		return out, 0
 	}
-	slices.SortStableFunc(out, func(a, b preparing.Upload) int { return displayRank(a) - displayRank(b) })
+	slices.SortStableFunc(out, func(a, b admin.Upload) int { return displayRank(a) - displayRank(b) })
 	return out[:maxUploadRows], len(out) - maxUploadRows
 }
 
 // displayRank orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
-func displayRank(x preparing.Upload) int {
+func displayRank(x admin.Upload) int {
 	switch x.Stage {
-	case preparing.UploadFailed, preparing.UploadDone:
+	case admin.UploadFailed, admin.UploadDone:
 		return 0
-	case preparing.UploadSending, preparing.UploadProcessing:
+	case admin.UploadSending, admin.UploadProcessing:
 		return 1
 	}
 	return 2
@@ -190,14 +190,14 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 		out = append(out, uploadModel{x.ID, isFinished(x), x.Code})
 	}
 	if more > 0 {
-		out = append(out, uploadModel{ID: words.Number(more)})
+		out = append(out, uploadModel{ID: i18n.Number(more)})
 	}
 	return out
 }
 
 // isFinished reports whether an upload has failed or completed. Its row stays until it is dismissed.
-func isFinished(x preparing.Upload) bool {
-	return x.Stage == preparing.UploadFailed || x.Stage == preparing.UploadDone
+func isFinished(x admin.Upload) bool {
+	return x.Stage == admin.UploadFailed || x.Stage == admin.UploadDone
 }
 
 // rows returns the progress rows of an item, with a dismiss button below each finished one.
@@ -213,9 +213,9 @@ func (u *uploadTracker) rows(item meeting.ItemID) []fyne.CanvasObject {
 		}
 		out = append(out, row)
 		if isFinished(x) {
-			label := words.T("desk.dismiss_file")
-			if x.Stage == preparing.UploadDone {
-				label = words.T("common.close") // the document itself is kept
+			label := i18n.T("desk.dismiss_file")
+			if x.Stage == admin.UploadDone {
+				label = i18n.T("common.close") // the document itself is kept
 			}
 			out = append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, func() {
 				u.cancel(x.ID)
@@ -223,7 +223,7 @@ func (u *uploadTracker) rows(item meeting.ItemID) []fyne.CanvasObject {
 		}
 	}
 	if more > 0 {
-		out = append(out, widget.NewText(words.T("desk.more_files", words.Number(more)), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("desk.more_files", i18n.Number(more)), widget.StyleSecondary))
 	}
 	return out
 }

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // testNow is close to dates of both this year and the next.
@@ -110,8 +110,8 @@ func TestSuggestedPINs(t *testing.T) {
 }
 
 func TestFormatTimeRangeIsLocalised(t *testing.T) {
-	words.SetLanguage(words.English)
-	defer words.SetLanguage(words.Vietnamese)
+	i18n.SetLanguage(i18n.English)
+	defer i18n.SetLanguage(i18n.Vietnamese)
 	if got := formatTimeRange(meetingStart, meetingStart.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
 		t.Error(got)
 	}

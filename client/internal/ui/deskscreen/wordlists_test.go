@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/roster"
 )
 
 // Entries are added, renamed, reordered and removed, and the list is reset. Each step is undone separately.
@@ -24,27 +24,27 @@ func TestEditSuggestionList(t *testing.T) {
 			b.r.pending[steps]("")
 			steps++
 		}
-		b.press(words.T("lists.title"))
-		b.tapCard(words.T("lists.places"))
-		b.press(words.T("lists.add"))
+		b.press(i18n.T("lists.title"))
+		b.tapCard(i18n.T("lists.places"))
+		b.press(i18n.T("lists.add"))
 		b.field(0).SetText("Phòng C\n\nPhòng họp Đảng ủy; Nhà văn hóa;Phòng A")
-		b.press(words.T("common.add"))
+		b.press(i18n.T("common.add"))
 		took()
 		b.tapCard("Hội trường")
 		b.field(0).SetText("Hội trường Thống Nhất")
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		took()
 		b.tapCard("Phòng B")
-		b.press(words.T("lists.up"))
+		b.press(i18n.T("lists.up"))
 		took()
-		b.press(words.T("common.done"))
+		b.press(i18n.T("common.done"))
 		b.tapCard("Hội trường Thống Nhất")
-		b.press(words.T("lists.first"))
+		b.press(i18n.T("lists.first"))
 		took()
-		b.press(words.T("common.remove"))
+		b.press(i18n.T("common.remove"))
 		took()
-		b.press(words.T("lists.back"))
-		b.press(words.T("lists.back"))
+		b.press(i18n.T("lists.back"))
+		b.press(i18n.T("lists.back"))
 		took()
 		there := []string{"list places Phòng A|Phòng B|Hội trường|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Phòng A|Phòng B|Hội trường Thống Nhất|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
@@ -61,7 +61,7 @@ func TestEditSuggestionList(t *testing.T) {
 		b.s.Undo()
 		b.wantCalls(there[4], there[3], there[2], there[1], there[0], "list places Phòng A|Phòng B|Hội trường")
 		b.r.calls = nil
-		b.tapIconButton(words.T("common.redo"))
+		b.tapIconButton(i18n.T("common.redo"))
 		took()
 		b.wantCalls(there[0])
 	})
@@ -76,7 +76,7 @@ func TestAnEntryIsMovedByKeys(t *testing.T) {
 		list.rendered["Phòng A"].card.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
 		b.wantCalls("list places Phòng B|Phòng A|Hội trường")
 		b.r.pending[0]("forbidden")
-		if !b.showsText(words.Refusal("forbidden")) {
+		if !b.showsText(i18n.Refusal("forbidden")) {
 			t.Error("a refusal is not told")
 		}
 	})
@@ -112,11 +112,11 @@ func TestConcurrentListEdits(t *testing.T) {
 func TestListRefused(t *testing.T) {
 	withDesk(t, "", draftView(), func(b harness) {
 		b.s.openList(roster.ListUnits)
-		b.press(words.T("lists.add"))
+		b.press(i18n.T("lists.add"))
 		b.field(0).SetText("Sở Công Thương")
-		b.press(words.T("common.add"))
+		b.press(i18n.T("common.add"))
 		b.r.pending[0]("too_many")
-		if b.field(0).Text() != "Sở Công Thương" || !b.showsText(words.Refusal("too_many")) {
+		if b.field(0).Text() != "Sở Công Thương" || !b.showsText(i18n.Refusal("too_many")) {
 			t.Error("a refused word is lost, or nothing is said")
 		}
 	})

@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // A dropped archive is unpacked, and its files are uploaded to their items in agenda order.
@@ -35,10 +35,10 @@ func TestAnArchiveIsOpened(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.DropFiles([]fyne.URI{storage.NewFileURI(path)})
 		synctest.Wait()
-		if !b.showsText(words.T("desk.unsupported_drop") + ": ghi âm.mp3") {
+		if !b.showsText(i18n.T("desk.unsupported_drop") + ": ghi âm.mp3") {
 			t.Error("what is not taken is not named")
 		}
-		b.press(words.N("desk.files_send", 2))
+		b.press(i18n.N("desk.files_send", 2))
 		b.wantCalls("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
 	})
 }

@@ -11,21 +11,21 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // fakeActions is a fake controller. It returns fixed views, records commands and answers with a preset code.
 type fakeActions struct {
-	view      speaking.FloorView
-	questions speaking.QuestionsView
+	view      speakers.FloorView
+	questions speakers.QuestionsView
 	commands  []string
 	code      string
 }
@@ -37,7 +37,7 @@ func (r *fakeActions) record(format string, args ...any) string {
 	return r.code
 }
 
-func (r *fakeActions) Floor(string) speaking.FloorView { return r.view }
+func (r *fakeActions) Floor(string) speakers.FloorView { return r.view }
 func (r *fakeActions) FloorPeople(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
@@ -61,7 +61,7 @@ func (r *fakeActions) SortQueue(_ string, by floor.Sorting) string     { return 
 func (r *fakeActions) CloseFloor(_ string, on bool) string             { return r.record("close %t", on) }
 func (r *fakeActions) SetSpeechTimeLimit(_ string, each time.Duration) { r.record("each %s", each) }
 
-func (r *fakeActions) Questions(string) speaking.QuestionsView { return r.questions }
+func (r *fakeActions) Questions(string) speakers.QuestionsView { return r.questions }
 func (r *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) string {
 	return r.record("withdraw %s", q)
 }
@@ -76,20 +76,20 @@ func (r *fakeActions) SetQuestionsEnabled(_ string, on bool) string {
 }
 
 // pendingQuestionView returns a view with one unanswered question.
-func pendingQuestionView() speaking.QuestionsView {
-	return speaking.QuestionsView{Enabled: true, Rows: []speaking.QuestionRow{{ID: "q1", CanCall: true,
+func pendingQuestionView() speakers.QuestionsView {
+	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{ID: "q1", CanCall: true,
 		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, To: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
 		Text: "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?"}}}
 }
 
 // discussionView returns a view with one speaker and three people waiting.
-func discussionView() speaking.FloorView {
+func discussionView() speakers.FloorView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
-	return speaking.FloorView{Item: "i2", Waiting: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
-		Speaker: speaking.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, Limited: true},
-		Queue: []speaking.QueueEntry{
+	return speakers.FloorView{Item: "i2", Waiting: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
+		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), Elapsed: 100 * time.Second, Remaining: 200 * time.Second, Limited: true},
+		Queue: []speakers.QueueEntry{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
 			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
 			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second}},
@@ -97,13 +97,13 @@ func discussionView() speaking.FloorView {
 }
 
 // oneWaitingView returns a view with no speaker and one person waiting.
-func oneWaitingView() speaking.FloorView {
+func oneWaitingView() speakers.FloorView {
 	v := discussionView()
-	v.Speaker, v.Queue, v.Waiting = speaking.Speaker{}, v.Queue[1:2], 1
+	v.Speaker, v.Queue, v.Waiting = speakers.Speaker{}, v.Queue[1:2], 1
 	return v
 }
 
-func longQueueView() speaking.FloorView {
+func longQueueView() speakers.FloorView {
 	v := discussionView()
 	v.Speaker.Remaining, v.Closed = -20*time.Second, true
 	for n := range 20 {
@@ -115,8 +115,8 @@ func longQueueView() speaking.FloorView {
 	return v
 }
 
-func emptyQueueView() speaking.FloorView {
-	return speaking.FloorView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
+func emptyQueueView() speakers.FloorView {
+	return speakers.FloorView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
 }
 
 func showSection(t *testing.T, r *fakeActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
@@ -139,21 +139,21 @@ func TestScreenshots(t *testing.T) {
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
 		name     string
-		view     func() speaking.FloorView
+		view     func() speakers.FloorView
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Section)
 	}{
-		{"speaking", discussionView, column, words.Vietnamese, light, nil},
-		{"speaking-en-dark", discussionView, column, words.English, theme.Options{Mode: theme.Dark}, nil},
-		{"crowded", longQueueView, column, words.Vietnamese, light, nil},
-		{"quiet", emptyQueueView, column, words.Vietnamese, light, nil},
-		{"asked", oneWaitingView, column, words.Vietnamese, light, nil},
-		{"question", oneWaitingView, tablet, words.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
-		{"one", discussionView, tablet, words.Vietnamese, light, func(c *Section) { c.openQueueEntry("anh") }},
-		{"enter", discussionView, tablet, words.Vietnamese, light, (*Section).openAddSpeaker},
-		{"options", discussionView, tablet, words.Vietnamese, light, (*Section).openOptions},
+		{"speaking", discussionView, column, i18n.Vietnamese, light, nil},
+		{"speaking-en-dark", discussionView, column, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"crowded", longQueueView, column, i18n.Vietnamese, light, nil},
+		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
+		{"asked", oneWaitingView, column, i18n.Vietnamese, light, nil},
+		{"question", oneWaitingView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
+		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQueueEntry("anh") }},
+		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeaker},
+		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openOptions},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			r := &fakeActions{view: p.view()}
@@ -207,9 +207,9 @@ func TestOneTapGivesTheFloor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := &fakeActions{view: discussionView()}
 		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
-		press(t, on, words.T("floor.invite", "Nguyễn Quốc Bảo"))
-		press(t, on, words.T("floor.extend", 2))
-		press(t, on, words.T("floor.end"))
+		press(t, on, i18n.T("floor.invite", "Nguyễn Quốc Bảo"))
+		press(t, on, i18n.T("floor.extend", 2))
+		press(t, on, i18n.T("floor.end"))
 		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.commands, want) {
 			t.Errorf("asked %q, want %q", r.commands, want)
 		}
@@ -224,7 +224,7 @@ func TestClockTickDoesNotRebuild(t *testing.T) {
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
-	if text, kind := speakerClock(r.view.Speaker); text != words.T("floor.left", "3:19") || kind != widget.ChipNeutral {
+	if text, kind := speakerClock(r.view.Speaker); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
 	r.view.Speaker.Remaining = 59 * time.Second
@@ -238,11 +238,11 @@ func TestAQuestionIsCalledAndAnswered(t *testing.T) {
 		r := &fakeActions{view: oneWaitingView(), questions: pendingQuestionView()}
 		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
-		press(t, on, words.T("question.call", "Lê Thu Hà"))
+		press(t, on, i18n.T("question.call", "Lê Thu Hà"))
 		r.questions.Rows[0].Answering = true
 		c.Refresh()
 		c.openQuestion("q1")
-		press(t, on, words.T("question.settle"))
+		press(t, on, i18n.T("question.settle"))
 		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.commands, want) {
 			t.Errorf("asked %q, want %q", r.commands, want)
 		}

@@ -7,12 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // push opens a page on top of the others. See pane.Stack.PushModel.
@@ -22,10 +22,10 @@ func (c *Section) push(model func() (any, bool), build func() fyne.CanvasObject)
 
 func (c *Section) back() { c.stack.Back() }
 
-func (c *Section) findInQueue(who meeting.PersonID) (speaking.QueueEntry, int) {
-	at := slices.IndexFunc(c.view.Queue, func(w speaking.QueueEntry) bool { return w.ID == who })
+func (c *Section) findInQueue(who meeting.PersonID) (speakers.QueueEntry, int) {
+	at := slices.IndexFunc(c.view.Queue, func(w speakers.QueueEntry) bool { return w.ID == who })
 	if at < 0 {
-		return speaking.QueueEntry{}, at
+		return speakers.QueueEntry{}, at
 	}
 	return c.view.Queue[at], at
 }
@@ -40,27 +40,27 @@ func (c *Section) openQueueEntry(who meeting.PersonID) {
 		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingSummary(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(words.T("floor.invite_short"), widget.Filled, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(words.T("floor.invite_present"), widget.Outlined, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(i18n.T("floor.invite_short"), widget.Filled, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
+				widget.NewButton(i18n.T("floor.invite_present"), widget.Outlined, func() { c.closePagesWithResult(c.actions.GiveFloor(c.id, who, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(words.T("floor.first"), widget.Outlined, func() { c.closePagesWithResult(c.actions.MoveInQueue(c.id, who, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesWithResult(c.actions.MoveInQueue(c.id, who, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
-		return pane.FormLayout(words.T("floor.title"), c.back, nil, objects...)
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawFloorRequest(c.id, who)) }).WithIcon(icons.X))
+		return pane.FormLayout(i18n.T("floor.title"), c.back, nil, objects...)
 	})
 }
 
 // openAddSpeaker opens a page for adding a person who raised a hand to the queue.
 func (c *Section) openAddSpeaker() {
 	c.push(func() (any, bool) { return c.actions.FloorPeople(c.id), c.view.Item != "" }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(words.T("floor.enter_help"), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.actions.FloorPeople(c.id) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
 				func() { c.closePagesWithResult(c.actions.RequestFloor(c.id, p.ID, floor.NewPoint)) }))
 		}
-		return pane.FormLayout(words.T("floor.enter"), c.back, nil, objects...)
+		return pane.FormLayout(i18n.T("floor.enter"), c.back, nil, objects...)
 	})
 }
 
@@ -77,22 +77,22 @@ func (c *Section) openOptions() {
 		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.Closed, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
-		orders := []string{words.T("floor.by_turn"), words.T("floor.by_precedence"), words.T("floor.by_least")}
+		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
 		each := make([]string, len(timeLimits))
 		for i, l := range timeLimits {
-			each[i] = words.T("agenda.minutes", int(l/time.Minute))
+			each[i] = i18n.T("agenda.minutes", int(l/time.Minute))
 		}
-		each[0] = words.T("floor.no_limit")
-		list := widget.NewChoice([]string{words.T("floor.list_open"), words.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
+		each[0] = i18n.T("floor.no_limit")
+		list := widget.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
 			func(i int) { c.handleResult(c.actions.CloseFloor(c.id, i == 1)) })
-		return pane.FormLayout(words.T("floor.title"), c.back, nil,
-			widget.NewText(words.T("floor.each"), widget.StyleStrong),
+		return pane.FormLayout(i18n.T("floor.title"), c.back, nil,
+			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
 			widget.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult("") }),
-			widget.NewText(words.T("floor.order"), widget.StyleStrong),
+			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
 			widget.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.id, queueOrders[i])) }),
-			widget.NewText(words.T("floor.list"), widget.StyleStrong), list,
-			widget.NewText(words.T("question.title"), widget.StyleStrong),
-			widget.NewChoice([]string{words.T("question.off"), words.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
+			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
+			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
+			widget.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
 				func(i int) { c.handleResult(c.actions.SetQuestionsEnabled(c.id, i == 1)) }))
 	})
 }

@@ -6,17 +6,17 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/floor"
 )
 
 // QuestionActions is the part of the controller that the list of questions uses.
 type QuestionActions interface {
-	Questions(meeting string) speaking.QuestionsView
+	Questions(meeting string) speakers.QuestionsView
 	WithdrawQuestion(meeting string, q floor.QuestionID) string
 	CallQuestion(meeting string, q floor.QuestionID) string
 	MarkQuestionAnswered(meeting string, q floor.QuestionID) string
@@ -38,11 +38,11 @@ func (c *Section) buildQuestions() []fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, q := range c.questionsView.Rows {
-		data := widget.CardData{Title: previewText(q.Text), Subtitle: words.T("question.from_to", q.Asker.Name, q.To.Name), Chevron: true, Compact: true}
+		data := widget.CardData{Title: previewText(q.Text), Subtitle: i18n.T("question.from_to", q.Asker.Name, q.To.Name), Chevron: true, Compact: true}
 		if q.Answering {
-			data.Chips = []*widget.Chip{widget.NewChip(words.T("question.answering"), widget.ChipLive)}
+			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipLive)}
 		}
 		out = append(out, widget.NewCard(data, func() { c.openQuestion(q.ID) }))
 	}
@@ -51,25 +51,25 @@ func (c *Section) buildQuestions() []fyne.CanvasObject {
 
 // openQuestion opens a page with the full question and its actions.
 func (c *Section) openQuestion(id floor.QuestionID) {
-	find := func() (speaking.QuestionRow, bool) {
-		at := slices.IndexFunc(c.questionsView.Rows, func(q speaking.QuestionRow) bool { return q.ID == id })
+	find := func() (speakers.QuestionRow, bool) {
+		at := slices.IndexFunc(c.questionsView.Rows, func(q speakers.QuestionRow) bool { return q.ID == id })
 		if at < 0 {
-			return speaking.QuestionRow{}, false
+			return speakers.QuestionRow{}, false
 		}
 		return c.questionsView.Rows[at], true
 	}
 	c.push(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(words.T("question.from_to", q.Asker.Name, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleLead)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("question.from_to", q.Asker.Name, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleLead)}
 		settle := widget.Outlined
 		if q.Answering {
 			settle = widget.Filled
 		} else if q.CanCall {
-			objects = append(objects, widget.NewButton(words.T("question.call", q.To.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.id, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", q.To.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.id, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
-			widget.NewButton(words.T("question.settle"), settle, func() { c.closePagesWithResult(c.actions.MarkQuestionAnswered(c.id, id)) }).WithIcon(icons.Check),
-			widget.NewButton(words.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawQuestion(c.id, id)) }).WithIcon(icons.X))
-		return pane.FormLayout(words.T("question.title"), c.back, nil, objects...)
+			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesWithResult(c.actions.MarkQuestionAnswered(c.id, id)) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawQuestion(c.id, id)) }).WithIcon(icons.X))
+		return pane.FormLayout(i18n.T("question.title"), c.back, nil, objects...)
 	})
 }

@@ -8,20 +8,20 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // Actions is the part of the controller that the speaker queue uses. Each returned string is a refusal code; "" means
 // that the command was accepted.
 type Actions interface {
-	Floor(meeting string) speaking.FloorView
+	Floor(meeting string) speakers.FloorView
 	FloorPeople(meeting string) []device.PersonRow
 	RequestFloor(meeting string, who meeting.PersonID, kind floor.Kind) string
 	WithdrawFloorRequest(meeting string, who meeting.PersonID) string
@@ -47,8 +47,8 @@ type Section struct {
 	id            string
 	stack         *pane.Stack
 	part          *pane.Component
-	view          speaking.FloorView
-	questionsView speaking.QuestionsView
+	view          speakers.FloorView
+	questionsView speakers.QuestionsView
 	lastRefusal   string
 	expanded      bool // list the whole queue
 	// clock is updated in place, because rebuilding the section every second would cancel a tap in progress.
@@ -77,22 +77,22 @@ func (c *Section) Refresh() bool {
 }
 
 // withoutTimes returns v without the speaker's elapsed and remaining time.
-func withoutTimes(v speaking.FloorView) speaking.FloorView {
+func withoutTimes(v speakers.FloorView) speakers.FloorView {
 	v.Speaker.Elapsed, v.Speaker.Remaining = 0, 0
 	return v
 }
 
 // speakerClock returns the text and style of the speaker's clock.
-func speakerClock(s speaking.Speaker) (string, widget.ChipKind) {
+func speakerClock(s speakers.Speaker) (string, widget.ChipKind) {
 	switch {
 	case !s.Limited:
-		return words.Duration(s.Elapsed), widget.ChipNeutral
+		return i18n.Duration(s.Elapsed), widget.ChipNeutral
 	case s.Remaining < 0:
-		return words.T("floor.over", words.Duration(-s.Remaining)), widget.ChipNotice
+		return i18n.T("floor.over", i18n.Duration(-s.Remaining)), widget.ChipNotice
 	case s.InLastMinute():
-		return words.T("floor.left", words.Duration(s.Remaining)), widget.ChipNotice
+		return i18n.T("floor.left", i18n.Duration(s.Remaining)), widget.ChipNotice
 	}
-	return words.T("floor.left", words.Duration(s.Remaining)), widget.ChipNeutral
+	return i18n.T("floor.left", i18n.Duration(s.Remaining)), widget.ChipNeutral
 }
 
 func (c *Section) handleResult(code string) {
@@ -112,14 +112,14 @@ func (c *Section) build() fyne.CanvasObject {
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
 	if c.lastRefusal != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(c.lastRefusal), words.T("common.close"), func() { c.handleResult("") }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(c.lastRefusal), i18n.T("common.close"), func() { c.handleResult("") }))
 	}
 	objects = append(objects, c.buildSpeaker()...)
 	objects = append(objects, c.buildQueue()...)
-	enter := widget.NewButton(words.T("floor.enter"), widget.Outlined, c.openAddSpeaker).WithIcon(icons.Plus)
-	more := widget.NewButton(words.T("floor.options"), widget.Plain, c.openOptions).WithIcon(icons.Ellipsis)
+	enter := widget.NewButton(i18n.T("floor.enter"), widget.Outlined, c.openAddSpeaker).WithIcon(icons.Plus)
+	more := widget.NewButton(i18n.T("floor.options"), widget.Plain, c.openOptions).WithIcon(icons.Ellipsis)
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
@@ -134,12 +134,12 @@ func (c *Section) buildSpeaker() []fyne.CanvasObject {
 		return nil
 	}
 	out := []fyne.CanvasObject{
-		widget.Row(8, 0, widget.NewText(words.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.clock),
+		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.clock),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(words.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.id, s.ID)) })}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.id, s.ID)) })}
 		if s.Limited {
-			buttons = append(buttons, widget.NewButton(words.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.id, speechExtension)) }))
+			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.id, speechExtension)) }))
 		}
 		out = append(out, widget.Flow(8, buttons...))
 	}
@@ -151,13 +151,13 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
 	if v.Closed {
-		out = append(out, widget.Flow(8, widget.NewChip(words.T("floor.closed"), widget.ChipNotice)))
+		out = append(out, widget.Flow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNotice)))
 	}
 	if len(v.Queue) == 0 {
-		return append(out, widget.NewText(words.T("floor.none"), widget.StyleSecondary))
+		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor {
-		out = append(out, widget.NewButton(words.T("floor.invite", next.Name), widget.Outlined, func() { c.handleResult(c.actions.GiveFloor(c.id, next.ID, false)) }).
+		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.Outlined, func() { c.handleResult(c.actions.GiveFloor(c.id, next.ID, false)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithPressGuard())
 	}
 	rows := v.Queue
@@ -168,15 +168,15 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.openQueueEntry(w.ID) }))
 	}
 	if n := len(v.Queue) - len(rows); n > 0 {
-		out = append(out, widget.NewButton(words.T("floor.others", n), widget.Plain, func() { c.expanded = true; c.Refresh() }))
+		out = append(out, widget.NewButton(i18n.T("floor.others", n), widget.Plain, func() { c.expanded = true; c.Refresh() }))
 	}
 	return out
 }
 
-func queueCardData(i int, w speaking.QueueEntry) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Text: words.Number(i + 1)}, Title: w.Name, Subtitle: joinLines(w.Position, speakingSummary(w.SpeakingStats)), Chevron: true, Compact: true}
+func queueCardData(i int, w speakers.QueueEntry) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(i + 1)}, Title: w.Name, Subtitle: joinLines(w.Position, speakingSummary(w.SpeakingStats)), Chevron: true, Compact: true}
 	if w.Kind != floor.NewPoint {
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(w.Kind)), widget.ChipAccent)}
 	}
 	return data
 }
@@ -191,7 +191,7 @@ func joinLines(a, b string) string {
 // speakingSummary describes how often and how long a person has spoken today.
 func speakingSummary(s floor.SpeakingStats) string {
 	if s.Times == 0 {
-		return words.T("floor.not_spoken")
+		return i18n.T("floor.not_spoken")
 	}
-	return words.N("floor.spoken", s.Times, max(int(s.Total.Round(time.Minute)/time.Minute), 1))
+	return i18n.N("floor.spoken", s.Times, max(int(s.Total.Round(time.Minute)/time.Minute), 1))
 }

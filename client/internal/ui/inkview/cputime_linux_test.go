@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2"
 	"golang.org/x/sys/unix"
 
-	"phonghop/client/internal/pointer"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/shared/domain/ink"
 )
 
 // frameDuration is one frame at 60 Hz.

@@ -5,9 +5,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/shared/domain/ink"
 )
 
 // eraserRadii holds the eraser radius in canvas units for each pen width.
@@ -25,7 +25,7 @@ func (v *View) showEraser(at fyne.Position) {
 
 // editableStrokes returns the strokes of the target layer that the user may erase. If whole is set, the chair may
 // erase anyone's strokes.
-func (v *View) editableStrokes(to writing.InkTarget, whole bool) []ink.Stroke {
+func (v *View) editableStrokes(to annotations.InkTarget, whole bool) []ink.Stroke {
 	if !to.Shared {
 		return v.state.Private.Page(to.Page)
 	}
@@ -46,7 +46,7 @@ func (v *View) editableStrokes(to writing.InkTarget, whole bool) []ink.Stroke {
 // lifts.
 type eraseGesture struct {
 	view    *View
-	to      writing.InkTarget
+	to      annotations.InkTarget
 	partial bool
 	last    ink.Point
 	index   *ink.Index
@@ -56,7 +56,7 @@ type eraseGesture struct {
 	originals map[string]ink.Stroke // strokes that were touched
 }
 
-func newEraseGesture(v *View, to writing.InkTarget, p ink.Point, partly bool) *eraseGesture {
+func newEraseGesture(v *View, to annotations.InkTarget, p ink.Point, partly bool) *eraseGesture {
 	r := &eraseGesture{view: v, to: to, partial: partly, last: p, current: map[string]ink.Stroke{}, roots: map[string]string{}, originals: map[string]ink.Stroke{}}
 	all := v.editableStrokes(to, !partly)
 	r.index = ink.NewIndex(all)
@@ -88,7 +88,7 @@ func (r *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 	var left []ink.Stroke
 	if r.partial {
 		var touched bool
-		if left, touched = s.Erase(r.last.X, r.last.Y, p.X, p.Y, radius, func(int) string { return writing.NewStrokeID() }); !touched {
+		if left, touched = s.Erase(r.last.X, r.last.Y, p.X, p.Y, radius, func(int) string { return annotations.NewStrokeID() }); !touched {
 			return false
 		}
 	}
@@ -121,16 +121,16 @@ func (r *eraseGesture) showPreview() {
 }
 
 // results returns each touched stroke with its remaining fragments.
-func (r *eraseGesture) results() []writing.EraseResult {
+func (r *eraseGesture) results() []annotations.EraseResult {
 	left := map[string][]ink.Stroke{}
 	for id, root := range r.roots {
 		if id != root {
 			left[root] = append(left[root], r.current[id])
 		}
 	}
-	out := make([]writing.EraseResult, 0, len(r.originals))
+	out := make([]annotations.EraseResult, 0, len(r.originals))
 	for id, s := range r.originals {
-		out = append(out, writing.EraseResult{Stroke: s, Remainder: sortByID(left[id])})
+		out = append(out, annotations.EraseResult{Stroke: s, Remainder: sortByID(left[id])})
 	}
 	return out
 }

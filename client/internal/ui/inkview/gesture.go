@@ -6,10 +6,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/pointer"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 )
 
 // gesture is one pointer interaction from Down to Up, bound to the tool and page it started with.
@@ -88,17 +88,17 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 	p := v.pagePoint(e)
 	to := v.state.Target
 	switch v.state.Pen.Tool {
-	case writing.ToolEraser, writing.ToolPartialEraser:
-		return newEraseGesture(v, to, p, v.state.Pen.Tool == writing.ToolPartialEraser)
-	case writing.ToolLasso:
+	case annotations.ToolEraser, annotations.ToolPartialEraser:
+		return newEraseGesture(v, to, p, v.state.Pen.Tool == annotations.ToolPartialEraser)
+	case annotations.ToolLasso:
 		return v.beginLasso(to, p)
-	case writing.ToolLaser:
+	case annotations.ToolLaser:
 		l := &laserGesture{view: v}
 		l.move(p)
 		return l
-	case writing.ToolNote:
+	case annotations.ToolNote:
 		return &noteGesture{v, to, p}
-	case writing.ToolPen, writing.ToolHighlighter:
+	case annotations.ToolPen, annotations.ToolHighlighter:
 		return newFreehandGesture(v, to, p)
 	}
 	return newShapeGesture(v, to, p)
@@ -107,9 +107,9 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 // hover shows the eraser outline under a mouse, or moves the laser pointer, which needs no press.
 func (v *View) hover(e pointer.Event) {
 	switch v.state.Pen.Tool {
-	case writing.ToolEraser, writing.ToolPartialEraser:
+	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		v.showEraser(fyne.NewPos(e.X, e.Y))
-	case writing.ToolLaser:
+	case annotations.ToolLaser:
 		v.pointerKind = e.Kind
 		p := v.pagePoint(e)
 		if v.state.CanPoint {
@@ -129,7 +129,7 @@ func notifyLaser(f func(x, y float64, off bool), x, y float64, off bool) {
 // newStroke returns an empty stroke for the current tool.
 func (v *View) newStroke() ink.Stroke {
 	tool, _ := v.state.Pen.Tool.InkTool()
-	s := ink.Stroke{ID: writing.NewStrokeID(), Page: v.state.Target.Page, Version: v.state.Target.Version, Tool: tool}
+	s := ink.Stroke{ID: annotations.NewStrokeID(), Page: v.state.Target.Page, Version: v.state.Target.Version, Tool: tool}
 	s.Colour, s.Width = v.state.Pen.Style()
 	return s
 }
@@ -142,7 +142,7 @@ func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
 }
 
 // commitStroke passes a finished stroke to the owner. The live stroke stays visible until the tiles contain it.
-func (v *View) commitStroke(to writing.InkTarget, s ink.Stroke, w *liveStroke) {
+func (v *View) commitStroke(to annotations.InkTarget, s ink.Stroke, w *liveStroke) {
 	v.liveStrokes[s.ID] = w
 	if v.callbacks.OnStroke != nil {
 		v.callbacks.OnStroke(to, s)
@@ -157,7 +157,7 @@ func (v *View) commitStroke(to writing.InkTarget, s ink.Stroke, w *liveStroke) {
 // freehandGesture draws a stroke with the pen or highlighter.
 type freehandGesture struct {
 	view        *View
-	to          writing.InkTarget
+	to          annotations.InkTarget
 	live        *liveStroke
 	raw         []ink.Point
 	filter      ink.OneEuro
@@ -166,7 +166,7 @@ type freehandGesture struct {
 	hasPressure bool
 }
 
-func newFreehandGesture(v *View, to writing.InkTarget, p ink.Point) *freehandGesture {
+func newFreehandGesture(v *View, to annotations.InkTarget, p ink.Point) *freehandGesture {
 	w := &freehandGesture{view: v, to: to, live: v.startLiveStroke(v.newStroke()), start: p.Millis, hasPressure: p.Pressure > 0}
 	w.addPoint(p)
 	return w
@@ -207,7 +207,7 @@ func (w *freehandGesture) splitStroke() {
 	last := w.raw[len(w.raw)-1]
 	s := w.live.stroke
 	w.finish()
-	s.ID = writing.NewStrokeID()
+	s.ID = annotations.NewStrokeID()
 	w.live, w.raw, w.filter, w.sent = w.view.startLiveStroke(s), nil, ink.OneEuro{}, 0
 	w.start += last.Millis
 	last.Millis = w.start
@@ -238,12 +238,12 @@ func (w *freehandGesture) reposition() { w.live.place(w.view.placement) }
 // shapeGesture draws a line, arrow, rectangle, ellipse or text highlight.
 type shapeGesture struct {
 	view *View
-	to   writing.InkTarget
+	to   annotations.InkTarget
 	live *liveStroke
 	from ink.Point
 }
 
-func newShapeGesture(v *View, to writing.InkTarget, p ink.Point) *shapeGesture {
+func newShapeGesture(v *View, to annotations.InkTarget, p ink.Point) *shapeGesture {
 	p.Millis, p.Pressure = 0, 0
 	return &shapeGesture{v, to, v.startLiveStroke(v.newStroke()), p}
 }
@@ -303,7 +303,7 @@ func (s *shapeGesture) reposition() { s.live.place(s.view.placement) }
 // noteGesture is a tap that places a text note.
 type noteGesture struct {
 	view *View
-	to   writing.InkTarget
+	to   annotations.InkTarget
 	at   ink.Point
 }
 
@@ -326,8 +326,8 @@ func (l *laserGesture) cancel()          { notifyLaser(l.view.callbacks.OnLaser,
 func (l *laserGesture) reposition()      {}
 
 // NewNote returns a text note at (x, y) with the given pen settings. ok is false if the text is empty or too long.
-func NewNote(h writing.PenSettings, to writing.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
-	s = ink.Stroke{ID: writing.NewStrokeID(), Page: to.Page, Version: to.Version, Tool: ink.Note, Colour: h.Colour, Width: h.Width, Text: text}
+func NewNote(h annotations.PenSettings, to annotations.InkTarget, x, y float64, text string) (s ink.Stroke, ok bool) {
+	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: to.Page, Version: to.Version, Tool: ink.Note, Colour: h.Colour, Width: h.Width, Text: text}
 	var err error
 	if s.Ink, err = ink.Pack([]ink.Point{{X: x, Y: y}}, false); err != nil {
 		return s, false

@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/shared/domain/ink"
 )
 
 func sortByID(all []ink.Stroke) []ink.Stroke {
@@ -19,19 +19,19 @@ func sortByID(all []ink.Stroke) []ink.Stroke {
 // lassoGesture draws the outline around the strokes to select.
 type lassoGesture struct {
 	view *View
-	to   writing.InkTarget
+	to   annotations.InkTarget
 	path [][2]float64
 }
 
 // moveGesture moves the selected strokes.
 type moveGesture struct {
 	view     *View
-	to       writing.InkTarget
+	to       annotations.InkTarget
 	from, at ink.Point
 }
 
 // beginLasso starts a new selection, or starts moving the existing one if p is inside it.
-func (v *View) beginLasso(to writing.InkTarget, p ink.Point) gesture {
+func (v *View) beginLasso(to annotations.InkTarget, p ink.Point) gesture {
 	if b := v.selectionBox.Grow(8); len(v.selected) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
 		return &moveGesture{v, to, p, p}
 	}
@@ -120,7 +120,7 @@ func (v *View) ClearSelection() {
 
 // DeleteSelection erases the selected strokes.
 func (v *View) DeleteSelection() {
-	all := make([]writing.EraseResult, len(v.selected))
+	all := make([]annotations.EraseResult, len(v.selected))
 	for i, s := range v.selected {
 		all[i].Stroke = s
 	}
@@ -145,15 +145,15 @@ func (c *moveGesture) cancel() { c.view.drawSelectionBox() }
 func (c *moveGesture) end(p ink.Point) {
 	v := c.view
 	dx, dy := p.X-c.from.X, p.Y-c.from.Y
-	var all []writing.EraseResult
+	var all []annotations.EraseResult
 	var moved []ink.Stroke
 	for _, s := range v.selected {
-		m, err := s.Translate(writing.NewStrokeID(), dx, dy)
+		m, err := s.Translate(annotations.NewStrokeID(), dx, dy)
 		if err != nil || !m.OnPage(float64(v.placement.W), float64(v.placement.H)) {
 			v.drawSelectionBox() // do not move strokes off the page
 			return
 		}
-		all = append(all, writing.EraseResult{Stroke: s, Remainder: []ink.Stroke{m}})
+		all = append(all, annotations.EraseResult{Stroke: s, Remainder: []ink.Stroke{m}})
 		moved = append(moved, m)
 	}
 	if v.callbacks.OnErase != nil {

@@ -9,8 +9,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 )
 
 // liveStroke is a stroke in progress, local or remote. Pen strokes use canvas lines, which avoids a texture upload for

@@ -12,11 +12,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/pointer"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/ink"
+	"phonghop/shared/domain/ink"
 )
 
 // A long meeting: ten people write on one page for two hours, each a stroke of 40 points every eight seconds. That is 9,000

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/image/vector"
 
 	"phonghop/assets/fonts"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 )
 
 // brush draws strokes onto images. Image bounds are in whole-page pixels, so a tile matches the same area of a full

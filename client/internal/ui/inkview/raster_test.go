@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/ink"
+	"phonghop/shared/domain/ink"
 )
 
 func stroke(t testing.TB, tool ink.Tool, colour, width int, points ...ink.Point) ink.Stroke {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 )
 
 // tileSize is the side length of a tile in pixels.

@@ -3,7 +3,7 @@ package inkview
 import (
 	"math"
 
-	"phonghop/shared/ink"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
 

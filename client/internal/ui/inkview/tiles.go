@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/shared/domain/ink"
 )
 
 // tileCache holds the finished strokes of a page as image tiles at one scale. Everything except the rasterizer runs on

@@ -7,8 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/pointer"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/shared/domain/ink"
 )
 
 func TestTilesMatchStrokesAfterEdits(t *testing.T) {

@@ -11,28 +11,28 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/pointer"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
 
 // Callbacks connects a View to its owner. Any field may be nil.
 type Callbacks struct {
 	// OnStroke asks to save a finished stroke in the target layer.
-	OnStroke func(to writing.InkTarget, s ink.Stroke)
+	OnStroke func(to annotations.InkTarget, s ink.Stroke)
 	// OnLiveStroke reports new points of a stroke in progress; from is the number of earlier points.
-	OnLiveStroke func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
+	OnLiveStroke func(to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point)
 	// OnErase asks to remove or replace strokes.
-	OnErase func(to writing.InkTarget, all []writing.EraseResult)
+	OnErase func(to annotations.InkTarget, all []annotations.EraseResult)
 	// OnLaser reports the laser pointer's position in page points; off hides it.
 	OnLaser func(x, y float64, off bool)
 	// OnNote asks for the text of a new note at a page position.
-	OnNote func(to writing.InkTarget, x, y float64)
+	OnNote func(to annotations.InkTarget, x, y float64)
 	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
 	PageText func() (t protocol.PageText, ok bool)
 	// OnSelectionChanged is called when the lasso selection changes.
@@ -51,10 +51,10 @@ type View struct {
 	placement  widget.Placement
 	closed     bool
 
-	state  writing.InkView
+	state  annotations.InkView
 	layers [2]ink.Layer
 	page   int
-	target writing.InkTarget // the target that page belongs to
+	target annotations.InkTarget // the target that page belongs to
 	// erased holds strokes that the eraser removed but the layers still contain; fragments is what remains of them.
 	erased    map[string]bool
 	fragments []ink.Stroke
@@ -126,7 +126,7 @@ func (v *View) StylusSeen() bool { return v.writer.PenDetected() }
 func (v *View) Object() fyne.CanvasObject { return v.holder }
 
 // Show updates the overlay with the current annotation state.
-func (v *View) Show(m writing.InkView) {
+func (v *View) Show(m annotations.InkView) {
 	if v.closed {
 		return
 	}

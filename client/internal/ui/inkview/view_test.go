@@ -18,15 +18,15 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/pointer"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -66,9 +66,9 @@ type fixture struct {
 	page  *widget.PageView
 	w     fyne.Window
 	queue chan func()
-	model writing.InkView
+	model annotations.InkView
 	wrote []ink.Stroke
-	to    []writing.InkTarget
+	to    []annotations.InkTarget
 	live  []string
 	at    time.Duration
 	notes int
@@ -81,10 +81,10 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	uitest.App(theme.Options{Mode: theme.Light})
 	d := &fixture{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
-	d.model = writing.InkView{Me: "me", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
-		Pen: writing.PenSettings{Tool: writing.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
+	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
+		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
 	d.View = New(d.page, Callbacks{
-		OnStroke: func(to writing.InkTarget, s ink.Stroke) {
+		OnStroke: func(to annotations.InkTarget, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
 			d.wrote, d.to = append(d.wrote, s), append(d.to, to)
 			layer := &d.model.Private
@@ -94,16 +94,16 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 			*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 			d.Show(d.model)
 		},
-		OnErase: func(_ writing.InkTarget, all []writing.EraseResult) {
+		OnErase: func(_ annotations.InkTarget, all []annotations.EraseResult) {
 			for _, r := range all {
 				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "me", time.Time{})
 			}
 			d.Show(d.model)
 		},
-		OnLiveStroke: func(_ writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+		OnLiveStroke: func(_ annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 			d.live = append(d.live, fmt.Sprintf("%d+%d", from, len(points)))
 		},
-		OnNote:   func(writing.InkTarget, float64, float64) { d.notes++ },
+		OnNote:   func(annotations.InkTarget, float64, float64) { d.notes++ },
 		PageText: func() (protocol.PageText, bool) { return d.words, len(d.words.Lines) > 0 },
 		OnLaser:  func(x, y float64, off bool) { d.laser = append(d.laser, fmt.Sprintf("%.0f %.0f %t", x, y, off)) },
 	})
@@ -170,7 +170,7 @@ func (d *fixture) draw(kind pointer.Kind, points ...[2]float64) {
 	d.at += 500 * time.Millisecond
 }
 
-func (d *fixture) selectTool(tool writing.Tool) {
+func (d *fixture) selectTool(tool annotations.Tool) {
 	d.model.Pen.Tool = tool
 	d.Show(d.model)
 }
@@ -234,17 +234,17 @@ func (d *fixture) drawWithEveryTool() {
 	d.draw(pointer.KindMouse, wave(90, 120, 160, 18)...)
 	d.draw(pointer.KindMouse, [2]float64{270, 120})
 	d.model.Pen.Colour = 1
-	d.selectTool(writing.ToolArrow)
+	d.selectTool(annotations.ToolArrow)
 	d.draw(pointer.KindMouse, [2]float64{300, 160}, [2]float64{420, 130})
-	d.selectTool(writing.ToolRect)
+	d.selectTool(annotations.ToolRect)
 	d.draw(pointer.KindMouse, [2]float64{300, 180}, [2]float64{440, 230})
-	d.selectTool(writing.ToolEllipse)
+	d.selectTool(annotations.ToolEllipse)
 	d.draw(pointer.KindMouse, [2]float64{100, 180}, [2]float64{220, 230})
-	d.selectTool(writing.ToolLine)
+	d.selectTool(annotations.ToolLine)
 	d.draw(pointer.KindMouse, [2]float64{90, 250}, [2]float64{450, 262})
-	d.selectTool(writing.ToolHighlighter)
+	d.selectTool(annotations.ToolHighlighter)
 	d.draw(pointer.KindMouse, [2]float64{85, 284}, [2]float64{400, 286})
-	d.selectTool(writing.ToolMark)
+	d.selectTool(annotations.ToolMark)
 	d.model.Pen.MarkColour = 3
 	d.Show(d.model)
 	d.words = protocol.PageText{Lines: []protocol.TextLine{
@@ -398,18 +398,18 @@ func TestErasersAndLasso(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{300, 100}, [2]float64{500, 100})
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{300, 200}, [2]float64{500, 200})
-	d.selectTool(writing.ToolPartialEraser)
+	d.selectTool(annotations.ToolPartialEraser)
 	d.draw(pointer.KindMouse, [2]float64{300, 150}, [2]float64{300, 230})
 	page := d.model.Private.Page(1)
 	if len(page) != 3 {
 		t.Fatalf("after rubbing a part: %d strokes", len(page))
 	}
-	d.selectTool(writing.ToolEraser)
+	d.selectTool(annotations.ToolEraser)
 	d.draw(pointer.KindMouse, [2]float64{200, 60}, [2]float64{200, 130})
 	if n := len(d.model.Private.Page(1)); n != 2 {
 		t.Fatalf("after erasing a stroke: %d strokes", n)
 	}
-	d.selectTool(writing.ToolLasso)
+	d.selectTool(annotations.ToolLasso)
 	d.draw(pointer.KindMouse, [2]float64{90, 190}, [2]float64{310, 190}, [2]float64{310, 215}, [2]float64{90, 215})
 	if d.SelectedCount() != 1 {
 		t.Fatalf("the lasso holds %d", d.SelectedCount())
@@ -424,9 +424,9 @@ func TestErasersAndLasso(t *testing.T) {
 	if n := len(d.model.Private.Page(1)); n != 1 || d.SelectedCount() != 0 {
 		t.Errorf("after taking it away: %d strokes, %d held", n, d.SelectedCount())
 	}
-	d.selectTool(writing.ToolNote)
+	d.selectTool(annotations.ToolNote)
 	d.draw(pointer.KindMouse, [2]float64{100, 500})
-	d.selectTool(writing.ToolLaser)
+	d.selectTool(annotations.ToolLaser)
 	d.draw(pointer.KindMouse, [2]float64{120, 500}, [2]float64{130, 510})
 	if d.notes != 1 || fmt.Sprint(d.laser) != "[120 500 false 130 510 false 130 510 true]" {
 		t.Errorf("notes %d, laser %v", d.notes, d.laser)

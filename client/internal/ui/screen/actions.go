@@ -4,23 +4,23 @@ import (
 	"context"
 	"io"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/attending"
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/task"
 )
 
 // Actions is the interface through which the screens use the client. Of adapts a *controller.Controller to it. No
@@ -43,7 +43,7 @@ type Actions interface {
 	// Wake retries the connection immediately.
 	Wake()
 	DismissRestoreReport()
-	Unsent() voting.UnsentCounts
+	Unsent() votes.UnsentCounts
 	SetPIN(person meeting.PersonID, old, pin string, done func(code string))
 
 	Meetings() agenda.MeetingsView
@@ -55,21 +55,21 @@ type Actions interface {
 	Meeting(id string) agenda.MeetingView
 	ToRead() agenda.ToReadView
 	// SubmissionsDue returns the agenda items for which the user must submit documents.
-	SubmissionsDue() []preparing.SubmissionDueRow
-	SubmitDocument(id string, item meeting.ItemID, f preparing.File)
+	SubmissionsDue() []admin.SubmissionDueRow
+	SubmitDocument(id string, item meeting.ItemID, f admin.File)
 	WithdrawSubmission(id, item, paper string, done func(code string))
 	// TakeoverCandidates returns the meetings of other secretaries that the user can take over.
-	TakeoverCandidates() []preparing.TakeoverCandidate
+	TakeoverCandidates() []admin.TakeoverCandidate
 	TakeOverMeeting(id string, done func(code string))
 	CancelUpload(upload string)
 	RetryUpload(upload string)
 	MarkMeetingSeen(id string)
 	AnswerInvitation(id string, a meeting.GiveRSVP) (code string)
 	CheckIn(id string) (code string)
-	Attendance(id string) attending.AttendanceView
+	Attendance(id string) rollcall.AttendanceView
 	RecordPresence(id string, who meeting.PersonID, as attendance.Presence) (code string)
 	MarkAllPresent(id string) (code string)
-	Seats(id string) attending.SeatsView
+	Seats(id string) rollcall.SeatsView
 	ArrangeSeats(id string, a meeting.ArrangeSeats) (code string)
 	SeatCards(id string, done func(data []byte, code string))
 	AssignSeat(id string, g meeting.AssignSeat) (code string)
@@ -80,16 +80,16 @@ type Actions interface {
 	Templates(id string, done func(forms []protocol.ReportTemplate, code string))
 	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(code string))
 	DeleteTemplate(paper string, done func(code string))
-	Projector() running.ProjectorView
+	Projector() chair.ProjectorView
 	// ChairAbsence returns a meeting that nobody is running and that the user can continue with GoOn.
-	ChairAbsence() running.ChairAbsence
-	ContinueWithoutChair(a running.ChairAbsence) (code string)
+	ChairAbsence() chair.ChairAbsence
+	ContinueWithoutChair(a chair.ChairAbsence) (code string)
 	// PendingGuestCall returns the agenda item for which the user is called into the room. ComeIn confirms that the
 	// user has entered.
-	PendingGuestCall() attending.GuestCall
-	AcceptGuestCall(to attending.GuestCall) (code string)
+	PendingGuestCall() rollcall.GuestCall
+	AcceptGuestCall(to rollcall.GuestCall) (code string)
 
-	Reader(id string) reading.ReaderView
+	Reader(id string) reader.ReaderView
 	TurnPage(id string, delta int) (code string)
 	ShowPage(id string, page int) (code string)
 	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) (code string)
@@ -104,13 +104,13 @@ type Actions interface {
 	ShareViewport(id string, top, height float64)
 
 	// Search starts a text search in the documents of a meeting. Found returns the results so far.
-	Search(id string, in reading.SearchScope, typed string) (code string)
-	SearchResults(id string) reading.SearchView
+	Search(id string, in reader.SearchScope, typed string) (code string)
+	SearchResults(id string) reader.SearchView
 	// FindMeetings starts a text search in all meetings. FindMore loads more results, and MeetingsFound returns the
 	// results so far.
-	FindMeetings(in reading.MeetingFilter, typed string) (code string)
+	FindMeetings(in reader.MeetingFilter, typed string) (code string)
 	FindMoreMeetings()
-	MeetingSearchResults() reading.MeetingSearchView
+	MeetingSearchResults() reader.MeetingSearchView
 	// Units returns the organizational units of the people in the roster.
 	Units() []string
 
@@ -127,7 +127,7 @@ type Actions interface {
 	GoBack(id string) (code string)
 	GoForward(id string) (code string)
 	ToggleBookmark(id string) (code string)
-	Bookmarks(id string) []reading.Bookmark
+	Bookmarks(id string) []reader.Bookmark
 
 	InkActions
 	FloorActions
@@ -140,8 +140,8 @@ type Actions interface {
 
 	// Versions returns the versions of a document, oldest first. InkAt returns the annotations at a position, for
 	// display only.
-	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reading.VersionRow)
-	InkAt(id string, at agenda.Position) writing.InkView
+	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reader.VersionRow)
+	InkAt(id string, at agenda.Position) annotations.InkView
 	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
 	// there is none.
 	PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
@@ -164,7 +164,7 @@ type Document interface {
 	Text(ctx context.Context, page int) (protocol.PageText, error)
 }
 
-var _ widget.HighResSource = (*reading.Document)(nil)
+var _ widget.HighResSource = (*reader.Document)(nil)
 
 // NewActions adapts a controller to the Actions interface.
 func NewActions(c *controller.Controller) Actions { return controllerActions{c} }
@@ -191,7 +191,7 @@ func (d controllerActions) TaskDocument(id task.ID, hash string) (Document, stri
 
 // Preferences holds the user's display settings on this device.
 type Preferences struct {
-	Language words.Language
+	Language i18n.Language
 	Mode     theme.Mode
 	Scale    float32 // theme.MinScale to theme.MaxScale
 	Paper    widget.ColorMode

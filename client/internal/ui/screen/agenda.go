@@ -9,13 +9,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/calling"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // agendaPage is a participant's start screen in a meeting. It lists the agenda items.
@@ -77,8 +77,8 @@ type agendaModel struct {
 	Answering bool
 	Speaking  floorState
 	Questions bool
-	Calls     calling.View
-	Notices   []calling.Announcement
+	Calls     requests.View
+	Notices   []requests.Announcement
 }
 
 // quantizeProgress rounds download progress to quarters, because redrawing for every page would cost more than loading
@@ -102,21 +102,21 @@ func (v *agendaPage) roleLabel() string {
 	case !v.data.Exists:
 		return ""
 	case v.data.Me.Has(meeting.Projector):
-		return words.T("role.projector")
+		return i18n.T("role.projector")
 	case v.data.Me.Has(meeting.Chair):
-		return words.T("role.chair")
+		return i18n.T("role.chair")
 	case v.data.Me.Has(meeting.Secretary):
-		return words.T("role.secretary")
+		return i18n.T("role.secretary")
 	case v.data.Me.Has(meeting.Guest):
-		return words.T("role.guest")
+		return i18n.T("role.guest")
 	case v.data.Me.Member:
-		return words.T("role.member")
+		return i18n.T("role.member")
 	}
-	return words.T("role.delegate")
+	return i18n.T("role.delegate")
 }
 
 func (v *agendaPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, "", v.topBarButtons()...)
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.shell.pop, "", v.topBarButtons()...)
 	if !v.data.Exists {
 		return widget.Frame(top, scrollBody(v.scroll, listWidth, v.placeholder()...), nil)
 	}
@@ -144,7 +144,7 @@ func (v *agendaPage) draw() fyne.CanvasObject {
 func (v *agendaPage) topBarButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if v.data.Status.Documents > 0 {
-		word := words.T("common.search")
+		word := i18n.T("common.search")
 		if v.shell.isTinyWidth() {
 			word = ""
 		}
@@ -171,17 +171,17 @@ func (v *agendaPage) statusChips() []fyne.CanvasObject {
 		case meeting.Draft, meeting.Paused, meeting.Adjourned:
 			kind = widget.ChipNotice
 		}
-		word := words.T(v.data.PhaseKey)
+		word := i18n.T(v.data.PhaseKey)
 		if !v.data.Resumes.IsZero() {
-			word = words.T("meetings.paused_until", words.Clock(v.data.Resumes.Local()))
+			word = i18n.T("meetings.paused_until", i18n.Clock(v.data.Resumes.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}
 	switch {
 	case st.Documents > 0 && st.Ready >= st.Documents:
-		out = append(out, widget.NewChip(words.N("state.loaded", st.Documents), widget.ChipNeutral).WithIcon(icons.Check))
+		out = append(out, widget.NewChip(i18n.N("state.loaded", st.Documents), widget.ChipNeutral).WithIcon(icons.Check))
 	case st.Documents > 0 && st.Link == session.Live:
-		out = append(out, widget.NewChip(words.T("state.loading_of", st.Ready+1, st.Documents), widget.ChipNeutral).WithIcon(icons.Download))
+		out = append(out, widget.NewChip(i18n.T("state.loading_of", st.Ready+1, st.Documents), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	if chip := connectionChip(st); chip != nil && st.Link == session.Connecting {
 		out = append(out, chip)
@@ -194,12 +194,12 @@ func (v *agendaPage) placeholder() []fyne.CanvasObject {
 	out := v.shell.statusBanners(v.data.Status)
 	switch {
 	case v.data.UnavailableCode != "":
-		leave := widget.NewButton(words.T("meetings.title"), widget.Outlined, v.shell.pop)
-		return append(out, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), words.Refusal(v.data.UnavailableCode), leave))
+		leave := widget.NewButton(i18n.T("meetings.title"), widget.Outlined, v.shell.pop)
+		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.data.UnavailableCode), leave))
 	case v.data.Status.Link == session.Offline:
-		return append(out, widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("meetings.offline_help"), nil))
+		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
 	}
-	return append(out, widget.EmptyState(icons.Calendar, words.T("common.loading"), "", nil))
+	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
 }
 
 // buildList returns the meeting header and the item cards. The documents of the current item are indented below it.
@@ -207,7 +207,7 @@ func (v *agendaPage) buildList(indent float32) []fyne.CanvasObject {
 	m := v.data
 	chairText := ""
 	if m.Presiding != "" {
-		chairText = words.T("meetings.chair", m.Presiding)
+		chairText = i18n.T("meetings.chair", m.Presiding)
 	}
 	out := []fyne.CanvasObject{widget.NewText(m.Title, widget.StyleTitle)}
 	if sub := joinWithDots(formatSchedule(m.Starts, m.Ends), m.Place, chairText); sub != "" {
@@ -220,7 +220,7 @@ func (v *agendaPage) buildList(indent float32) []fyne.CanvasObject {
 		}
 	}
 	if len(m.Items) == 0 {
-		out = append(out, widget.EmptyState(icons.List, words.T("agenda.empty"), "", nil))
+		out = append(out, widget.EmptyState(icons.List, i18n.T("agenda.empty"), "", nil))
 	}
 	cards := make(map[meeting.ItemID]agendaCard, len(m.Items))
 	for _, i := range m.Items {
@@ -261,7 +261,7 @@ func (v *agendaPage) banners() []fyne.CanvasObject {
 		out = append(out, n)
 	}
 	if v.data.RestrictedNow {
-		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("state.restricted_now"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.restricted_now"), "", nil))
 	}
 	return out
 }
@@ -282,7 +282,7 @@ func (v *agendaPage) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 // itemTitle returns the title of an item, or a neutral placeholder if the title is hidden from the user.
 func itemTitle(i agenda.ItemRow) string {
 	if i.Title == "" {
-		return words.T(i.TitleKey)
+		return i18n.T(i.TitleKey)
 	}
 	return i.Title
 }
@@ -291,14 +291,14 @@ func itemTitle(i agenda.ItemRow) string {
 func itemSubtitle(i agenda.ItemRow) string {
 	var docs, timeText string
 	if i.Readable && len(i.Documents) > 0 {
-		docs = words.N("agenda.documents", len(i.Documents))
+		docs = i18n.N("agenda.documents", len(i.Documents))
 	}
 	planned, used := int(i.Planned/time.Minute), int(i.Used/time.Minute)
 	switch {
 	case planned > 0 && used > 0:
-		timeText = words.T("agenda.minutes_used", used, planned)
+		timeText = i18n.T("agenda.minutes_used", used, planned)
 	case planned > 0:
-		timeText = words.T("agenda.minutes", planned)
+		timeText = i18n.T("agenda.minutes", planned)
 	}
 	return joinWithDots(i.Unit, i.Reporter, timeText, docs, i.Reason)
 }
@@ -306,13 +306,13 @@ func itemSubtitle(i agenda.ItemRow) string {
 func itemChips(i agenda.ItemRow) []*widget.Chip {
 	var out []*widget.Chip
 	if i.Restricted && i.Title != "" {
-		out = append(out, widget.NewChip(words.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
+		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
 	}
 	switch {
 	case i.New:
-		out = append(out, widget.NewChip(words.T("toread.new"), widget.ChipNotice))
+		out = append(out, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 	case i.AddedLate:
-		out = append(out, widget.NewChip(words.T("toread.late"), widget.ChipNeutral))
+		out = append(out, widget.NewChip(i18n.T("toread.late"), widget.ChipNeutral))
 	}
 	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
 	if renewed >= 0 && !(i.Current && len(i.Documents) > 1) {
@@ -320,12 +320,12 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 	}
 	switch i.State {
 	case meeting.Running:
-		out = append(out, widget.NewChip(words.T(i.StateKey), widget.ChipAccent))
+		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipAccent))
 		if i.Overtime {
-			out = append(out, widget.NewChip(words.T("agenda.late", max(int((i.Used-i.Planned)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
+			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.Used-i.Planned)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
 		}
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
-		out = append(out, widget.NewChip(words.T(i.StateKey), widget.ChipNeutral))
+		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipNeutral))
 	}
 	ready := 0
 	for _, d := range i.Documents {
@@ -334,27 +334,27 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 		}
 	}
 	if n := len(i.Documents); i.Readable && n > 0 && ready < n && !(i.Current && n > 1) {
-		out = append(out, widget.NewChip(words.T("agenda.loaded_of", ready, n), widget.ChipNeutral).WithIcon(icons.Download))
+		out = append(out, widget.NewChip(i18n.T("agenda.loaded_of", ready, n), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return out
 }
 
 // documentCard builds the card of a document, including its download progress.
 func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: joinWithDots(d.Kind, words.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: joinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
 	data.Chips = progressChips(d, false)
 	if d.PresentedPage > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
 		data.Selected = true
 	}
 	if d.AddedAfterClose {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.afterwards"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
 	}
 	switch {
 	case d.Progress.Complete():
-		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
 	case d.Progress.Ready > 0:
-		data.Chips = append(data.Chips, widget.NewChip(words.T("agenda.loading_pages", strconv.Itoa(d.Progress.Ready), strconv.Itoa(d.Progress.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.Ready), strconv.Itoa(d.Progress.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 	return widget.NewCard(data, tap)
 }
@@ -380,7 +380,7 @@ func (s *Shell) openDocument(id string, d agenda.DocumentRow) {
 	}
 	s.push(newReaderPage(s, id))
 	if d.HasUnreadVersion() {
-		s.toast.show(words.T("toread.opened_new", d.ReadPage))
+		s.toast.show(i18n.T("toread.opened_new", d.ReadPage))
 	}
 }
 
@@ -398,17 +398,17 @@ func (v *agendaPage) presenterPanels() []fyne.CanvasObject {
 	case v.data.RestrictedNow:
 		return nil
 	case p.Presenter != "" || p.Document != "":
-		objects = append(objects, widget.NewText(words.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
 		if p.Presenter != "" {
 			objects = append(objects, widget.NewText(p.Presenter, widget.StyleStrong))
 		}
 		if p.Document != "" {
-			objects = append(objects, widget.NewText(words.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
 		}
 	case v.data.Phase == meeting.Open:
-		objects = append(objects, widget.NewText(words.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
 	case v.data.Phase == meeting.Published:
-		objects = append(objects, widget.NewText(words.T("projector.waiting"), widget.StyleSecondary.Colored(theme.Secondary)))
+		objects = append(objects, widget.NewText(i18n.T("projector.waiting"), widget.StyleSecondary.Colored(theme.Secondary)))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -421,7 +421,7 @@ func (v *agendaPage) presentedPageButton() []fyne.CanvasObject {
 	if v.data.Presenting.Position.IsZero() || v.data.RestrictedNow {
 		return nil
 	}
-	b := widget.NewButton(words.T("agenda.enter_presented"), widget.Filled, func() { v.shell.openPresentedPage(v.id) }).WithHeight(widget.HeightLarge)
+	b := widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, func() { v.shell.openPresentedPage(v.id) }).WithHeight(widget.HeightLarge)
 	if !v.shell.isTinyWidth() {
 		b.SetIcon(icons.BookOpen)
 	}
@@ -435,7 +435,7 @@ func (v *agendaPage) participationButtons() []fyne.CanvasObject {
 		out = append(out, speak)
 	}
 	if v.shell.actions.Questions(v.id).CanAsk {
-		out = append(out, widget.NewButton(words.T("question.ask"), widget.Outlined, func() { v.shell.push(newQuestionsPage(v.shell, v.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
+		out = append(out, widget.NewButton(i18n.T("question.ask"), widget.Outlined, func() { v.shell.push(newQuestionsPage(v.shell, v.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
 	}
 	return out
 }
@@ -469,10 +469,10 @@ func (v *agendaPage) consoleButtons() []*widget.Button {
 		return widget.Outlined
 	}
 	if v.data.IsChair && c.Chair != nil {
-		out = append(out, widget.NewButton(words.T("chair.title"), kind(meeting.Chair), func() { v.shell.openChairConsole(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
+		out = append(out, widget.NewButton(i18n.T("chair.title"), kind(meeting.Chair), func() { v.shell.openChairConsole(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
 	}
 	if v.data.IsSecretary && c.Desk != nil {
-		out = append(out, widget.NewButton(words.T("desk.title"), kind(meeting.Secretary), func() { v.shell.openSecretaryConsole(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
+		out = append(out, widget.NewButton(i18n.T("desk.title"), kind(meeting.Secretary), func() { v.shell.openSecretaryConsole(v.id) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
 	}
 	return out
 }

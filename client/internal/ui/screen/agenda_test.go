@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Only the changed item is rebuilt, but a language change rebuilds all.
@@ -38,7 +38,7 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 		t.Errorf("the item is called %q", got)
 	}
 	said := after[0].Data().Subtitle
-	words.SetLanguage(words.English)
+	i18n.SetLanguage(i18n.English)
 	for s.runPending(0) {
 	}
 	if got := cards()[0].Data().Subtitle; got == said {

@@ -5,13 +5,13 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/running"
+	"phonghop/client/internal/feature/chair"
 )
 
 // When the chair's device goes offline, users who can continue the meeting are prompted on every screen.
 func TestUnattendedMeetingPrompt(t *testing.T) {
 	f := signedInFake()
-	a := running.ChairAbsence{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	a := chair.ChairAbsence{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.alone = a
 	o := viOptions(1)
 	o.Consoles = Consoles{}

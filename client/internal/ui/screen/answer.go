@@ -4,25 +4,25 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // replyLabel returns the label and icon of a reply to an invitation.
 func replyLabel(r meeting.RSVPReply) (word string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
-		return words.T("answer.coming"), icons.Check
+		return i18n.T("answer.coming"), icons.Check
 	case meeting.Absent:
-		return words.T("answer.absent"), icons.X
+		return i18n.T("answer.absent"), icons.X
 	case meeting.StandsIn:
-		return words.T("answer.stand_in"), icons.Users
+		return i18n.T("answer.stand_in"), icons.Users
 	}
-	return words.T("answer.none"), icons.Clock
+	return i18n.T("answer.none"), icons.Clock
 }
 
 // answerChips returns the chip that shows the user's reply in the meeting list, or nil if they have not replied.
@@ -32,7 +32,7 @@ func answerChips(i agenda.Invitation) []*widget.Chip {
 	}
 	word, icon := replyLabel(i.Answer.Reply)
 	if i.Answer.Reply == meeting.StandsIn {
-		word = words.T("answer.standing_in")
+		word = i18n.T("answer.standing_in")
 	}
 	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}
 }
@@ -49,19 +49,19 @@ func (v *agendaPage) answerPanel() fyne.CanvasObject {
 		if v.primaryConsole() == "" && !v.data.CheckIn.IsPending() { // check-in has priority for a user who is in the room
 			kind = widget.Filled
 		}
-		objects := []fyne.CanvasObject{widget.NewText(words.T("answer.title"), widget.StyleHeading)}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
 		if i.Reminded {
-			objects = append(objects, widget.NewText(words.T("answer.reminded"), widget.StyleBody))
+			objects = append(objects, widget.NewText(i18n.T("answer.reminded"), widget.StyleBody))
 		}
 		objects = append(objects, v.shell.answerButtons(v.id, kind, func() { v.editingAnswer = false }))
 		return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, theme.Accent)
 	}
 	word, icon := replyLabel(i.Answer.Reply)
-	said := words.T("answer.said", word)
+	said := i18n.T("answer.said", word)
 	if i.Answer.Reply == meeting.StandsIn {
-		said = words.T("answer.said_stand_in", joinWithDots(i.Answer.Name, i.Answer.Position))
+		said = i18n.T("answer.said_stand_in", joinWithDots(i.Answer.Name, i.Answer.Position))
 	}
-	change := widget.NewButton(words.T("answer.change"), widget.Outlined, func() {
+	change := widget.NewButton(i18n.T("answer.change"), widget.Outlined, func() {
 		v.editingAnswer = true
 		v.shell.Update()
 	})
@@ -95,7 +95,7 @@ func (s *Shell) submitAnswer(id string, a meeting.GiveRSVP, said func()) bool {
 	if said != nil {
 		said()
 	}
-	s.toast.show(words.T(s.actions.Meetings().Status.ConfirmationKey("answer.thanks")))
+	s.toast.show(i18n.T(s.actions.Meetings().Status.ConfirmationKey("answer.thanks")))
 	s.Update()
 	return true
 }
@@ -109,7 +109,7 @@ type answerForm struct {
 	onAnswered                            func()
 	scroll                                *widget.Scroll
 	nameField, positionField, reasonField *widget.TextField
-	language                              words.Language // language in which the fields were built
+	language                              i18n.Language // language in which the fields were built
 	draft                                 *pane.Draft
 }
 
@@ -119,10 +119,10 @@ func newAnswerForm(s *Shell, id string, reply meeting.RSVPReply, said func()) *a
 
 type answerFormModel struct {
 	Title    string
-	Language words.Language
+	Language i18n.Language
 }
 
-func (v *answerForm) model() any { return answerFormModel{v.meetingTitle(), words.Current()} }
+func (v *answerForm) model() any { return answerFormModel{v.meetingTitle(), i18n.Current()} }
 
 func (v *answerForm) meetingTitle() string {
 	if m := v.shell.actions.Meeting(v.id); m.Exists {
@@ -138,21 +138,21 @@ func (v *answerForm) name() string {
 
 // ensureFields builds the fields once per language. Typed text is saved as a draft and restored into the new fields.
 func (v *answerForm) ensureFields() {
-	if v.reasonField != nil && v.language == words.Current() {
+	if v.reasonField != nil && v.language == i18n.Current() {
 		return
 	}
-	v.language = words.Current()
+	v.language = i18n.Current()
 	field := func(label string) *widget.TextField {
 		f := widget.NewTextField(label, "")
 		f.OnSubmitted = func(string) { v.send() }
 		f.OnCancelled = v.shell.pop
 		return f
 	}
-	v.nameField = field(words.T("answer.stand_in_name"))
-	v.positionField = field(words.T("answer.stand_in_position"))
-	reason := words.T("answer.reason")
+	v.nameField = field(i18n.T("answer.stand_in_name"))
+	v.positionField = field(i18n.T("answer.stand_in_position"))
+	reason := i18n.T("answer.reason")
 	if v.reply == meeting.StandsIn {
-		reason = words.T("answer.reason_if_any")
+		reason = i18n.T("answer.reason_if_any")
 	}
 	v.reasonField = field(reason)
 	v.draft = pane.NewDraft(v.shell.actions, "answer/"+v.id+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
@@ -160,14 +160,14 @@ func (v *answerForm) ensureFields() {
 
 func (v *answerForm) draw() fyne.CanvasObject {
 	v.ensureFields()
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	objects := []fyne.CanvasObject{widget.NewText(v.meetingTitle(), widget.StyleHeading)}
 	if v.reply == meeting.StandsIn {
-		objects = append(objects, v.nameField, v.positionField, widget.NewText(words.T("answer.stand_in_help"), widget.StyleSecondary))
+		objects = append(objects, v.nameField, v.positionField, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))
 	}
 	objects = append(objects, v.reasonField, v.reasonButtons(),
-		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
-			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
+			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
 	return widget.Frame(top, scrollBody(v.scroll, 640, objects...), nil)
 }
 
@@ -175,7 +175,7 @@ func (v *answerForm) draw() fyne.CanvasObject {
 func (v *answerForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {
-		out = append(out, widget.NewButton(words.T(key), widget.Outlined, func() { v.reasonField.SetText(words.T(key)) }))
+		out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() { v.reasonField.SetText(i18n.T(key)) }))
 	}
 	return widget.Flow(8, out...)
 }
@@ -185,9 +185,9 @@ func (v *answerForm) send() {
 	v.reasonField.SetError("")
 	switch {
 	case v.reply == meeting.StandsIn && v.nameField.Text() == "":
-		v.nameField.SetError(words.T("desk.needed"))
+		v.nameField.SetError(i18n.T("desk.needed"))
 	case v.reply == meeting.Absent && v.reasonField.Text() == "":
-		v.reasonField.SetError(words.Refusal(string(meeting.NeedsReason)))
+		v.reasonField.SetError(i18n.Refusal(string(meeting.NeedsReason)))
 	default:
 		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.reasonField.Text(), Name: v.nameField.Text(), Position: v.positionField.Text()}
 		if v.shell.submitAnswer(v.id, a, v.onAnswered) {

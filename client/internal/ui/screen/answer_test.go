@@ -3,9 +3,9 @@ package screen
 import (
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // fakeInvited returns a fake whose user is invited to a published meeting.
@@ -19,43 +19,43 @@ func fakeInvited(i agenda.Invitation) *fakeActions {
 
 func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
 	s := newHarness(t, fakeInvited(agenda.Invitation{Asks: true}), viOptions(1), tablet)
-	s.tap(words.T("answer.coming"))
+	s.tap(i18n.T("answer.coming"))
 	s.expectCommands("answer n coming|||")
 	s.push(newAgendaPage(s.Shell, "m"))
 	s.fake.commands = nil
-	s.tap(words.T("answer.coming"))
+	s.tap(i18n.T("answer.coming"))
 	s.expectCommands("answer m coming|||")
 }
 
 // Nothing is sent without the required field, and a refusal keeps the typed text.
 func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 	s := newHarness(t, fakeInvited(agenda.Invitation{Asks: true}), viOptions(1), phone)
-	s.tap(words.T("answer.absent"))
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("answer.absent"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands()
-	s.tap(words.T("answer.away"))
+	s.tap(i18n.T("answer.away"))
 	s.fake.code = "unavailable"
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("answer n absent|Đi công tác||")
 	v, exists := s.top().(*answerForm)
 	if !exists || v.reasonField.Text() != "Đi công tác" {
 		t.Fatalf("a refusal loses what was typed")
 	}
 	s.fake.code = ""
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("answer n absent|Đi công tác||")
 	if _, list := s.top().(*meetingsPage); !list {
 		t.Error("an answer that was taken does not lead back")
 	}
-	s.tap(words.T("answer.stand_in"))
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("answer.stand_in"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands()
 	v = s.top().(*answerForm)
 	v.nameField.SetText("Nguyễn Thị Ưỡn")
 	v.positionField.SetText("Phó Chánh Văn phòng")
-	words.SetLanguage(words.English) // a language change keeps the typed text
+	i18n.SetLanguage(i18n.English) // a language change keeps the typed text
 	s.Update()
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
 }
 
@@ -63,25 +63,25 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 func TestAnswerOnTheAgenda(t *testing.T) {
 	f := fakeInvited(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
 	s := newHarness(t, f, viOptions(1), tablet)
-	if s.shows(words.T("answer.coming")) {
+	if s.shows(i18n.T("answer.coming")) {
 		t.Error("who has answered is asked again in the list")
 	}
 	s.push(newAgendaPage(s.Shell, "m"))
-	if !s.shows(words.T("answer.said", words.T("answer.absent"))) {
+	if !s.shows(i18n.T("answer.said", i18n.T("answer.absent"))) {
 		t.Error("what was said is not to be seen")
 	}
-	s.tap(words.T("answer.change"))
+	s.tap(i18n.T("answer.change"))
 	s.fake.commands = nil
-	s.tap(words.T("answer.coming"))
+	s.tap(i18n.T("answer.coming"))
 	s.expectCommands("answer m coming|||")
 	f.meeting.Phase = meeting.Open
 	s.Update()
-	if s.shows(words.T("answer.change")) || s.shows(words.T("answer.title")) {
+	if s.shows(i18n.T("answer.change")) || s.shows(i18n.T("answer.title")) {
 		t.Error("asked while the room sits")
 	}
 	f.meeting.Phase, f.meeting.Invitation = meeting.Published, agenda.Invitation{}
 	s.Update()
-	if s.shows(words.T("answer.title")) {
+	if s.shows(i18n.T("answer.title")) {
 		t.Error("who is not invited is asked")
 	}
 }

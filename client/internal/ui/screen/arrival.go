@@ -3,10 +3,10 @@ package screen
 import (
 	"slices"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/shared/domain/meeting"
 )
 
 // Arrival is the content of a QR code on a door or a seat: the meeting and, for a seat, its occupant. It only
@@ -67,7 +67,7 @@ func (s *Shell) saveGeneratedFile(name string, fetch func(done func(data []byte,
 			s.options.Consoles.Save(s.window, name, data, func(code string) {
 				mainthread.Do(func() {
 					if took(code); code == "" {
-						s.toast.show(words.T("vote.chair.saved"))
+						s.toast.show(i18n.T("vote.chair.saved"))
 					}
 				})
 			})

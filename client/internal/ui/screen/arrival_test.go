@@ -3,9 +3,9 @@ package screen
 import (
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // The QR code on a seat preselects its occupant and opens their meeting, even if another meeting is running.
@@ -26,7 +26,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 		t.Fatalf("led to %+v", s.top())
 	}
 	f.commands = nil
-	s.tap(words.T("attendance.i_am_here"))
+	s.tap(i18n.T("attendance.i_am_here"))
 	s.expectCommands("here n")
 	s.pop() // going back to the list must not reopen the meeting
 	s.Update()

@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // checkInPanel asks the user to check in, or confirms the check-in. It returns nil if neither applies.
@@ -22,19 +22,19 @@ func (v *agendaPage) checkInPanel() fyne.CanvasObject {
 		if len(v.presentedPageButton()) > 0 || v.primaryConsole() != "" {
 			kind = widget.Outlined // only one button per screen is filled
 		}
-		here := widget.NewButton(words.T("attendance.i_am_here"), kind, func() {
+		here := widget.NewButton(i18n.T("attendance.i_am_here"), kind, func() {
 			if code := v.shell.actions.CheckIn(v.id); code != "" {
 				v.shell.showResult(code)
 			}
 			v.shell.Update()
 		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)
-		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(words.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Surface, theme.Accent)
+		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Surface, theme.Accent)
 	}
 	if in.Presence != attendance.Present || !in.CanCheckIn || in.Since.IsZero() {
 		return nil
 	}
 	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.Accent, 24),
-		widget.NewText(words.T("attendance.noted", words.Clock(in.Since.Local())), widget.StyleBody))
+		widget.NewText(i18n.T("attendance.noted", i18n.Clock(in.Since.Local())), widget.StyleBody))
 }
 
 // attendanceCard returns the card that opens the attendance list, or nil unless the user is the chair or a secretary.
@@ -43,7 +43,7 @@ func (v *agendaPage) attendanceCard() fyne.CanvasObject {
 		return nil
 	}
 	a := v.shell.actions.Attendance(v.id)
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: words.T("attendance.title"), Subtitle: words.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("attendance.title"), Subtitle: i18n.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
 		func() { v.shell.openAttendance(v.id) })
 }
 
@@ -57,43 +57,43 @@ type rollCallPage struct {
 	shell  *Shell
 	id     string
 	scroll *widget.Scroll
-	data   attending.AttendanceView
+	data   rollcall.AttendanceView
 }
 
 type rollCallModel struct {
-	Seen     attending.AttendanceView
-	Language words.Language
+	Seen     rollcall.AttendanceView
+	Language i18n.Language
 }
 
 func (v *rollCallPage) model() any {
 	v.data = v.shell.actions.Attendance(v.id)
-	return rollCallModel{v.data, words.Current()}
+	return rollCallModel{v.data, i18n.Current()}
 }
 
-func (v *rollCallPage) name() string { return words.T("attendance.title") }
+func (v *rollCallPage) name() string { return i18n.T("attendance.title") }
 
 func (v *rollCallPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	a := v.data
 	if !a.Exists {
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
 	objects := append(v.shell.statusBanners(a.Status), v.quorumPanel(), v.shell.seatsCard(v.id))
 	if a.CanRecord {
-		objects = append(objects, widget.NewText(words.T("attendance.tap"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
 	}
 	for _, r := range a.Rows {
 		objects = append(objects, v.row(r))
 	}
 	if a.HasSitting && v.shell.options.Consoles.Save != nil {
 		get := func(key, form string) fyne.CanvasObject {
-			return widget.NewButton(words.T(key), widget.Outlined, func() { v.export(form) }).WithIcon(icons.Download)
+			return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(form) }).WithIcon(icons.Download)
 		}
 		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	var foot fyne.CanvasObject
 	if a.CanRecord && v.countUnrecorded() > 0 {
-		foot = buttonFooter([]fyne.CanvasObject{widget.NewButton(words.T("attendance.all"), widget.Filled, func() { v.handleResult(v.shell.actions.MarkAllPresent(v.id)) }).
+		foot = buttonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.handleResult(v.shell.actions.MarkAllPresent(v.id)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
 	}
 	return widget.Frame(top, scrollBody(v.scroll, listWidth, objects...), foot)
@@ -103,22 +103,22 @@ func (v *rollCallPage) draw() fyne.CanvasObject {
 func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 	q := v.data.Quorum
 	if q.Members == 0 {
-		return widget.NewPanel(widget.NewText(words.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.Others), widget.StyleTitle))
+		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.Others), widget.StyleTitle))
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
-		chip := widget.NewChip(words.T("attendance.met"), widget.ChipLive).WithIcon(icons.Check)
+		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipLive).WithIcon(icons.Check)
 		if !q.Met() {
-			chip = widget.NewChip(words.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
+			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
 		}
-		source := words.T("attendance.no_rule")
+		source := i18n.T("attendance.no_rule")
 		if q.Source != "" {
-			source = words.T("attendance.rule", q.Source)
+			source = i18n.T("attendance.rule", q.Source)
 		}
 		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
 	}
 	if v.data.StandIns+v.data.Others > 0 {
-		objects = append(objects, widget.NewText(words.T("attendance.beside", v.data.StandIns, v.data.Others), widget.StyleBody))
+		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.data.StandIns, v.data.Others), widget.StyleBody))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -133,13 +133,13 @@ func (v *rollCallPage) countUnrecorded() (n int) {
 	return n
 }
 
-func (v *rollCallPage) row(r attending.Attendee) fyne.CanvasObject {
+func (v *rollCallPage) row(r rollcall.Attendee) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
 	if r.StandInFor != "" {
-		data.Subtitle = joinWithDots(r.Position, words.T("answer.account_for", r.StandInFor))
+		data.Subtitle = joinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
 	}
 	if r.Answer.Reason != "" && r.Presence != attendance.Present {
-		data.Subtitle = joinWithDots(data.Subtitle, words.T("answer.because", r.Answer.Reason))
+		data.Subtitle = joinWithDots(data.Subtitle, i18n.T("answer.because", r.Answer.Reason))
 	}
 	if !v.data.CanRecord {
 		return widget.NewCard(data, nil)
@@ -165,29 +165,29 @@ var presenceOptions = []struct {
 	{attendance.Left, "attendance.left", widget.ChipNeutral},
 }
 
-func presenceChips(r attending.Attendee) []*widget.Chip {
+func presenceChips(r rollcall.Attendee) []*widget.Chip {
 	for _, p := range presenceOptions {
 		if p.as != r.Presence {
 			continue
 		}
-		word := words.T(p.key)
+		word := i18n.T(p.key)
 		if r.Presence != attendance.Absent && !r.Since.IsZero() {
-			word = joinWithDots(word, words.Clock(r.Since.Local()))
+			word = joinWithDots(word, i18n.Clock(r.Since.Local()))
 		}
 		out := []*widget.Chip{widget.NewChip(word, p.kind)}
 		if r.Late {
-			out = append(out, widget.NewChip(words.T("attendance.late"), widget.ChipNotice))
+			out = append(out, widget.NewChip(i18n.T("attendance.late"), widget.ChipNotice))
 		}
 		return out
 	}
 	if r.Answer.Reply == meeting.Absent || r.Answer.Reply == meeting.StandsIn {
-		return []*widget.Chip{widget.NewChip(words.T("attendance.said_absent"), widget.ChipNotice)}
+		return []*widget.Chip{widget.NewChip(i18n.T("attendance.said_absent"), widget.ChipNotice)}
 	}
-	return []*widget.Chip{widget.NewChip(words.T("attendance.unknown"), widget.ChipNeutral)}
+	return []*widget.Chip{widget.NewChip(i18n.T("attendance.unknown"), widget.ChipNeutral)}
 }
 
 // showPresenceDialog lets the secretary correct a person's recorded presence.
-func (v *rollCallPage) showPresenceDialog(r attending.Attendee) {
+func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 	objects := []fyne.CanvasObject{widget.NewText(r.Name, widget.StyleHeading)}
 	var sheet *widget.Dialog
 	for _, p := range presenceOptions {
@@ -195,7 +195,7 @@ func (v *rollCallPage) showPresenceDialog(r attending.Attendee) {
 		if p.as == r.Presence {
 			kind = widget.Filled
 		}
-		objects = append(objects, widget.NewButton(words.T(p.key), kind, func() {
+		objects = append(objects, widget.NewButton(i18n.T(p.key), kind, func() {
 			sheet.Hide()
 			v.handleResult(v.shell.actions.RecordPresence(v.id, r.ID, p.as))
 		}).WithHeight(widget.HeightLarge))

@@ -6,26 +6,26 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
 // fakeWithAttendance returns a fake in which some people have checked in.
 func fakeWithAttendance(note bool) *fakeActions {
 	f := signedInFake()
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 23, h, m, 0, 0, time.Local) }
-	row := func(id, name, position string, as attendance.Presence, since time.Time) attending.Attendee {
-		return attending.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, Presence: as, Since: since}
+	row := func(id, name, position string, as attendance.Presence, since time.Time) rollcall.Attendee {
+		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Member: true, Presence: as, Since: since}
 	}
 	f.meeting.Phase, f.meeting.IsSecretary, f.meeting.IsChair = meeting.Published, note, false
 	f.meeting.CheckIn = agenda.CheckIn{CanCheckIn: true}
-	f.attendance = attending.AttendanceView{Exists: true, Title: f.meeting.Title, CanRecord: note, StandIns: 1, Others: 4,
-		Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
-		Rows: []attending.Attendee{
+	f.attendance = rollcall.AttendanceView{Exists: true, Title: f.meeting.Title, CanRecord: note, StandIns: 1, Others: 4,
+		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
+		Rows: []rollcall.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
 			row("an", "Trần Thị An", "Phó Chủ tịch Ủy ban nhân dân", "", time.Time{}),
 			row("binh", "Lê Quốc Bình", "Giám đốc Sở Tài chính", attendance.Present, at(8, 17)),
@@ -43,14 +43,14 @@ func TestCheckInWithOneTap(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
 	f.commands = nil
-	s.tap(words.T("attendance.i_am_here"))
+	s.tap(i18n.T("attendance.i_am_here"))
 	s.expectCommands("here m")
-	if s.shows(words.T("attendance.title")) {
+	if s.shows(i18n.T("attendance.title")) {
 		t.Error("a delegate is led to the attendance list")
 	}
 	f.meeting.CheckIn = agenda.CheckIn{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
 	s.Update()
-	if s.shows(words.T("attendance.i_am_here")) || !s.shows(words.T("attendance.noted", "07:52")) {
+	if s.shows(i18n.T("attendance.i_am_here")) || !s.shows(i18n.T("attendance.noted", "07:52")) {
 		t.Error("who has said that he is there is asked again")
 	}
 }
@@ -60,15 +60,15 @@ func TestRollCall(t *testing.T) {
 	f := fakeWithAttendance(true)
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
-	s.tap(words.T("attendance.title"))
+	s.tap(i18n.T("attendance.title"))
 	f.commands = nil
 	s.tap("Trần Thị An")
 	s.expectCommands("note m an present")
 	s.tap("Phạm Thị Chi")
 	s.expectCommands()
-	s.tap(words.T("attendance.phone"))
+	s.tap(i18n.T("attendance.phone"))
 	s.expectCommands("note m chi phone")
-	s.tap(words.T("attendance.all"))
+	s.tap(i18n.T("attendance.all"))
 	s.expectCommands("all present m")
 	f.attendance.HasSitting = true
 	var kept string
@@ -77,7 +77,7 @@ func TestRollCall(t *testing.T) {
 		done("")
 	}
 	s.Update()
-	s.tap(words.T("attendance.table"))
+	s.tap(i18n.T("attendance.table"))
 	for s.runPending(0) {
 	}
 	s.expectCommands("attendance of m as xlsx")
@@ -88,7 +88,7 @@ func TestRollCall(t *testing.T) {
 	s.Update()
 	s.tap("Trần Thị An")
 	s.expectCommands()
-	if s.shows(words.T("attendance.all")) {
+	if s.shows(i18n.T("attendance.all")) {
 		t.Error("who cannot note down others is offered to")
 	}
 }

@@ -7,9 +7,9 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/shared/domain/meeting"
 )
 
 // fakeWithLongAgenda returns a fake with 40 agenda items that have long titles.

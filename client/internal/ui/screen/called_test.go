@@ -5,14 +5,14 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/attending"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/shared/domain/meeting"
 )
 
 // A waiting guest is prompted on every screen, and can confirm or postpone.
 func TestGuestCallPrompt(t *testing.T) {
 	f := signedInFake()
-	to := attending.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	to := rollcall.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.called = to
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.assertScreenshot("called-tablet")

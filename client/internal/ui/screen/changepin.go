@@ -3,11 +3,11 @@ package screen
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // changePINPage is the screen on which the user changes their PIN.
@@ -17,7 +17,7 @@ type changePINPage struct {
 	me                device.PersonRow
 	scroll            *widget.Scroll
 	old, pin, confirm *widget.TextField
-	language          words.Language // language in which the fields were built
+	language          i18n.Language // language in which the fields were built
 	busy              bool
 	code              string // refusal code, or ""
 }
@@ -29,19 +29,19 @@ func newChangePINPage(s *Shell) *changePINPage {
 type changePINModel struct {
 	Busy     bool
 	Code     string
-	Language words.Language
+	Language i18n.Language
 }
 
-func (v *changePINPage) model() any { return changePINModel{v.busy, v.code, words.Current()} }
+func (v *changePINPage) model() any { return changePINModel{v.busy, v.code, i18n.Current()} }
 
-func (v *changePINPage) name() string { return words.T("signin.change_pin") }
+func (v *changePINPage) name() string { return i18n.T("signin.change_pin") }
 
 // ensureFields builds the fields once per language, so that a redraw keeps the typed text.
 func (v *changePINPage) ensureFields() {
-	if v.old != nil && v.language == words.Current() {
+	if v.old != nil && v.language == i18n.Current() {
 		return
 	}
-	v.language = words.Current()
+	v.language = i18n.Current()
 	field := func(label, hint string, before *widget.TextField) *widget.TextField {
 		f := widget.NewPasswordField(label, hint)
 		if before != nil {
@@ -51,22 +51,22 @@ func (v *changePINPage) ensureFields() {
 		f.OnCancelled = v.shell.pop
 		return f
 	}
-	v.old = field(words.T("signin.old_pin"), "", v.old)
-	v.pin = field(words.T("signin.new_pin"), words.T("signin.pin_hint"), v.pin)
-	v.confirm = field(words.T("signin.new_pin_again"), "", v.confirm)
+	v.old = field(i18n.T("signin.old_pin"), "", v.old)
+	v.pin = field(i18n.T("signin.new_pin"), i18n.T("signin.pin_hint"), v.pin)
+	v.confirm = field(i18n.T("signin.new_pin_again"), "", v.confirm)
 }
 
 func (v *changePINPage) draw() fyne.CanvasObject {
 	v.ensureFields()
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	objects := []fyne.CanvasObject{widget.NewText(v.me.Name, widget.StyleHeading)}
 	if v.code != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(v.code), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(v.code), "", nil))
 	}
-	save := widget.NewButton(words.T("common.save"), widget.Filled, v.submit)
+	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.submit)
 	save.SetEnabled(!v.busy)
 	objects = append(objects, v.old, v.pin, v.confirm,
-		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop), save))
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.shell.pop), save))
 	return widget.Frame(top, scrollBody(v.scroll, 640, objects...), nil)
 }
 
@@ -80,11 +80,11 @@ func (v *changePINPage) submit() {
 	v.confirm.SetError("")
 	switch {
 	case v.old.Text() == "":
-		v.old.SetError(words.T("desk.needed"))
+		v.old.SetError(i18n.T("desk.needed"))
 	case len(v.pin.Text()) < widget.MinPIN:
-		v.pin.SetError(words.T("signin.pin_hint"))
+		v.pin.SetError(i18n.T("signin.pin_hint"))
 	case v.confirm.Text() != v.pin.Text():
-		v.confirm.SetError(words.T("signin.pins_differ"))
+		v.confirm.SetError(i18n.T("signin.pins_differ"))
 	default:
 		v.busy, v.code = true, ""
 		v.shell.actions.SetPIN(v.me.ID, v.old.Text(), v.pin.Text(), func(code string) {
@@ -108,5 +108,5 @@ func (v *changePINPage) handleResult(code string) {
 		return
 	}
 	v.shell.pop()
-	v.shell.toast.show(words.T("signin.pin_changed"))
+	v.shell.toast.show(i18n.T("signin.pin_changed"))
 }

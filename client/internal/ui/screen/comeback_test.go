@@ -5,9 +5,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
 )
 
 // fakeRouteStore is an in-memory route store.

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/theme"
 )
 
 // leftHandOptions returns options with left-handed mode enabled.

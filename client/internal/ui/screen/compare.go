@@ -4,14 +4,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/inkview"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // comparePage shows two versions of a document with synchronized paging: side by side, or one at a time on a narrow
@@ -24,7 +24,7 @@ type comparePage struct {
 	doc   meeting.DocumentID
 
 	title        string
-	versions     []reading.VersionRow
+	versions     []reader.VersionRow
 	status       agenda.Status
 	older, newer *compareSide
 	rows         []pagePair
@@ -42,7 +42,7 @@ type comparePage struct {
 type compareSide struct {
 	page    *widget.PageView
 	ink     *inkview.View
-	version reading.VersionRow
+	version reader.VersionRow
 	doc     Document
 	shown   Document
 	code    string
@@ -73,11 +73,11 @@ func newComparePage(s *Shell, id string, at agenda.Position) *comparePage {
 }
 
 // hasMultipleVersions reports whether there are at least two versions to compare.
-func hasMultipleVersions(versions []reading.VersionRow) bool { return len(versions) > 1 }
+func hasMultipleVersions(versions []reader.VersionRow) bool { return len(versions) > 1 }
 
 type compareModel struct {
 	Title    string
-	Versions []reading.VersionRow
+	Versions []reader.VersionRow
 	Link     session.ConnState
 	Pages    pagePair
 	At, Last int
@@ -130,7 +130,7 @@ func (c *comparePage) retry() {
 	c.shell.redraw()
 }
 
-func (c *comparePage) name() string { return words.T("compare.title") }
+func (c *comparePage) name() string { return i18n.T("compare.title") }
 
 func (c *comparePage) close() {
 	for _, s := range []*compareSide{c.older, c.newer} {
@@ -166,13 +166,13 @@ func (c *comparePage) draw() fyne.CanvasObject {
 	if c.shell.isTinyWidth() {
 		return c.drawTiny()
 	}
-	top := widget.NewTopBar(words.T("common.back"), c.shell.pop, joinWithDots(words.T("compare.title"), c.title), trailing...)
+	top := widget.NewTopBar(i18n.T("common.back"), c.shell.pop, joinWithDots(i18n.T("compare.title"), c.title), trailing...)
 	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
-		return widget.Frame(top, scrollBody(c.scroll, listWidth, widget.EmptyState(icons.FileText, words.T("compare.one_version"), "", nil)), nil)
+		return widget.Frame(top, scrollBody(c.scroll, listWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
 	}
 	if code := c.older.code + c.newer.code; code != "" {
-		again := widget.NewButton(words.T("common.retry"), widget.Outlined, c.retry).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, scrollBody(c.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(code), again)), nil)
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, scrollBody(c.scroll, listWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(code), again)), nil)
 	}
 	p := c.currentPair()
 	c.showPage(c.older, p.older)
@@ -189,7 +189,7 @@ func (c *comparePage) draw() fyne.CanvasObject {
 		if c.showOld {
 			chosen = 0
 		}
-		choice := widget.NewChoice([]string{words.T("compare.old"), words.T("compare.new")}, chosen, func(i int) {
+		choice := widget.NewChoice([]string{i18n.T("compare.old"), i18n.T("compare.new")}, chosen, func(i int) {
 			c.showOld = i == 0
 			c.shell.redraw()
 		})
@@ -213,27 +213,27 @@ func (c *comparePage) showPage(s *compareSide, page int) {
 
 // buildSide builds the view of one version under its caption.
 func (c *comparePage) buildSide(s *compareSide, page int) fyne.CanvasObject {
-	said := words.T("compare.version", s.version.Number, words.ShortDate(s.version.At.Local()), page, s.version.Pages)
+	said := i18n.T("compare.version", s.version.Number, i18n.ShortDate(s.version.At.Local()), page, s.version.Pages)
 	head := widget.Inset(16, 6, widget.NewText(said, widget.StyleStrong))
 	switch {
 	case s.doc == nil:
-		return widget.Frame(head, widget.EmptyState(icons.FileText, words.T("reader.loading"), "", nil), nil)
+		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case page < 1 || page > s.doc.Pages():
-		head = widget.Inset(16, 6, widget.NewText(words.T("compare.version_short", s.version.Number, words.ShortDate(s.version.At.Local())), widget.StyleStrong))
-		return widget.Frame(head, widget.EmptyState(icons.FileText, words.T("compare.no_page"), "", nil), nil)
+		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local())), widget.StyleStrong))
+		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
 	}
 	return widget.Frame(head, s.page, nil)
 }
 
 // toolbar returns the buttons that turn both versions and shift one against the other.
 func (c *comparePage) toolbar() fyne.CanvasObject {
-	back := widget.NewIconButton(icons.ChevronLeft, words.T("reader.previous"), func() { c.turn(-1) })
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { c.turn(-1) })
 	back.SetEnabled(c.rowIndex > 0)
-	on := widget.NewIconButton(icons.ChevronRight, words.T("reader.next"), func() { c.turn(1) })
+	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { c.turn(1) })
 	on.SetEnabled(c.rowIndex < len(c.rows)-1)
 	out := []fyne.CanvasObject{back, on}
 	for _, w := range c.shiftTools() {
-		b := widget.NewIconButton(w.icon, words.T(w.key), w.do)
+		b := widget.NewIconButton(w.icon, i18n.T(w.key), w.do)
 		b.SetEnabled(w.enabled)
 		out = append(out, b)
 	}
@@ -275,7 +275,7 @@ func (c *comparePage) versionIndex(version int) int {
 	return -1
 }
 
-func (c *comparePage) selectOlderVersion(v reading.VersionRow) {
+func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
 	c.older.version, c.older.doc, c.older.code, c.shift, c.manual = v, nil, "", 0, false
 	c.shell.redraw()
 }
@@ -288,7 +288,7 @@ func (r *readerPage) compareButton() fyne.CanvasObject {
 	if _, all := r.shell.actions.Versions(r.id, r.data.Position.Item, r.data.Position.Place.Document); !hasMultipleVersions(all) {
 		return nil
 	}
-	return widget.NewButton(words.T("compare.open"), widget.Outlined, func() {
+	return widget.NewButton(i18n.T("compare.open"), widget.Outlined, func() {
 		r.panel = noPanel
 		r.shell.push(newComparePage(r.shell, r.id, r.data.Position))
 	}).WithIcon(icons.PanelLeft)

@@ -7,13 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 	"pgregory.net/rapid"
 
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
 )
 
-func sampleVersions() []reading.VersionRow {
-	return []reading.VersionRow{{Number: 1, Hash: "v1", Pages: 10, At: monday.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, At: monday.AddDate(0, 0, -4)},
+func sampleVersions() []reader.VersionRow {
+	return []reader.VersionRow{{Number: 1, Hash: "v1", Pages: 10, At: monday.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, At: monday.AddDate(0, 0, -4)},
 		{Number: 3, Hash: "v3", Pages: 12, At: monday}}
 }
 

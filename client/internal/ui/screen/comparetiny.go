@@ -4,9 +4,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // drawTiny draws the screen for tiny displays: one version at a time, with buttons to turn pages and switch versions.
@@ -15,7 +15,7 @@ func (c *comparePage) drawTiny() fyne.CanvasObject {
 	if c.adjusting {
 		return c.drawAdjustControls()
 	}
-	top := widget.NewTopBar(words.T("common.back"), c.shell.pop, "")
+	top := widget.NewTopBar(i18n.T("common.back"), c.shell.pop, "")
 	s, page := c.newer, c.currentPair().newer
 	if c.showOld {
 		s, page = c.older, c.currentPair().older
@@ -24,11 +24,11 @@ func (c *comparePage) drawTiny() fyne.CanvasObject {
 	var middle fyne.CanvasObject = s.page
 	switch {
 	case !hasMultipleVersions(c.versions):
-		middle = scrollBody(c.scroll, listWidth, widget.NewText(words.T("compare.one_version"), widget.StyleBody))
+		middle = scrollBody(c.scroll, listWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
 	case s.code != "":
-		middle = scrollBody(c.scroll, listWidth, widget.NewText(words.Refusal(s.code), widget.StyleBody), widget.NewButton(words.T("common.retry"), widget.Outlined, c.retry))
+		middle = scrollBody(c.scroll, listWidth, widget.NewText(i18n.Refusal(s.code), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry))
 	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
-		middle = scrollBody(c.scroll, listWidth, widget.NewText(words.T("compare.no_page"), widget.StyleBody))
+		middle = scrollBody(c.scroll, listWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
 	}
 	turn := widget.NewIconButton(icons.RefreshCw, "", func() {
 		c.showOld = !c.showOld
@@ -50,9 +50,9 @@ func (c *comparePage) drawTiny() fyne.CanvasObject {
 // shortVersionLabel names a version and its page; page 0 is omitted.
 func shortVersionLabel(s *compareSide, page int) string {
 	if page == 0 {
-		return words.T("compare.version_short", s.version.Number, words.ShortDate(s.version.At.Local()))
+		return i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local()))
 	}
-	return words.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
+	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
 }
 
 func (c *comparePage) setAdjusting(on bool) {
@@ -67,11 +67,11 @@ func (c *comparePage) drawAdjustControls() fyne.CanvasObject {
 		widget.NewText(shortVersionLabel(c.older, c.currentPair().older), widget.StyleStrong),
 	}
 	for _, w := range c.shiftTools() {
-		b := widget.NewButton(words.T(w.key), widget.Outlined, w.do).WithIcon(w.icon)
+		b := widget.NewButton(i18n.T(w.key), widget.Outlined, w.do).WithIcon(w.icon)
 		b.SetEnabled(w.enabled)
 		objects = append(objects, b)
 	}
 	setScrollContent(c.adjustScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
-	shut := widget.NewButton(words.T("common.close"), widget.Outlined, func() { c.setAdjusting(false) })
+	shut := widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { c.setAdjusting(false) })
 	return widget.Frame(widget.Inset(12, 6, shut), c.adjustScroll, nil)
 }

@@ -7,18 +7,18 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/concluding"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
-func (f *fakeActions) Conclusion(string, meeting.ItemID) concluding.View { return f.concluding }
+func (f *fakeActions) Conclusion(string, meeting.ItemID) conclusions.View { return f.concluding }
 
 func (f *fakeActions) RecordConclusion(_ string, item meeting.ItemID, text string) string {
 	if f.code == "" {
@@ -48,7 +48,7 @@ func fakeWithConclusion(text string) *fakeActions {
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Number: 2, Text: text, By: "Đỗ Thị Lan", At: monday}
 	}
-	f.concluding = concluding.View{Visible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
+	f.concluding = conclusions.View{Visible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
 		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"}, {ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"}}}
 	return f
 }
@@ -66,32 +66,32 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	s.tap("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
 	s.typeText(" Giao ")
 	s.tap("Trần Thị An")
-	want := "Thống nhất.\n" + words.T("conclusion.vote", f.concluding.Item.Votes[0].Question, f.concluding.Item.Votes[0].Sentence.Render(words.T)) +
+	want := "Thống nhất.\n" + i18n.T("conclusion.vote", f.concluding.Item.Votes[0].Question, f.concluding.Item.Votes[0].Sentence.Render(i18n.T)) +
 		" Giao Trần Thị An, Giám đốc Sở Tài chính"
 	if got := page.text.Text(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	f.concluding.Item.Conclusion = agenda.Conclusion{Number: 1, Text: "Của người khác", By: "Vũ Thu Hà", At: monday}
 	s.Update()
-	if !s.shows(words.T("conclusion.newer", "Vũ Thu Hà", words.Clock(monday.Local()))) || page.text.Text() != want {
+	if !s.shows(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.Clock(monday.Local()))) || page.text.Text() != want {
 		t.Error("another secretary's text is not told of, or takes the place of this one")
 	}
 	s = newHarness(t, f, viOptions(1), tablet) // simulate a restart
 	s.openConclusion("m", "i2")
-	s.tap(words.T("conclusion.go_on"))
+	s.tap(i18n.T("conclusion.go_on"))
 	page = s.top().(*conclusionEditor)
 	if got := page.text.Text(); got != want {
 		t.Fatalf("after a new start %q", got)
 	}
 	f.code = "storage_full"
-	s.tap(words.T("conclusion.record"))
+	s.tap(i18n.T("conclusion.record"))
 	if s.top() != view(page) || len(f.Texts) == 0 {
 		t.Error("what could not be taken is gone")
 	}
 	f.code, f.commands = "", nil
-	s.tap(words.T("conclusion.record"))
+	s.tap(i18n.T("conclusion.record"))
 	s.expectCommands("conclude i2: " + want)
-	if len(f.Texts) != 0 || !s.shows(words.T("conclusion.open")) {
+	if len(f.Texts) != 0 || !s.shows(i18n.T("conclusion.open")) {
 		t.Errorf("it was saved, and the device keeps %v", f.Texts)
 	}
 }
@@ -101,13 +101,13 @@ func TestTheChairShowsAndApproves(t *testing.T) {
 	f.concluding.CanWrite, f.concluding.CanApprove, f.concluding.CanShow = false, true, true
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.openConclusion("m", "i2")
-	s.tap(words.T("conclusion.show"))
+	s.tap(i18n.T("conclusion.show"))
 	s.expectCommands("show conclusion true")
-	s.tap(words.T("conclusion.approve"))
+	s.tap(i18n.T("conclusion.approve"))
 	s.expectCommands("approve 2 of i2")
 	f.concluding.OnProjector = true
 	s.Update()
-	s.tap(words.T("conclusion.hide"))
+	s.tap(i18n.T("conclusion.hide"))
 	s.expectCommands("show conclusion false")
 }
 
@@ -118,7 +118,7 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 	f.meeting.Items[1] = f.concluding.Item
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
-	s.tap(words.T("conclusion.title"))
+	s.tap(i18n.T("conclusion.title"))
 	if !s.shows("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.shows(sampleConclusion) {
 		t.Error("not all of it is there")
 	}
@@ -126,7 +126,7 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 
 func TestConclusionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	dark := Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
+	dark := Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
 	approved := func(f *fakeActions) {
 		is := &f.concluding.Item.Conclusion
 		is.Approved, is.ApprovedBy, is.Correction = monday.Add(4*time.Minute), "Nguyễn Văn Minh", true
@@ -168,7 +168,7 @@ func TestConclusionScreenshots(t *testing.T) {
 func TestProjectorShowsFullConclusion(t *testing.T) {
 	f := signedInFake()
 	f.projector.Mode, f.projector.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: sampleConclusion}
-	see := func(change func(*running.ProjectorView)) string {
+	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.projector)
 		s := newHarness(t, f, Options{Preferences: viOptions(1).Preferences, Projector: true}, projectorSizes[0])
 		var out []string
@@ -177,13 +177,13 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 		}
 		return strings.Join(out, " ")
 	}
-	if got := see(func(*running.ProjectorView) {}); !strings.Contains(got, "10/12/2026") || !strings.Contains(got, words.T("conclusion.open")) {
+	if got := see(func(*chair.ProjectorView) {}); !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
 		t.Errorf("%s", got)
 	}
-	if got := see(func(v *running.ProjectorView) { v.Item.Conclusion.Approved = monday }); !strings.Contains(got, words.T("conclusion.approved")) {
+	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.Approved = monday }); !strings.Contains(got, i18n.T("conclusion.approved")) {
 		t.Errorf("approved: %s", got)
 	}
-	if got := see(func(v *running.ProjectorView) { v.RestrictedNow = true }); strings.Contains(got, "10/12/2026") {
+	if got := see(func(v *chair.ProjectorView) { v.RestrictedNow = true }); strings.Contains(got, "10/12/2026") {
 		t.Errorf("restricted: %s", got)
 	}
 }

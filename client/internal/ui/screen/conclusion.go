@@ -7,17 +7,17 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/concluding"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // ConclusionActions covers the conclusions of agenda items. *controller.Controller implements it.
 type ConclusionActions interface {
-	Conclusion(id string, item meeting.ItemID) concluding.View
+	Conclusion(id string, item meeting.ItemID) conclusions.View
 	RecordConclusion(id string, item meeting.ItemID, text string) (code string)
 	ApproveConclusion(id string, item meeting.ItemID, number int) (code string)
 	// ShowConclusion shows or hides the conclusion of the running item on the projector.
@@ -34,9 +34,9 @@ func (s *Shell) conclusionCard(id string, i agenda.ItemRow) fyne.CanvasObject {
 	if is.Number == 0 && !(i.Current && s.actions.Conclusion(id, i.ID).CanWrite) {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: words.T("conclusion.write"), Compact: true, Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, Chevron: true}
 	if is.Number > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !is.Approved.IsZero()}, Title: words.T("conclusion.title"), Subtitle: previewText(is.Text), Compact: true, Chevron: true}
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !is.Approved.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: previewText(is.Text), Compact: true, Chevron: true}
 	}
 	return widget.NewCard(data, func() { s.openConclusion(id, i.ID) })
 }
@@ -64,18 +64,18 @@ type conclusionPage struct {
 	shell  *Shell
 	id     string
 	item   meeting.ItemID
-	data   concluding.View
+	data   conclusions.View
 	tasks  conclusionTaskSet
 	scroll *widget.Scroll
 }
 
-func (v *conclusionPage) name() string { return words.T("conclusion.title") }
+func (v *conclusionPage) name() string { return i18n.T("conclusion.title") }
 
 type conclusionModel struct {
-	View    concluding.View
+	View    conclusions.View
 	Tasks   conclusionTaskSet
 	Begun   bool
-	Current words.Language
+	Current i18n.Language
 }
 
 func (v *conclusionPage) model() any {
@@ -83,7 +83,7 @@ func (v *conclusionPage) model() any {
 	m := v.data
 	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
 	v.tasks = v.shell.loadConclusionTasks(v.id, v.item, m.Item.Conclusion.Number)
-	return conclusionModel{m, v.tasks, v.hasDraft(), words.Current()}
+	return conclusionModel{m, v.tasks, v.hasDraft(), i18n.Current()}
 }
 
 // hasDraft reports whether this device has an unsaved draft of the conclusion.
@@ -96,14 +96,14 @@ func conclusionDraftKey(id string, item meeting.ItemID) string {
 }
 
 func (v *conclusionPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	if !v.data.Visible {
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, words.T("agenda.gone"), words.Refusal("not_found"), nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
 	}
 	is := v.data.Item.Conclusion
-	objects := []fyne.CanvasObject{widget.NewText(joinWithDots(words.T("agenda.item", v.data.Item.Number), itemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(joinWithDots(i18n.T("agenda.item", v.data.Item.Number), itemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))}
 	if is.Number == 0 {
-		objects = append(objects, widget.EmptyState(icons.FileText, words.T("conclusion.none"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
 	} else {
 		objects = append(objects, conclusionPanel(is, widget.StyleBody.Scaled(1.15), true))
 	}
@@ -116,7 +116,7 @@ func (v *conclusionPage) draw() fyne.CanvasObject {
 	}
 	objects = append(objects, v.shell.conclusionTaskCards(v.tasks)...)
 	if len(v.data.Earlier) > 0 {
-		objects = append(objects, widget.Inset(0, 8, widget.NewText(words.T("conclusion.earlier"), widget.StyleHeading)))
+		objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
 	}
 	for _, was := range v.data.Earlier {
 		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.Secondary), false))
@@ -133,15 +133,15 @@ func (s *Shell) isPhoneWidth() bool {
 // only if stands is true, which marks the current revision.
 func conclusionPanel(is agenda.Conclusion, style widget.Style, stands bool) fyne.CanvasObject {
 	var chips, objects []fyne.CanvasObject
-	about := words.T("conclusion.by", is.By, formatDateTime(is.At))
+	about := i18n.T("conclusion.by", is.By, formatDateTime(is.At))
 	if !is.Approved.IsZero() {
-		chips = append(chips, widget.NewChip(words.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check))
-		about = joinWithDots(about, words.T("conclusion.approved_by", is.ApprovedBy, formatDateTime(is.Approved)))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check))
+		about = joinWithDots(about, i18n.T("conclusion.approved_by", is.ApprovedBy, formatDateTime(is.Approved)))
 	} else if stands {
-		chips = append(chips, widget.NewChip(words.T("conclusion.open"), widget.ChipNotice))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice))
 	}
 	if is.Correction {
-		chips = append(chips, widget.NewChip(words.T("conclusion.corrected"), widget.ChipNeutral))
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
 	}
 	if len(chips) > 0 {
 		objects = append(objects, widget.Flow(8, chips...))
@@ -161,7 +161,7 @@ func paragraphs(text string, style widget.Style) fyne.CanvasObject {
 }
 
 func formatDateTime(t time.Time) string {
-	return words.Clock(t.Local()) + ", " + words.ShortDate(t.Local())
+	return i18n.Clock(t.Local()) + ", " + i18n.ShortDate(t.Local())
 }
 
 // buttons returns the buttons for the user's next steps; the first is filled.
@@ -172,7 +172,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		if len(out) == 0 {
 			kind = widget.Filled
 		}
-		out = append(out, widget.NewButton(words.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
+		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
 	}
 	number := v.data.Item.Conclusion.Number
 	if v.data.CanApprove {

@@ -4,13 +4,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/concluding"
-	"phonghop/client/internal/noting"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // conclusionEditor is the screen for writing a conclusion during the discussion. Vote results, speakers and notes are
@@ -21,7 +21,7 @@ type conclusionEditor struct {
 	shell          *Shell
 	page           *conclusionPage
 	baseRevision   int // revision number when editing began
-	data           concluding.View
+	data           conclusions.View
 	scroll         *widget.Scroll
 	conflictBanner *pane.Component
 	snippets       *pane.Component
@@ -34,15 +34,15 @@ const conclusionFieldLines = 9
 // conclusion.
 const maxSnippetNotes = 12
 
-func (v *conclusionEditor) name() string { return words.T("conclusion.write") }
+func (v *conclusionEditor) name() string { return i18n.T("conclusion.write") }
 
 // model omits everything that changes during typing; those parts update themselves.
 func (v *conclusionEditor) model() any {
 	v.data = v.shell.actions.Conclusion(v.page.id, v.page.item)
-	if v.snippets != nil && v.language == words.Current() {
+	if v.snippets != nil && v.language == i18n.Current() {
 		v.refreshParts()
 	}
-	return []any{words.Current(), theme.Scale(), v.data.CanWrite}
+	return []any{i18n.Current(), theme.Scale(), v.data.CanWrite}
 }
 
 func (v *conclusionEditor) refreshParts() {
@@ -51,7 +51,7 @@ func (v *conclusionEditor) refreshParts() {
 		if is.Number <= v.baseRevision {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerNotice, words.T("conclusion.newer", is.By, words.Clock(is.At.Local())), "", nil)
+		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", is.By, i18n.Clock(is.At.Local())), "", nil)
 	})
 	notes := v.shell.actions.NotesTaken(v.page.id, v.page.item, maxSnippetNotes).Rows
 	if v.snippets.Show([]any{v.data.Item.Votes, v.data.Speakers, notes}, func() fyne.CanvasObject { return v.buildSnippets(notes) }) || changed {
@@ -60,9 +60,9 @@ func (v *conclusionEditor) refreshParts() {
 }
 
 func (v *conclusionEditor) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	if !v.data.CanWrite {
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, words.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
 	before := v.text
 	v.ensureField(v.shell, conclusionDraftKey(v.page.id, v.page.item), func() *widget.TextField {
@@ -71,7 +71,7 @@ func (v *conclusionEditor) draw() fyne.CanvasObject {
 			lines = 4
 		}
 		text := widget.NewTextArea("", "", lines)
-		text.SetHelp(words.T("conclusion.help"))
+		text.SetHelp(i18n.T("conclusion.help"))
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
@@ -79,8 +79,8 @@ func (v *conclusionEditor) draw() fyne.CanvasObject {
 		v.draft.Prefill(v.data.Item.Conclusion.Text)
 	}
 	v.conflictBanner, v.snippets = pane.NewComponent(), pane.NewComponent()
-	title := widget.NewText(joinWithDots(words.T("agenda.item", v.data.Item.Number), itemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))
-	save := widget.NewButton(words.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+	title := widget.NewText(joinWithDots(i18n.T("agenda.item", v.data.Item.Number), itemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))
+	save := widget.NewButton(i18n.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.text}, []fyne.CanvasObject{save}
 	if v.shell.isTinyWidth() { // a footer would leave no space for the text
 		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.text, save}, nil
@@ -91,11 +91,11 @@ func (v *conclusionEditor) draw() fyne.CanvasObject {
 }
 
 // buildSnippets lists the vote results, the speakers and the secretary's notes of the item for insertion.
-func (v *conclusionEditor) buildSnippets(notes []noting.Row) fyne.CanvasObject {
+func (v *conclusionEditor) buildSnippets(notes []minutes.Row) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {
-			objects = append(objects, widget.Inset(0, 6, widget.NewText(words.T(key), widget.StyleStrong)), widget.Column(4, all...))
+			objects = append(objects, widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleStrong)), widget.Column(4, all...))
 		}
 	}
 	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
@@ -104,8 +104,8 @@ func (v *conclusionEditor) buildSnippets(notes []noting.Row) fyne.CanvasObject {
 	var voteCards, speakerButtons, written []fyne.CanvasObject
 	for _, vote := range v.data.Item.Votes {
 		if vote.Announced {
-			result := vote.Sentence.Render(words.T)
-			voteCards = append(voteCards, add(icons.Vote, result, previewText(vote.Question), words.T("conclusion.vote", vote.Question, result)))
+			result := vote.Sentence.Render(i18n.T)
+			voteCards = append(voteCards, add(icons.Vote, result, previewText(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
 		}
 	}
 	for _, p := range v.data.Speakers {
@@ -116,7 +116,7 @@ func (v *conclusionEditor) buildSnippets(notes []noting.Row) fyne.CanvasObject {
 		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.Outlined, func() { v.insert(name) }))
 	}
 	for _, n := range notes {
-		written = append(written, add(icons.Pencil, n.Text, joinWithDots(words.Clock(n.At.Local()), n.Speaker), n.Text))
+		written = append(written, add(icons.Pencil, n.Text, joinWithDots(i18n.Clock(n.At.Local()), n.Speaker), n.Text))
 	}
 	group("conclusion.from_votes", voteCards)
 	if len(speakerButtons) > 0 {

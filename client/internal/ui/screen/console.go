@@ -4,13 +4,13 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // Console is a self-contained screen for the people who run or prepare a meeting.
@@ -50,10 +50,10 @@ type Consoles struct {
 	Save func(on fyne.Window, name string, data []byte, done func(code string))
 	// Pick lets the user choose local files; the list is empty if none was chosen. It is nil if the platform has no
 	// file picker.
-	Pick func(on fyne.Window, chosen func([]preparing.File))
+	Pick func(on fyne.Window, chosen func([]admin.File))
 	// Ballot creates the overlay that covers all screens while the user is asked to vote. see opens the page that the
 	// vote refers to.
-	Ballot func(on fyne.Window, see func(voting.BallotView)) BallotOverlay
+	Ballot func(on fyne.Window, see func(votes.BallotView)) BallotOverlay
 }
 
 // BallotOverlay covers all screens while a vote needs the user's input.
@@ -153,7 +153,7 @@ func (s *Shell) openVote(at agenda.VoteRef) {
 }
 
 // openVotePage opens the document page that a vote refers to.
-func (s *Shell) openVotePage(v voting.BallotView) {
+func (s *Shell) openVotePage(v votes.BallotView) {
 	at := v.Subject.Place
 	if code := s.actions.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); code != "" {
 		s.showResult(code)
@@ -233,6 +233,6 @@ func (v *consoleView) draw() fyne.CanvasObject {
 	return v.content
 }
 
-func (v *consoleView) name() string { return words.T(v.title) }
+func (v *consoleView) name() string { return i18n.T(v.title) }
 func (v *consoleView) back() bool   { return v.console.Back() }
 func (v *consoleView) close()       { v.console.Close() }

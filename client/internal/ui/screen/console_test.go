@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
@@ -15,7 +15,7 @@ func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
 		o.Consoles.Machine = func(fyne.Window, Navigation) Console { return nil }
 		s := newHarness(t, f, o, tablet)
 		s.push(newSettingsPage(s.Shell))
-		if s.shows(words.T("machine.title")) != desk {
+		if s.shows(i18n.T("machine.title")) != desk {
 			t.Errorf("with desk %t it is offered, or not, the wrong way", desk)
 		}
 		if desk {

@@ -7,14 +7,14 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -60,12 +60,12 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	f := signedInFake()
 	s := newHarness(t, f, o, tablet)
 	s.push(newReaderPage(s.Shell, "m"))
-	if s.tapIcon(words.T("presenter.wishes", 2)) {
+	if s.tapIcon(i18n.T("presenter.wishes", 2)) {
 		t.Fatal("told before anybody asked")
 	}
 	f.reader.PresenterRequests = 2
 	s.Update()
-	if !s.tapIcon(words.T("presenter.wishes", 2)) || opened != "m" {
+	if !s.tapIcon(i18n.T("presenter.wishes", 2)) || opened != "m" {
 		t.Error("no way to the console with one press")
 	}
 }
@@ -76,13 +76,13 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.togglePanel(presentPanel)
-	s.tap(words.T("presenter.ask"))
-	if !s.shows(words.T("presenter.asked")) {
+	s.tap(i18n.T("presenter.ask"))
+	if !s.shows(i18n.T("presenter.asked")) {
 		t.Error("it is not told that the wish was sent")
 	}
 	f.reader.CanRequestPresenter, f.reader.CanWithdrawRequest = false, true
 	s.Update()
-	if !s.shows(words.T("presenter.ask_waits")) {
+	if !s.shows(i18n.T("presenter.ask_waits")) {
 		t.Error("it is not seen that the wish waits")
 	}
 }
@@ -92,7 +92,7 @@ func TestRecallToastNamesPage(t *testing.T) {
 	f.reader.Recalls = 3
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newReaderPage(s.Shell, "m"))
-	told := words.T("presenter.recalled", 6)
+	told := i18n.T("presenter.recalled", 6)
 	if s.shows(told) {
 		t.Fatal("an old recall is told again")
 	}
@@ -116,15 +116,15 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 	s.push(newReaderPage(s.Shell, "m"))
 	f.reader.Phase, f.reader.Presenting = meeting.Closed, agenda.PresentingView{}
 	s.Update()
-	if !s.shows(words.T("projector.closed")) {
+	if !s.shows(i18n.T("projector.closed")) {
 		t.Error("not told while a page is read")
 	}
-	f.reader = reading.ReaderView{Phase: meeting.Closed}
+	f.reader = reader.ReaderView{Phase: meeting.Closed}
 	s.Update()
-	if !s.shows(words.T("projector.closed")) || s.shows(words.T("projector.no_page")) || s.shows("0/0") {
+	if !s.shows(i18n.T("projector.closed")) || s.shows(i18n.T("projector.no_page")) || s.shows("0/0") {
 		t.Error("not told where the page is gone")
 	}
-	s.tap(words.T("agenda.title"))
+	s.tap(i18n.T("agenda.title"))
 	if _, ok := s.top().(*readerPage); ok {
 		t.Error("no way to the agenda")
 	}
@@ -135,15 +135,15 @@ func TestChangedKeyOffersNoSignIn(t *testing.T) {
 	f := signedInFake()
 	f.meetings.Status = agenda.Status{Link: session.Ended, WhyCode: session.CodeKeyChanged}
 	s := newHarness(t, f, viOptions(1), tablet)
-	if s.shows(words.T("signin.title")) {
+	if s.shows(i18n.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
 	}
-	s.tap(words.T("join.other_room"))
+	s.tap(i18n.T("join.other_room"))
 	s.expectCommands("leave room")
 	f.stage, f.rooms = device.StageRooms, sampleRooms()
 	f.rooms.Code, f.rooms.MismatchedRoom = session.CodeKeyChanged, "c"
 	s.Update()
-	s.tap(words.T("join.forget"))
+	s.tap(i18n.T("join.forget"))
 	if s.window.Canvas().Overlays().Top() == nil {
 		t.Error("the old key cannot be forgotten")
 	}
@@ -155,10 +155,10 @@ func TestVersionMismatchExplainsFix(t *testing.T) {
 		f := signedInFake()
 		f.meetings.Status = agenda.Status{Link: session.Ended, WhyCode: why}
 		s := newHarness(t, f, viOptions(1), tablet)
-		if !s.shows(words.Refusal(why)) || words.Refusal(why) == words.Refusal("other") || s.shows(words.T("signin.title")) {
-			t.Errorf("%s: says %q", why, words.Refusal(why))
+		if !s.shows(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.shows(i18n.T("signin.title")) {
+			t.Errorf("%s: says %q", why, i18n.Refusal(why))
 		}
-		s.tap(words.T("common.retry"))
+		s.tap(i18n.T("common.retry"))
 		s.expectCommands("wake")
 	}
 }
@@ -168,7 +168,7 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 	f.rooms.Rooms = f.rooms.Rooms[:1]
 	f.rooms.Rooms[0].KeyMismatch = true
 	s := newHarness(t, f, viOptions(1), tablet)
-	if !s.shows(words.T("join.was_other_key")) || s.shows(words.T("join.answers")) {
+	if !s.shows(i18n.T("join.was_other_key")) || s.shows(i18n.T("join.answers")) {
 		t.Error("the other key is not told")
 	}
 }
@@ -177,12 +177,12 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
 	f.signIn.Last, f.signIn.Code, f.signIn.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
 	s := newHarness(t, f, viOptions(1), tablet)
-	if !s.shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.shows(words.Refusal("slow_down")) {
+	if !s.shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.shows(i18n.Refusal("slow_down")) {
 		t.Error("it is not told why one has to wait")
 	}
 	f.signIn.WaitUntil = time.Now().Add(-time.Second)
 	s.Update()
-	if s.shows("Nhập sai mã PIN nhiều lần") || s.shows(words.Refusal("slow_down")) || !s.shows(words.T("signin.pin_hint")) {
+	if s.shows("Nhập sai mã PIN nhiều lần") || s.shows(i18n.Refusal("slow_down")) || !s.shows(i18n.T("signin.pin_hint")) {
 		t.Error("the words stay when the keys are back")
 	}
 }
@@ -201,12 +201,12 @@ func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 		f.meeting.Phase, f.meeting.PhaseKey, f.meeting.Presenting, f.meeting.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 		s := newHarness(t, f, viOptions(1), size)
 		s.push(newAgendaPage(s.Shell, "m"))
-		if k, ok := kind(s, words.T("chair.title")); !ok || k != widget.Filled {
+		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.Filled {
 			t.Errorf("the chair's: %v, there: %t", k, ok)
 		}
 		f.meeting.IsChair = false
 		s.Update()
-		if k, ok := kind(s, words.T("desk.title")); !ok || k != widget.Filled {
+		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.Filled {
 			t.Errorf("the secretary's: %v, there: %t", k, ok)
 		}
 	}
@@ -217,7 +217,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	rooms := func() *fakeActions { return &fakeActions{stage: device.StageRooms, rooms: sampleRooms()} }
 	names := func() *fakeActions { return &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()} }
-	read := func(v reading.ReaderView, p panel) func(*harness) {
+	read := func(v reader.ReaderView, p panel) func(*harness) {
 		return func(s *harness) {
 			s.fake.reader = v
 			r := newReaderPage(s.Shell, "m")
@@ -229,7 +229,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	}
 	asked := followingView()
 	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
-	ended := reading.ReaderView{Phase: meeting.Closed}
+	ended := reader.ReaderView{Phase: meeting.Closed}
 	for name, p := range map[string]struct {
 		fake func() *fakeActions
 		then func(*harness)

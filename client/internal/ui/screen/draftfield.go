@@ -1,25 +1,25 @@
 package screen
 
 import (
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // draftField is a text field whose content is saved as a draft that survives a restart. The field is rebuilt when the
 // language changes.
 type draftField struct {
 	text     *widget.TextField
-	language words.Language // language in which the field was built
+	language i18n.Language // language in which the field was built
 	draft    *pane.Draft
 }
 
 // ensureField calls build unless a field exists for the current language. name is the storage key of the draft.
 func (c *draftField) ensureField(s *Shell, name string, build func() *widget.TextField) {
-	if c.text != nil && c.language == words.Current() {
+	if c.text != nil && c.language == i18n.Current() {
 		return
 	}
-	c.language, c.text = words.Current(), build()
+	c.language, c.text = i18n.Current(), build()
 	c.text.OnCancelled = s.pop
 	c.draft = pane.NewDraft(s.actions, name, c.text)
 }
@@ -29,11 +29,11 @@ func (c *draftField) ensureField(s *Shell, name string, build func() *widget.Tex
 func (c *draftField) submitText(limit int, do func(text string) (code string)) bool {
 	text, why := c.text.Text(), ""
 	if text == "" {
-		why = words.T("desk.needed")
+		why = i18n.T("desk.needed")
 	} else if len([]rune(text)) > limit {
-		why = words.Refusal("too_long")
+		why = i18n.Refusal("too_long")
 	} else if code := do(text); code != "" {
-		why = words.Refusal(code)
+		why = i18n.Refusal(code)
 	}
 	if why != "" {
 		c.text.SetError(why)

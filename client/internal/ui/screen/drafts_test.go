@@ -5,10 +5,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // An unsaved note draft is restored once, on the same page of the same document.
@@ -55,16 +55,16 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 func TestAnswerDraftSurvivesRestart(t *testing.T) {
 	f := fakeInvited(agenda.Invitation{Asks: true})
 	s := newHarness(t, f, viOptions(1), tablet)
-	s.tap(words.T("answer.stand_in"))
+	s.tap(i18n.T("answer.stand_in"))
 	s.top().(*answerForm).nameField.SetText("Nguyễn Thị Ưỡn")
 	s = newHarness(t, f, viOptions(1), tablet)
-	s.tap(words.T("answer.absent"))
+	s.tap(i18n.T("answer.absent"))
 	if got := s.top().(*answerForm).reasonField.Text(); got != "" {
 		t.Errorf("%q stands in another answer", got)
 	}
 	s.pop()
-	s.tap(words.T("answer.stand_in"))
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("answer.stand_in"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("answer n " + string(meeting.StandsIn) + "||Nguyễn Thị Ưỡn|")
 	if len(f.Texts) != 0 {
 		t.Errorf("it was sent, and the device keeps %v", f.Texts)

@@ -9,10 +9,10 @@ import (
 	"fyne.io/fyne/v2/storage"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // exportAllButton returns the button that exports all documents with the user's annotations and shows the progress. It
@@ -21,9 +21,9 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
 		return nil
 	}
-	label := words.T("ink.take_all")
+	label := i18n.T("ink.take_all")
 	if t := p.export; t != nil {
-		label = words.T("ink.taking_all", min(t.Done+1, max(t.Total, 1)), max(t.Total, 1))
+		label = i18n.T("ink.taking_all", min(t.Done+1, max(t.Total, 1)), max(t.Total, 1))
 	}
 	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(p.export == nil)
@@ -43,14 +43,14 @@ func (p *annotator) chooseFolder() {
 
 // exportAll exports the annotated documents to a folder. It continues after the reader closes and reports the result
 // in a toast.
-func (p *annotator) exportAll(to writing.Folder) {
+func (p *annotator) exportAll(to annotations.Folder) {
 	if p.export != nil {
 		return
 	}
 	s := p.reader.shell
-	p.export = &writing.DownloadProgress{}
+	p.export = &annotations.DownloadProgress{}
 	s.redraw()
-	s.actions.DownloadAll(p.reader.id, to, func(t writing.DownloadProgress) {
+	s.actions.DownloadAll(p.reader.id, to, func(t annotations.DownloadProgress) {
 		mainthread.Do(func() {
 			p.export = &t
 			if t.Finished {
@@ -63,19 +63,19 @@ func (p *annotator) exportAll(to writing.Folder) {
 }
 
 // exportSummary returns the message for a finished export.
-func exportSummary(t writing.DownloadProgress) string {
+func exportSummary(t annotations.DownloadProgress) string {
 	switch {
 	case t.Code == "":
-		return words.T("ink.taken_all", t.Done)
+		return i18n.T("ink.taken_all", t.Done)
 	case t.Total == 0:
-		return words.Refusal(t.Code)
+		return i18n.Refusal(t.Code)
 	}
 	const limit = 3
 	failed := t.Failed
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
-	return words.T("ink.taken_some", t.Saved(), t.Total, strings.Join(failed, "; "), words.Refusal(t.Code))
+	return i18n.T("ink.taken_some", t.Saved(), t.Total, strings.Join(failed, "; "), i18n.Refusal(t.Code))
 }
 
 // exportFolder is a local folder that receives exported files.
@@ -84,8 +84,8 @@ type exportFolder struct{ fyne.ListableURI }
 // maxNameAttempts limits the numbered names tried when a file name is taken.
 const maxNameAttempts = 1000
 
-// Create implements writing.Folder. It appends a number if the name is taken.
-func (d exportFolder) Create(name string) (writing.OutputFile, error) {
+// Create implements annotations.Folder. It appends a number if the name is taken.
+func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
 	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
 	for n := 1; n <= maxNameAttempts; n++ {
 		if n > 1 {
@@ -115,7 +115,7 @@ type exportFile struct {
 	uri fyne.URI
 }
 
-// Discard implements writing.OutputFile.
+// Discard implements annotations.OutputFile.
 func (f exportFile) Discard() {
 	_ = f.Close()             // the file is discarded anyway
 	_ = storage.Delete(f.uri) // best effort; the user is told that the export failed

@@ -7,12 +7,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // Worst-case texts: a title of 500 characters, a single word of 500 letters, and a name of maximum length.
@@ -132,10 +132,10 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 func TestExtremeDataFitsProjector(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 1280, Height: 720}, {Width: 1920, Height: 1080}, {Width: 3840, Height: 2160}, {Width: 720, Height: 1280}} {
-		for name, change := range map[string]func(*running.ProjectorView){
-			"page":    func(*running.ProjectorView) {},
-			"welcome": func(v *running.ProjectorView) { v.Phase = meeting.Published },
-			"item":    func(v *running.ProjectorView) { v.Page = 0 },
+		for name, change := range map[string]func(*chair.ProjectorView){
+			"page":    func(*chair.ProjectorView) {},
+			"welcome": func(v *chair.ProjectorView) { v.Phase = meeting.Published },
+			"item":    func(v *chair.ProjectorView) { v.Page = 0 },
 		} {
 			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
 				f := fakeWithExtremeData()

@@ -12,24 +12,24 @@ import (
 	"sync"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/calling"
-	"phonghop/client/internal/concluding"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/noting"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/speaking"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/voting"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/attendance"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -37,10 +37,10 @@ import (
 type fakeActions struct {
 	resets []protocol.PINReset
 	uitest.FakeDraftStore
-	unsent         voting.UnsentCounts
+	unsent         votes.UnsentCounts
 	rotation       int
-	exportProgress func(writing.DownloadProgress)
-	folder         writing.Folder
+	exportProgress func(annotations.DownloadProgress)
+	folder         annotations.Folder
 	pins           []string // requested PIN changes: person, old PIN, new PIN
 	pinDone        func(string)
 	switchDone     func(code string) // completes a switch to another room
@@ -49,51 +49,51 @@ type fakeActions struct {
 	signIn         device.SignInView
 	meetings       agenda.MeetingsView
 	meeting        agenda.MeetingView
-	attendance     attending.AttendanceView
-	seats          attending.SeatsView
-	projector      running.ProjectorView
-	reader         reading.ReaderView
-	found          reading.SearchView
-	finding        reading.MeetingSearchView
-	marks          []reading.Bookmark
+	attendance     rollcall.AttendanceView
+	seats          rollcall.SeatsView
+	projector      chair.ProjectorView
+	reader         reader.ReaderView
+	found          reader.SearchView
+	finding        reader.MeetingSearchView
+	marks          []reader.Bookmark
 	last           int
 	doc            *fakeDocument
 	docCode        string
 	code           string // refusal code returned by commands
-	ink            writing.InkView
-	notes          []writing.NoteRow
-	versions       []reading.VersionRow
+	ink            annotations.InkView
+	notes          []annotations.NoteRow
+	versions       []reader.VersionRow
 	carried        []int // see CarriedPages
 	commands       []string
 	toRead         agenda.ToReadView
-	submissions    []preparing.SubmissionDueRow
-	others         []preparing.TakeoverCandidate
+	submissions    []admin.SubmissionDueRow
+	others         []admin.TakeoverCandidate
 	forms          []protocol.ReportTemplate
 	paper          protocol.ReportText
 	units          []string
-	alone          running.ChairAbsence
-	called         attending.GuestCall
-	floor          speaking.FloorView
-	questions      speaking.QuestionsView
-	noting         noting.View
-	concluding     concluding.View
-	calls          calling.View
-	announcements  []calling.Announcement
+	alone          chair.ChairAbsence
+	called         rollcall.GuestCall
+	floor          speakers.FloorView
+	questions      speakers.QuestionsView
+	noting         minutes.View
+	concluding     conclusions.View
+	calls          requests.View
+	announcements  []requests.Announcement
 	fakeTasks
 }
 
-func (f *fakeActions) ChairAbsence() running.ChairAbsence { return f.alone }
+func (f *fakeActions) ChairAbsence() chair.ChairAbsence { return f.alone }
 
-func (f *fakeActions) ContinueWithoutChair(a running.ChairAbsence) string {
+func (f *fakeActions) ContinueWithoutChair(a chair.ChairAbsence) string {
 	f.commands = append(f.commands, "go on "+a.Meeting)
-	f.alone = running.ChairAbsence{}
+	f.alone = chair.ChairAbsence{}
 	return f.code
 }
 
-func (f *fakeActions) PendingGuestCall() attending.GuestCall { return f.called }
+func (f *fakeActions) PendingGuestCall() rollcall.GuestCall { return f.called }
 
-func (f *fakeActions) AcceptGuestCall(to attending.GuestCall) string {
-	f.called = attending.GuestCall{}
+func (f *fakeActions) AcceptGuestCall(to rollcall.GuestCall) string {
+	f.called = rollcall.GuestCall{}
 	return f.recordCommand("come in to %s of %s", to.Item, to.Meeting)
 }
 
@@ -114,7 +114,7 @@ func (f *fakeActions) ForgetRoom(key string)           { f.record("forget %s", k
 func (f *fakeActions) LeaveRoom()                      { f.record("leave room") }
 func (f *fakeActions) SignIn() device.SignInView       { return f.signIn }
 func (f *fakeActions) ConfirmKeyCode()                 { f.record("confirm code") }
-func (f *fakeActions) Unsent() voting.UnsentCounts     { return f.unsent }
+func (f *fakeActions) Unsent() votes.UnsentCounts      { return f.unsent }
 func (f *fakeActions) SignOut()                        { f.record("sign out") }
 func (f *fakeActions) Wake()                           { f.record("wake") }
 func (f *fakeActions) DismissRestoreReport()           { f.record("understood") }
@@ -130,16 +130,16 @@ func (f *fakeActions) OpenMeeting(id string)             { f.record("open %s", i
 func (f *fakeActions) LeaveMeeting(id string)            { f.record("leave %s", id) }
 func (f *fakeActions) Meeting(string) agenda.MeetingView { return f.meeting }
 func (f *fakeActions) ToRead() agenda.ToReadView         { return f.toRead }
-func (f *fakeActions) SubmissionsDue() []preparing.SubmissionDueRow {
+func (f *fakeActions) SubmissionsDue() []admin.SubmissionDueRow {
 	return slices.Clone(f.submissions)
 }
-func (f *fakeActions) SubmitDocument(id string, item meeting.ItemID, x preparing.File) {
+func (f *fakeActions) SubmitDocument(id string, item meeting.ItemID, x admin.File) {
 	f.record("hand in %s for %s of %s", x.Name, item, id)
 }
 func (f *fakeActions) WithdrawSubmission(id, item, paper string, done func(string)) {
 	done(f.recordCommand("take back %s of %s of %s", paper, item, id))
 }
-func (f *fakeActions) TakeoverCandidates() []preparing.TakeoverCandidate {
+func (f *fakeActions) TakeoverCandidates() []admin.TakeoverCandidate {
 	return slices.Clone(f.others)
 }
 func (f *fakeActions) TakeOverMeeting(id string, done func(string)) {
@@ -176,21 +176,21 @@ func (f *fakeActions) DeleteTemplate(paper string, done func(string)) {
 func (f *fakeActions) SeatCards(id string, done func([]byte, string)) {
 	done([]byte("cards"), f.recordCommand("seat cards of %s", id))
 }
-func (f *fakeActions) Seats(string) attending.SeatsView { return f.seats }
+func (f *fakeActions) Seats(string) rollcall.SeatsView { return f.seats }
 func (f *fakeActions) ArrangeSeats(id string, a meeting.ArrangeSeats) string {
 	return f.recordCommand("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
 }
 func (f *fakeActions) AssignSeat(id string, g meeting.AssignSeat) string {
 	return f.recordCommand("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
 }
-func (f *fakeActions) Attendance(string) attending.AttendanceView { return f.attendance }
-func (f *fakeActions) CheckIn(id string) string                   { return f.recordCommand("here %s", id) }
-func (f *fakeActions) MarkAllPresent(id string) string            { return f.recordCommand("all present %s", id) }
+func (f *fakeActions) Attendance(string) rollcall.AttendanceView { return f.attendance }
+func (f *fakeActions) CheckIn(id string) string                  { return f.recordCommand("here %s", id) }
+func (f *fakeActions) MarkAllPresent(id string) string           { return f.recordCommand("all present %s", id) }
 func (f *fakeActions) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) string {
 	return f.recordCommand("note %s %s %s", id, who, as)
 }
-func (f *fakeActions) Projector() running.ProjectorView       { return f.projector }
-func (f *fakeActions) Reader(string) reading.ReaderView       { return f.reader }
+func (f *fakeActions) Projector() chair.ProjectorView         { return f.projector }
+func (f *fakeActions) Reader(string) reader.ReaderView        { return f.reader }
 func (f *fakeActions) TurnPage(_ string, delta int) string    { return f.recordCommand("turn %+d", delta) }
 func (f *fakeActions) ShowPage(_ string, page int) string     { return f.recordCommand("page %d", page) }
 func (f *fakeActions) BackToPresenter(string)                 { f.record("back to presenter") }
@@ -221,18 +221,18 @@ func (f *fakeActions) DocumentRotation(string) int                             {
 func (f *fakeActions) RotateDocument(string)                                   { f.rotation++ }
 func (f *fakeActions) LeaveReader(string)                                      { f.recordCommand("left") }
 func (f *fakeActions) ToggleBookmark(string) string                            { return f.recordCommand("bookmark") }
-func (f *fakeActions) Bookmarks(string) []reading.Bookmark                     { return f.marks }
+func (f *fakeActions) Bookmarks(string) []reader.Bookmark                      { return f.marks }
 
-func (f *fakeActions) SearchResults(string) reading.SearchView         { return f.found }
-func (f *fakeActions) MeetingSearchResults() reading.MeetingSearchView { return f.finding }
-func (f *fakeActions) Units() []string                                 { return f.units }
-func (f *fakeActions) FindMoreMeetings()                               { f.record("find more") }
-func (f *fakeActions) FindMeetings(in reading.MeetingFilter, typed string) string {
+func (f *fakeActions) SearchResults(string) reader.SearchView         { return f.found }
+func (f *fakeActions) MeetingSearchResults() reader.MeetingSearchView { return f.finding }
+func (f *fakeActions) Units() []string                                { return f.units }
+func (f *fakeActions) FindMoreMeetings()                              { f.record("find more") }
+func (f *fakeActions) FindMeetings(in reader.MeetingFilter, typed string) string {
 	f.finding.Phrase, f.finding.Filter = typed, in
 	return f.recordCommand("find %q in %d %q", typed, in.Year, in.Kind+in.Unit)
 }
 
-func (f *fakeActions) Search(_ string, in reading.SearchScope, typed string) string {
+func (f *fakeActions) Search(_ string, in reader.SearchScope, typed string) string {
 	return f.recordCommand("search %q in %q", typed, in.Hash)
 }
 
@@ -260,19 +260,21 @@ type fakeDocument struct {
 	mu      sync.Mutex
 }
 
-func (f *fakeActions) OpenNewest(string) string                      { return f.recordCommand("newest") }
-func (f *fakeActions) Ink(string) writing.InkView                    { return f.ink }
-func (f *fakeActions) InkAt(string, agenda.Position) writing.InkView { return writing.InkView{} }
-func (f *fakeActions) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reading.VersionRow) {
+func (f *fakeActions) OpenNewest(string) string       { return f.recordCommand("newest") }
+func (f *fakeActions) Ink(string) annotations.InkView { return f.ink }
+func (f *fakeActions) InkAt(string, agenda.Position) annotations.InkView {
+	return annotations.InkView{}
+}
+func (f *fakeActions) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reader.VersionRow) {
 	return "Tờ trình về dự toán ngân sách năm 2027", f.versions
 }
 func (f *fakeActions) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {
 	return f.carried, f.carried != nil
 }
-func (f *fakeActions) ProjectorInk() writing.InkView        { return f.ink }
-func (f *fakeActions) SetPenSettings(h writing.PenSettings) { f.ink.Pen = h }
-func (f *fakeActions) UndoInk(string) string                { return f.recordCommand("undo") }
-func (f *fakeActions) RedoInk(string) string                { return f.recordCommand("redo") }
+func (f *fakeActions) ProjectorInk() annotations.InkView        { return f.ink }
+func (f *fakeActions) SetPenSettings(h annotations.PenSettings) { f.ink.Pen = h }
+func (f *fakeActions) UndoInk(string) string                    { return f.recordCommand("undo") }
+func (f *fakeActions) RedoInk(string) string                    { return f.recordCommand("redo") }
 func (f *fakeActions) SetInkOpenToAll(_ string, on bool) string {
 	return f.recordCommand("common %t", on)
 }
@@ -282,7 +284,7 @@ func (f *fakeActions) ClearInk(string) string           { return f.recordCommand
 func (f *fakeActions) CopyInk(_ string, shared bool) string {
 	return f.recordCommand("copy %t", shared)
 }
-func (f *fakeActions) MyNotes(string) []writing.NoteRow { return f.notes }
+func (f *fakeActions) MyNotes(string) []annotations.NoteRow { return f.notes }
 func (f *fakeActions) MoveLaser(_ string, x, y float64, off bool) {
 	f.record("point %.0f %.0f %t", x, y, off)
 }
@@ -292,7 +294,7 @@ func (f *fakeActions) Download(_ string, which session.DownloadVariant, to io.Wr
 	done(f.recordCommand("take home %s", which))
 }
 
-func (f *fakeActions) DownloadAll(_ string, to writing.Folder, told func(writing.DownloadProgress)) {
+func (f *fakeActions) DownloadAll(_ string, to annotations.Folder, told func(annotations.DownloadProgress)) {
 	f.commands = append(f.commands, "take all home")
 	f.exportProgress, f.folder = told, to
 }
@@ -304,7 +306,7 @@ func (f *fakeActions) ShareInk(_ string, on bool) string {
 	return f.recordCommand("share %t", on)
 }
 
-func (f *fakeActions) AddStroke(_ string, to writing.InkTarget, s ink.Stroke) string {
+func (f *fakeActions) AddStroke(_ string, to annotations.InkTarget, s ink.Stroke) string {
 	s.Page, s.Version = to.Page, to.Version
 	layer := &f.ink.Private
 	if to.Shared {
@@ -316,11 +318,11 @@ func (f *fakeActions) AddStroke(_ string, to writing.InkTarget, s ink.Stroke) st
 	return f.recordCommand("write %s", s.Tool)
 }
 
-func (f *fakeActions) SendLiveStroke(_ string, _ writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+func (f *fakeActions) SendLiveStroke(_ string, _ annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 	f.record("live %s %d+%d", s.Tool, from, len(points))
 }
 
-func (f *fakeActions) EraseStrokes(_ string, to writing.InkTarget, all []writing.EraseResult) string {
+func (f *fakeActions) EraseStrokes(_ string, to annotations.InkTarget, all []annotations.EraseResult) string {
 	for _, r := range all {
 		f.ink.Private = f.ink.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", monday)
 	}
@@ -437,33 +439,33 @@ func sampleMeeting() agenda.MeetingView {
 		Presenting: samplePresenting()}
 }
 
-func followingView() reading.ReaderView {
+func followingView() reader.ReaderView {
 	item := sampleMeeting().Items[1]
-	return reading.ReaderView{Status: agenda.Status{Link: session.Live}, Position: samplePresenting().Position, ItemRow: item, Document: item.Documents[0],
+	return reader.ReaderView{Status: agenda.Status{Link: session.Live}, Position: samplePresenting().Position, ItemRow: item, Document: item.Documents[0],
 		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: samplePresenting(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
 }
 
-func readingAloneView() reading.ReaderView {
+func readingAloneView() reader.ReaderView {
 	v := followingView()
 	v.Following, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
 	return v
 }
 
-func presenterView() reading.ReaderView {
+func presenterView() reader.ReaderView {
 	v := followingView()
 	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecall = true, true, false, true
 	v.KnowsFollowers, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
 	return v
 }
 
-func sampleProjector() running.ProjectorView {
+func sampleProjector() chair.ProjectorView {
 	item := sampleMeeting().Items[1]
-	return running.ProjectorView{Status: agenda.Status{Link: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
+	return chair.ProjectorView{Status: agenda.Status{Link: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
 		Item: item, Position: samplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: monday}
 }
 
 func signedInFake() *fakeActions {
-	return &fakeActions{stage: device.StageSignedIn, meetings: sampleMeetings(), meeting: sampleMeeting(), attendance: attending.AttendanceView{Quorum: attending.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, reader: followingView(), projector: sampleProjector(), doc: &fakeDocument{pages: 27,
+	return &fakeActions{stage: device.StageSignedIn, meetings: sampleMeetings(), meeting: sampleMeeting(), attendance: rollcall.AttendanceView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, reader: followingView(), projector: sampleProjector(), doc: &fakeDocument{pages: 27,
 		outline: []protocol.OutlineEntry{{Title: "Tình hình thực hiện năm 2026", Page: 2}, {Title: "Dự toán thu", Page: 9, Level: 1}, {Title: "Kiến nghị", Page: 26}}}}
 }

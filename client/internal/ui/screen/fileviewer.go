@@ -4,10 +4,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -39,28 +39,28 @@ func (v *fileViewer) model() any {
 			v.page.SetSource(v.doc, 1)
 		}
 	}
-	return []any{v.doc != nil, v.code, v.page.Page(), words.Current()}
+	return []any{v.doc != nil, v.code, v.page.Page(), i18n.Current()}
 }
 
 func (v *fileViewer) name() string { return v.fileName }
 
 func (v *fileViewer) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	switch {
 	case v.code != "":
-		again := widget.NewButton(words.T("common.retry"), widget.Outlined, func() { v.code = ""; v.shell.redraw() }).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(v.code), again)), nil)
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.code = ""; v.shell.redraw() }).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(v.code), again)), nil)
 	case v.doc == nil:
-		return widget.Frame(top, widget.EmptyState(icons.FileText, words.T("reader.loading"), "", nil), nil)
+		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case v.doc.Pages() < 2:
 		return widget.Frame(top, v.page, nil)
 	}
 	page, pages := v.page.Page(), v.doc.Pages()
-	back := widget.NewIconButton(icons.ChevronLeft, words.T("reader.previous"), func() { v.turnTo(page - 1) })
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { v.turnTo(page - 1) })
 	back.SetEnabled(page > 1)
-	on := widget.NewIconButton(icons.ChevronRight, words.T("reader.next"), func() { v.turnTo(page + 1) })
+	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.turnTo(page + 1) })
 	on.SetEnabled(page < pages)
-	foot := widget.Row(theme.Gap, 1, back, widget.NewText(words.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
+	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
 	return widget.Frame(top, v.page, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
 }
 

@@ -9,11 +9,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -43,7 +43,7 @@ func fakeWithSearchResults() *fakeActions {
 	page := func(n int, before, match, after string) protocol.MeetingHit {
 		return protocol.MeetingHit{In: protocol.InPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
 	}
-	f.finding = reading.MeetingSearchView{Phrase: "đầu tư", Exact: true, More: true, Meetings: []protocol.MeetingMatch{
+	f.finding = reader.MeetingSearchView{Phrase: "đầu tư", Exact: true, More: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
 			{In: protocol.InConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
 			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
@@ -92,7 +92,7 @@ func TestMeetingSearch(t *testing.T) {
 		t.Errorf("did %v", s.fake.commands)
 	}
 	s.pressKey(fyne.KeyEscape)
-	if !s.hasCommand(`find "" in 0 ""`) || home.finder.field.Text() != "" || home.finder.filter != (reading.MeetingFilter{}) {
+	if !s.hasCommand(`find "" in 0 ""`) || home.finder.field.Text() != "" || home.finder.filter != (reader.MeetingFilter{}) {
 		t.Errorf("the search goes on: %v", s.fake.commands)
 	}
 }
@@ -101,14 +101,14 @@ func TestMeetingSearch(t *testing.T) {
 func TestMeetingSearchByUnit(t *testing.T) {
 	f := fakeWithManyMeetings()
 	s := newHarness(t, f, viOptions(1), tablet)
-	s.tap(words.T("finding.any_unit"))
+	s.tap(i18n.T("finding.any_unit"))
 	s.tap("Sở Xây dựng")
-	if !s.hasCommand(`find "" in 0 "Sở Xây dựng"`) || !s.shows(words.T("finding.none")) || s.shows(words.T("meetings.coming")) {
+	if !s.hasCommand(`find "" in 0 "Sở Xây dựng"`) || !s.shows(i18n.T("finding.none")) || s.shows(i18n.T("meetings.coming")) {
 		t.Fatalf("did %v", f.commands)
 	}
 	s.tap("Sở Xây dựng")
-	s.tap(words.T("finding.any_unit"))
-	if !s.hasCommand(`find "" in 0 ""`) || !s.shows(words.T("meetings.coming")) {
+	s.tap(i18n.T("finding.any_unit"))
+	if !s.hasCommand(`find "" in 0 ""`) || !s.shows(i18n.T("meetings.coming")) {
 		t.Errorf("the unit stays: %v", f.commands)
 	}
 }
@@ -148,20 +148,20 @@ func TestSearchHitOpensPage(t *testing.T) {
 	if _, ok := s.top().(*meetingsPage); !ok || s.pendingTarget != nil {
 		t.Errorf("is led to %T", s.top())
 	}
-	s.tap(words.N("finding.pages", 14))
+	s.tap(i18n.N("finding.pages", 14))
 	if v, ok := s.top().(*searchScreen); !ok || v.finder.id != "o0" {
 		t.Errorf("all places: %T", s.top())
 	}
 	s.pop()
 	s.pop()
-	s.tap(words.T("finding.more"))
+	s.tap(i18n.T("finding.more"))
 	if !s.hasCommand("find more") {
 		t.Errorf("did %v", f.commands)
 	}
 }
 
 func TestMonthLabel(t *testing.T) {
-	words.SetLanguage(words.Vietnamese)
+	i18n.SetLanguage(i18n.Vietnamese)
 	if got := []string{monthLabel(time.Time{}), monthLabel(monday)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
 		t.Error(got)
 	}

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // A projector account stays signed in across restarts. For people the device is shared by default.
@@ -31,12 +31,12 @@ func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	f := signedInFake()
 	f.meetings = agenda.MeetingsView{Status: agenda.Status{Link: session.Live}, Me: hoa, Loaded: true, CanCreate: true}
 	s := newHarness(t, f, viOptions(1), tablet)
-	if !s.shows(words.T("meetings.none_prepare")) || s.shows(words.T("meetings.none_help")) {
+	if !s.shows(i18n.T("meetings.none_prepare")) || s.shows(i18n.T("meetings.none_help")) {
 		t.Error("the secretary waits for the secretary")
 	}
 	f.meetings.CanCreate = false
 	s.Update()
-	if !s.shows(words.T("meetings.none_help")) {
+	if !s.shows(i18n.T("meetings.none_help")) {
 		t.Error("others are not told to wait")
 	}
 }

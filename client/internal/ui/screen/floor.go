@@ -6,18 +6,18 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // FloorActions covers requests to speak. *controller.Controller implements it.
 type FloorActions interface {
-	Floor(id string) speaking.FloorView
+	Floor(id string) speakers.FloorView
 	// FloorPeople returns the people for whom a secretary can enter a request to speak.
 	FloorPeople(id string) []device.PersonRow
 	RequestFloor(id string, who meeting.PersonID, kind floor.Kind) (code string)
@@ -30,7 +30,7 @@ type FloorActions interface {
 type floorControls struct {
 	shell *Shell
 	id    string
-	view  speaking.FloorView
+	view  speakers.FloorView
 }
 
 // floorState is the visible state of the floor controls. Remaining time is in minutes, so that the speaker is not
@@ -65,13 +65,13 @@ func (s *floorControls) turnText() string {
 	case !s.view.IsSpeaking:
 		return ""
 	case !at.Limited:
-		return words.T("floor.yours")
+		return i18n.T("floor.yours")
 	case at.Remaining <= 0:
-		return words.T("floor.time_over")
+		return i18n.T("floor.time_over")
 	case at.InLastMinute():
-		return words.T("floor.last_minute")
+		return i18n.T("floor.last_minute")
 	}
-	return words.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
+	return i18n.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
 }
 
 // banner returns the banner, with a button to finish, while the user has the floor; otherwise nil.
@@ -80,20 +80,20 @@ func (s *floorControls) banner() fyne.CanvasObject {
 	if mine == "" {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, mine, words.T("floor.done"), func() { s.shell.showResult(s.shell.actions.EndFloor(s.id, "")) })
+	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.shell.showResult(s.shell.actions.EndFloor(s.id, "")) })
 }
 
 // button returns the button that requests the floor or shows the queue position, or nil if no request is possible.
 func (s *floorControls) button() fyne.CanvasObject {
 	if s.entersRaisedHands() && s.view.QueuePosition == 0 { // that list includes the user
-		return widget.NewButton(words.T("floor.enter"), widget.Outlined, func() { s.shell.push(newRaisedHandsPage(s.shell, s.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
+		return widget.NewButton(i18n.T("floor.enter"), widget.Outlined, func() { s.shell.push(newRaisedHandsPage(s.shell, s.id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 	}
 	if !s.hasButton() {
 		return nil
 	}
-	word := words.T("floor.ask")
+	word := i18n.T("floor.ask")
 	if s.view.QueuePosition > 0 {
-		word = words.T("floor.turn", s.view.QueuePosition)
+		word = i18n.T("floor.turn", s.view.QueuePosition)
 	}
 	return widget.NewButton(word, widget.Outlined, s.onTapped).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 }
@@ -103,9 +103,9 @@ func (s *floorControls) toolbarButton() *widget.IconButton {
 	if !s.hasButton() {
 		return nil
 	}
-	word := words.T("floor.ask_short")
+	word := i18n.T("floor.ask_short")
 	if s.view.QueuePosition > 0 {
-		word = words.T("floor.turn_short", s.view.QueuePosition)
+		word = i18n.T("floor.turn_short", s.view.QueuePosition)
 	}
 	b := widget.NewIconButton(icons.Hand, word, s.onTapped)
 	b.SetSelected(s.view.QueuePosition > 0)
@@ -125,23 +125,23 @@ func (s *floorControls) request(kind floor.Kind) {
 	code := s.shell.actions.RequestFloor(s.id, "", kind)
 	s.shell.showResult(code)
 	if code == "" {
-		s.shell.toast.show(words.T(s.shell.actions.Meeting(s.id).Status.ConfirmationKey("floor.asked")))
+		s.shell.toast.show(i18n.T(s.shell.actions.Meeting(s.id).Status.ConfirmationKey("floor.asked")))
 	}
 }
 
 // showOptions shows the queue position and lets the user change the kind of request or withdraw it.
 func (s *floorControls) showOptions() {
 	var sheet *widget.Dialog
-	title := words.T("floor.closed")
+	title := i18n.T("floor.closed")
 	if s.view.QueuePosition > 0 {
-		title = words.T("floor.turn", s.view.QueuePosition)
+		title = i18n.T("floor.turn", s.view.QueuePosition)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
 	if s.view.QueuePosition > 0 {
-		objects = append(objects, widget.NewText(words.T("floor.change"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("floor.change"), widget.StyleSecondary))
 	}
 	add := func(key string, icon icons.Name, do func()) {
-		objects = append(objects, widget.NewButton(words.T(key), widget.Outlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T(key), widget.Outlined, func() {
 			sheet.Hide()
 			do()
 		}).WithIcon(icon))
@@ -154,7 +154,7 @@ func (s *floorControls) showOptions() {
 	if s.view.CanWithdraw {
 		add("floor.withdraw", icons.X, func() { s.shell.showResult(s.shell.actions.WithdrawFloorRequest(s.id, "")) })
 	}
-	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
+	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { sheet.Hide() }))
 	sheet = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)
 	sheet.ShowOn(s.shell.window.Canvas())
 }

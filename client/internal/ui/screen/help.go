@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // helpPage summarizes what each role can do and lists the keyboard shortcuts.
@@ -51,10 +51,10 @@ var helpShortcuts = [][2]string{
 
 type helpModel struct {
 	Roles    []string
-	Language words.Language
+	Language i18n.Language
 }
 
-func (v *helpPage) model() any { return helpModel{v.roles(), words.Current()} }
+func (v *helpPage) model() any { return helpModel{v.roles(), i18n.Current()} }
 
 // roles returns the user's roles across all meetings, starting with the roles that everybody has.
 func (v *helpPage) roles() []string {
@@ -75,10 +75,10 @@ func (v *helpPage) roles() []string {
 	return out
 }
 
-func (v *helpPage) name() string { return words.T("help.inside") }
+func (v *helpPage) name() string { return i18n.T("help.inside") }
 
 func (v *helpPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, words.T("help.inside"))
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, i18n.T("help.inside"))
 	return widget.Frame(top, newResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
 			keys := widget.NewScroll(widget.Inset(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
@@ -91,18 +91,18 @@ func (v *helpPage) draw() fyne.CanvasObject {
 func (v *helpPage) roleSections() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, role := range v.roles() {
-		out = append(out, widget.Inset(0, 4, widget.NewText(words.T(role), widget.StyleHeading)))
+		out = append(out, widget.Inset(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
 		for _, line := range helpLines[role] {
-			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.Accent, 24), widget.NewText(words.T(line), widget.StyleBody)))
+			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.Accent, 24), widget.NewText(i18n.T(line), widget.StyleBody)))
 		}
 	}
 	return out
 }
 
 func (v *helpPage) shortcutSection() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(words.T("help.keys"), widget.StyleHeading)}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("help.keys"), widget.StyleHeading)}
 	for _, k := range helpShortcuts {
-		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(words.T(k[1]), widget.StyleSecondary)))
+		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(i18n.T(k[1]), widget.StyleSecondary)))
 	}
 	return out
 }

@@ -3,7 +3,7 @@ package screen
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // The warning follows the current language. The settings offer the browser's full-screen mode.
@@ -23,7 +23,7 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 	if asked != 1 {
 		t.Errorf("the full screen was asked for %d times", asked)
 	}
-	words.SetLanguage(words.English)
+	i18n.SetLanguage(i18n.English)
 	if !s.shows("Connection not encrypted") {
 		t.Error("it is not said in English")
 	}

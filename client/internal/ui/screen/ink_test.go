@@ -8,16 +8,16 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/pointer"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 )
 
 func newStroke(t *testing.T, id string, colour int, points ...ink.Point) ink.Stroke {
@@ -33,9 +33,9 @@ func newStroke(t *testing.T, id string, colour int, points ...ink.Point) ink.Str
 func fakeWithAnnotations(t *testing.T) *fakeActions {
 	f := signedInFake()
 	f.reader = presenterView()
-	f.ink = writing.InkView{Me: "hoa", Target: writing.InkTarget{Sheet: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
-		Pen: writing.PenSettings{Tool: writing.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
-		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []writing.Author{{Name: "Lê Thu Hà", Strokes: 1}}}
+	f.ink = annotations.InkView{Me: "hoa", Target: annotations.InkTarget{Sheet: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
+		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, MarkWidth: 1}, MayShare: true, CanPoint: true, CanUndo: true,
+		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.Author{{Name: "Lê Thu Hà", Strokes: 1}}}
 	var loop []ink.Point
 	for i := range 40 {
 		a := float64(i) / 6
@@ -45,7 +45,7 @@ func fakeWithAnnotations(t *testing.T) *fakeActions {
 	mark := newStroke(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
 	mark.Tool = ink.Highlighter
 	f.ink.Shared = f.ink.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", monday)
-	f.notes = []writing.NoteRow{
+	f.notes = []annotations.NoteRow{
 		{Position: f.reader.Position, Number: "2", Document: "Tờ trình về dự toán ngân sách năm 2027", Strokes: 12, Text: "Hỏi lại số liệu thu nội địa"},
 		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d2", Version: 1, Page: 3}}, Number: "2", Document: "Phụ lục 1: Biểu thu, chi ngân sách", Strokes: 1, OnOldVersion: true},
 	}
@@ -54,7 +54,7 @@ func fakeWithAnnotations(t *testing.T) *fakeActions {
 
 // withOrphanedNotes adds annotations of the previous version that could not be moved to the current one.
 func withOrphanedNotes(f *fakeActions) *fakeActions {
-	f.ink.Unanchored = []writing.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
+	f.ink.Unanchored = []annotations.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, Strokes: 2}}
 	return f
 }
 
@@ -63,12 +63,12 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 	s := newHarness(t, withOrphanedNotes(fakeWithAnnotations(t)), leftHandOptions(), fyne.NewSize(1280, 800))
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	if !s.tapIcon(words.T("ink.left_on", 1)) || !s.hasCommand("document i2 d1 1 5") {
+	if !s.tapIcon(i18n.T("ink.left_on", 1)) || !s.hasCommand("document i2 d1 1 5") {
 		t.Errorf("done: %q", s.fake.commands)
 	}
 	s.fake.reader.HasNewerVersion, s.fake.reader.CanTurnForAll = true, false
 	s.redraw()
-	s.tap(words.T("reader.open_new"))
+	s.tap(i18n.T("reader.open_new"))
 	if !s.hasCommand("newest") {
 		t.Errorf("done: %q", s.fake.commands)
 	}
@@ -83,10 +83,10 @@ func TestAnnotationScreenshots(t *testing.T) {
 		return r
 	}
 	vi := func(scale float32) Options {
-		return Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: scale}}
+		return Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale}}
 	}
 	en := func(m theme.Mode) Options {
-		return Options{Preferences: Preferences{Language: words.English, Mode: m, Scale: 1}}
+		return Options{Preferences: Preferences{Language: i18n.English, Mode: m, Scale: 1}}
 	}
 	tablet, phone := fyne.NewSize(1280, 800), fyne.NewSize(360, 740)
 	pages := func(s *harness) {
@@ -225,7 +225,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 		t.Fatal("the Enter key has ended the note")
 	}
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Overlays().Top()) {
-		if b, ok := o.(*widget.Button); ok && b.Label() == words.T("common.save") {
+		if b, ok := o.(*widget.Button); ok && b.Label() == i18n.T("common.save") {
 			b.Tapped(nil)
 			break
 		}
@@ -238,7 +238,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 
 // Official document numbers contain a slash, which a file name must not.
 func TestExportFileName(t *testing.T) {
-	words.SetLanguage(words.Vietnamese)
+	i18n.SetLanguage(i18n.Vietnamese)
 	for which, want := range map[session.DownloadVariant]string{
 		session.Original:         "Tờ trình 112-TTr-UBND.pdf",
 		session.WithPrivateNotes: "Tờ trình 112-TTr-UBND (bản sao kèm ghi chú).pdf",

@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // itemPage shows one agenda item with its documents.
@@ -46,18 +46,18 @@ func (v *itemPage) model() any {
 	return itemModel{v.data.Status, row, v.exists}
 }
 
-func (v *itemPage) name() string { return words.T("agenda.item", v.row.Number) }
+func (v *itemPage) name() string { return i18n.T("agenda.item", v.row.Number) }
 
 func (v *itemPage) draw() fyne.CanvasObject {
 	var trailing []fyne.CanvasObject
 	if chip := connectionChip(v.data.Status); chip != nil {
 		trailing = append(trailing, chip)
 	}
-	top := widget.NewTopBar(words.T("agenda.title"), v.shell.pop, words.T("agenda.item", v.row.Number), trailing...)
+	top := widget.NewTopBar(i18n.T("agenda.title"), v.shell.pop, i18n.T("agenda.item", v.row.Number), trailing...)
 	var objects []fyne.CanvasObject
 	foot := bannerStack(v.shell.statusBanners(v.data.Status))
 	if !v.exists || !v.row.Readable {
-		objects = append(objects, widget.EmptyState(icons.Lock, words.T("agenda.gone"), words.Refusal("not_found"), nil))
+		objects = append(objects, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil))
 		return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, objects...), foot), nil)
 	}
 	objects = append(objects, widget.NewText(itemTitle(v.row), widget.StyleTitle))
@@ -71,7 +71,7 @@ func (v *itemPage) draw() fyne.CanvasObject {
 		objects = append(objects, line)
 	}
 	if len(v.row.Documents) == 0 {
-		objects = append(objects, widget.EmptyState(icons.FileText, words.T("agenda.no_documents"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
 	}
 	for _, d := range v.row.Documents {
 		objects = append(objects, documentCard(d, func() { v.shell.openDocument(v.meeting, d) }))

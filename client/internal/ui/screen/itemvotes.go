@@ -4,9 +4,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // voteCard builds the card for a vote below its item. It shows the result, or that an opinion is requested.
@@ -17,15 +17,15 @@ func voteCard(v agenda.ItemVote, tap func()) fyne.CanvasObject {
 	}
 	switch {
 	case v.Announced:
-		data.Subtitle = v.Sentence.Render(words.T)
+		data.Subtitle = v.Sentence.Render(i18n.T)
 	case v.Answered:
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
 	case v.NeedsOpinion:
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.ahead.waits"), widget.ChipNotice)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice)}
 	}
 	if !v.Announced && !v.Deadline.IsZero() {
 		end := v.Deadline.Local()
-		data.Subtitle = words.T("vote.ahead.until", words.Clock(end)+", "+words.Date(end))
+		data.Subtitle = i18n.T("vote.ahead.until", i18n.Clock(end)+", "+i18n.Date(end))
 	}
 	return widget.NewCard(data, tap)
 }
@@ -39,5 +39,5 @@ func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.Asked == 0 {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(words.T("vote.ahead.waits"), widget.ChipNotice).WithIcon(icons.Vote)}
+	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice).WithIcon(icons.Vote)}
 }

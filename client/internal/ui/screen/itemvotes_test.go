@@ -7,14 +7,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // fakeBallotOverlay is a ballot overlay that records the votes opened.
@@ -23,15 +23,15 @@ type fakeBallotOverlay struct {
 	unsent bool
 }
 
-func (*fakeBallotOverlay) Object() fyne.CanvasObject                                 { return widget.Column(0) }
-func (o *fakeBallotOverlay) Open(at agenda.VoteRef)                                  { o.opened = append(o.opened, string(at.Vote)) }
-func (*fakeBallotOverlay) Refresh()                                                  {}
-func (*fakeBallotOverlay) BannerHeight() float32                                     { return 0 }
-func (*fakeBallotOverlay) IsModal() bool                                             { return false }
-func (*fakeBallotOverlay) Back() bool                                                { return false }
-func (o *fakeBallotOverlay) HasUnsentInput() bool                                    { return o.unsent }
-func (*fakeBallotOverlay) Close()                                                    {}
-func (o *fakeBallotOverlay) make(fyne.Window, func(voting.BallotView)) BallotOverlay { return o }
+func (*fakeBallotOverlay) Object() fyne.CanvasObject                                { return widget.Column(0) }
+func (o *fakeBallotOverlay) Open(at agenda.VoteRef)                                 { o.opened = append(o.opened, string(at.Vote)) }
+func (*fakeBallotOverlay) Refresh()                                                 {}
+func (*fakeBallotOverlay) BannerHeight() float32                                    { return 0 }
+func (*fakeBallotOverlay) IsModal() bool                                            { return false }
+func (*fakeBallotOverlay) Back() bool                                               { return false }
+func (o *fakeBallotOverlay) HasUnsentInput() bool                                   { return o.unsent }
+func (*fakeBallotOverlay) Close()                                                   {}
+func (o *fakeBallotOverlay) make(fyne.Window, func(votes.BallotView)) BallotOverlay { return o }
 
 // fakeWithVotes returns a fake with one vote result and two opinion requests on the agenda.
 func fakeWithVotes() *fakeActions {
@@ -66,7 +66,7 @@ func tapCards(s *harness, title string) (n int) {
 
 func TestVotesOnTheAgendaAreOpened(t *testing.T) {
 	over := &fakeBallotOverlay{}
-	s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: Consoles{Ballot: over.make}}, tablet)
+	s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: Consoles{Ballot: over.make}}, tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
 	for _, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
 		if n := tapCards(s, title); n != 1 {
@@ -79,7 +79,7 @@ func TestVotesOnTheAgendaAreOpened(t *testing.T) {
 }
 
 func TestVotesOnTheAgendaWithoutABallot(t *testing.T) {
-	s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
+	s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
 	tapCards(s, "Thông qua báo cáo") // must not panic without a ballot overlay
 }
@@ -88,12 +88,12 @@ func TestVoteScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, p := range []struct {
 		name     string
-		language words.Language
+		language i18n.Language
 		mode     theme.Mode
 		size     fyne.Size
 	}{
-		{"agenda-votes-vi", words.Vietnamese, theme.Light, tablet},
-		{"agenda-votes-phone-en", words.English, theme.Dark, phone},
+		{"agenda-votes-vi", i18n.Vietnamese, theme.Light, tablet},
+		{"agenda-votes-phone-en", i18n.English, theme.Dark, phone},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			s := newHarness(t, fakeWithVotes(), Options{Preferences: Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
@@ -105,7 +105,7 @@ func TestVoteScreenshots(t *testing.T) {
 		f := signedInFake()
 		f.meetings = sampleMeetings()
 		f.meetings.Running[0].Asked, f.meetings.Coming[0].Asked = 1, 2
-		s := newHarness(t, f, Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
+		s := newHarness(t, f, Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, tablet)
 		s.assertScreenshot("meetings-asked-vi")
 	})
 }

@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // joinPage is the screen for choosing a room (server).
@@ -19,7 +19,7 @@ type joinPage struct {
 	lastChosen string // key or address of the room chosen last
 	scroll     *widget.Scroll
 	address    *widget.TextField
-	language   words.Language
+	language   i18n.Language
 	// dismissed is true once the user has left the key-changed warning.
 	dismissed bool
 }
@@ -43,7 +43,7 @@ func (j *joinPage) model() any {
 	return joinModel{j.data, j.lastChosen, j.dismissed}
 }
 
-func (j *joinPage) name() string { return words.T("join.title") }
+func (j *joinPage) name() string { return i18n.T("join.title") }
 
 // back dismisses the key-changed warning.
 func (j *joinPage) back() bool {
@@ -60,32 +60,32 @@ func (j *joinPage) showsKeyWarning() bool {
 }
 
 func (j *joinPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar("", nil, words.T("app.title"), j.shell.languageButton(), j.shell.settingsButton())
+	top := widget.NewTopBar("", nil, i18n.T("app.title"), j.shell.languageButton(), j.shell.settingsButton())
 	if j.showsKeyWarning() {
 		return widget.Frame(top, j.drawKeyWarning(), nil)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("join.title"), widget.StyleTitle)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
 	case j.data.Joining != "":
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("join.connecting"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
 	case j.data.Code != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(j.data.Code), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.data.Code), "", nil))
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
-		widget.Flow(theme.Gap, widget.NewButton(words.T("join.enter"), widget.Outlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.Outlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
 	return widget.Frame(top, scrollBody(j.scroll, listWidth, objects...), nil)
 }
 
 // addressField reuses the field across redraws, because the user may be typing in it.
 func (j *joinPage) addressField() fyne.CanvasObject {
-	if j.address == nil || j.language != words.Current() {
+	if j.address == nil || j.language != i18n.Current() {
 		written := ""
 		if j.address != nil {
 			written = j.address.Text()
 		}
-		j.language = words.Current()
-		j.address = widget.NewTextField(words.T("join.address"), words.T("join.address_hint"))
+		j.language = i18n.Current()
+		j.address = widget.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
 		j.address.SetText(written)
 		j.address.OnSubmitted = j.submitAddress
 		j.address.OnWheel(j.scroll.Scrolled)
@@ -97,11 +97,11 @@ func (j *joinPage) addressField() fyne.CanvasObject {
 func (j *joinPage) drawRooms() []fyne.CanvasObject {
 	if len(j.data.Rooms) == 0 {
 		if j.data.Searching {
-			return []fyne.CanvasObject{widget.EmptyState(icons.Wifi, words.T("join.searching"), words.T("join.none_help"), nil)}
+			return []fyne.CanvasObject{widget.EmptyState(icons.Wifi, i18n.T("join.searching"), i18n.T("join.none_help"), nil)}
 		}
-		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, words.T("join.none"), words.T("join.none_help"), nil)}
+		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, i18n.T("join.none"), i18n.T("join.none_help"), nil)}
 	}
-	out := []fyne.CanvasObject{widget.NewText(words.T("join.found"), widget.StyleSecondary.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.Secondary))}
 	names := map[string]int{}
 	for _, r := range j.data.Rooms {
 		names[r.Name]++
@@ -116,10 +116,10 @@ func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.Joining, Chevron: true}
 	var last, address, place string
 	if r.LastPerson != "" {
-		last = words.T("join.last_person", r.LastPerson)
+		last = i18n.T("join.last_person", r.LastPerson)
 	}
 	if !r.OnNetwork {
-		place = words.T("join.remembered")
+		place = i18n.T("join.remembered")
 	}
 	if twin && r.Address != r.Name {
 		address = r.Address
@@ -127,13 +127,13 @@ func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 	data.Subtitle = joinWithDots(last, place, address)
 	switch {
 	case r.Key == j.data.Joining:
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("state.connecting"), widget.ChipAccent)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.connecting"), widget.ChipAccent)}
 	case r.KeyMismatch:
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
 	case r.Status == device.RoomReachable:
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.answers"), widget.ChipLive)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.answers"), widget.ChipLive)}
 	case r.Status == device.RoomUnreachable:
-		data.Chips = []*widget.Chip{widget.NewChip(words.T("join.silent"), widget.ChipOffline)}
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
 		j.lastChosen, j.dismissed = r.Key, false
@@ -145,7 +145,7 @@ func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 func (j *joinPage) submitAddress(text string) {
 	j.dismissed = false
 	if code := j.shell.actions.EnterAddress(text); code != "" {
-		j.address.SetError(words.T("join.address_bad"))
+		j.address.SetError(i18n.T("join.address_bad"))
 		j.shell.redraw() // the error text under the field changes the layout
 		return
 	}
@@ -156,11 +156,11 @@ func (j *joinPage) submitAddress(text string) {
 // drawKeyWarning warns that the room's key differs from the pinned key. The only way to proceed is to forget the room,
 // after a confirmation that explains the risk.
 func (j *joinPage) drawKeyWarning() fyne.CanvasObject {
-	other := widget.NewButton(words.T("join.other_room"), widget.Filled, func() { j.back() }).WithHeight(widget.HeightLarge)
-	state := widget.EmptyState(icons.TriangleAlert, words.T("join.key_changed_title"), words.T("join.key_changed_help"), other)
+	other := widget.NewButton(i18n.T("join.other_room"), widget.Filled, func() { j.back() }).WithHeight(widget.HeightLarge)
+	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
 	if key := j.refusedRoomKey(); key != "" {
-		objects = append(objects, widget.MaxWidth(320, widget.NewButton(words.T("join.forget"), widget.Plain, func() { j.confirmForget(key) })))
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.Plain, func() { j.confirmForget(key) })))
 	}
 	return scrollBody(j.scroll, listWidth, objects...)
 }
@@ -179,8 +179,8 @@ func (j *joinPage) refusedRoomKey() string {
 }
 
 func (j *joinPage) confirmForget(key string) {
-	j.shell.confirm(widget.Confirmation{Title: words.T("join.forget_ask"), Help: words.T("join.forget_help"),
-		Yes: words.T("join.forget"), No: words.T("common.cancel"), Destructive: true}, func() {
+	j.shell.confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), Help: i18n.T("join.forget_help"),
+		Yes: i18n.T("join.forget"), No: i18n.T("common.cancel"), Destructive: true}, func() {
 		j.shell.actions.ForgetRoom(key)
 		j.dismissed = true
 		j.shell.Update()

@@ -9,9 +9,9 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/shared/domain/meeting"
 )
 
 // noticeableDelay is how long the UI may block before a user notices.

@@ -7,14 +7,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // meetingsPage is the home screen, which lists the user's meetings.
@@ -23,7 +23,7 @@ type meetingsPage struct {
 	shell         *Shell
 	data          agenda.MeetingsView
 	toRead        agenda.ToReadView
-	submissions   []preparing.SubmissionDueRow
+	submissions   []admin.SubmissionDueRow
 	tasks         taskSummary
 	takeoverCount int
 	scroll        *widget.Scroll
@@ -44,14 +44,14 @@ func (v *meetingsPage) model() any {
 type meetingsModel struct {
 	List agenda.MeetingsView
 	Read agenda.ToReadView
-	Give []preparing.SubmissionDueRow
+	Give []admin.SubmissionDueRow
 	Task taskSummary
 	// Others is the number of meetings that the user can take over.
 	Others int
-	Find   reading.MeetingSearchView
+	Find   reader.MeetingSearchView
 }
 
-func (v *meetingsPage) name() string { return words.T("meetings.title") }
+func (v *meetingsPage) name() string { return i18n.T("meetings.title") }
 
 // back ends the search and always consumes the key: only the on-screen button leaves the room.
 func (v *meetingsPage) back() bool {
@@ -83,8 +83,8 @@ func (v *meetingsPage) draw() fyne.CanvasObject {
 	if v.hasManyMeetings() && v.finder.data.IsActive() {
 		return v.drawSearchResults()
 	}
-	top := widget.NewTopBar(words.T("join.rooms"), v.shell.leaveRoomAction(), "", v.shell.userButton())
-	objects := []fyne.CanvasObject{widget.NewText(words.T("meetings.title"), widget.StyleTitle)}
+	top := widget.NewTopBar(i18n.T("join.rooms"), v.shell.leaveRoomAction(), "", v.shell.userButton())
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("meetings.title"), widget.StyleTitle)}
 	if room := v.shell.actions.Projector().Room; room != "" {
 		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
@@ -109,11 +109,11 @@ func (v *meetingsPage) draw() fyne.CanvasObject {
 	objects = append(objects, v.shell.toReadSection("toread.first", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Priority }, v.toRead)...)
 	objects = append(objects, v.section("meetings.coming", later)...)
 	if v.data.CanCreate && v.shell.options.Consoles.Desk != nil {
-		buttons := []fyne.CanvasObject{widget.NewButton(words.T("desk.title"), widget.Outlined, func() {
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.Outlined, func() {
 			v.shell.openSecretaryConsole("")
 		}).WithIcon(icons.Calendar)}
 		if v.takeoverCount > 0 {
-			buttons = append(buttons, widget.NewButton(words.T("takeover.title"), widget.Outlined, func() {
+			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.Outlined, func() {
 				v.shell.push(&takeoverPage{shell: v.shell, scroll: newScroll()})
 			}))
 		}
@@ -128,7 +128,7 @@ func (v *meetingsPage) draw() fyne.CanvasObject {
 
 // drawSearchResults draws the search results with a back button to the full list.
 func (v *meetingsPage) drawSearchResults() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("meetings.title"), v.finder.reset, "", v.shell.userButton())
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.finder.reset, "", v.shell.userButton())
 	objects := append([]fyne.CanvasObject{v.finder.draw()}, v.finder.filterControls(v.data.Past)...)
 	return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, append(objects, v.finder.results()...)...), bannerStack(v.shell.statusBanners(v.data.Status))), nil)
 }
@@ -140,26 +140,26 @@ func (v *meetingsPage) emptyState() fyne.CanvasObject {
 		if v.data.CanCreate {
 			help = "meetings.none_prepare"
 		}
-		return widget.EmptyState(icons.Calendar, words.T("meetings.none"), words.T(help), nil)
+		return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T(help), nil)
 	case v.data.Status.Link == session.Offline:
-		return widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("meetings.offline_help"), nil)
+		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}
-	return widget.EmptyState(icons.Calendar, words.T("common.loading"), "", nil)
+	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
 }
 
 // runningPanel builds the large panel of a meeting in progress, with its join button.
 func (v *meetingsPage) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
-	kind, word := widget.ChipLive, words.T(m.PhaseKey)
+	kind, word := widget.ChipLive, i18n.T(m.PhaseKey)
 	if m.Phase == meeting.Paused {
 		kind = widget.ChipNotice
 	}
-	enter := widget.NewButton(words.T("signin.enter"), widget.Filled, func() { v.open(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
+	enter := widget.NewButton(i18n.T("signin.enter"), widget.Filled, func() { v.open(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
 	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
 	for _, chip := range slices.Concat(v.openingChips(m), pendingOpinionChips(m), takenOverChips(m)) {
 		chips = append(chips, chip)
 	}
 	for _, f := range m.Functions {
-		chips = append(chips, widget.NewChip(words.T(roleKey(f)), widget.ChipAccent))
+		chips = append(chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
 	if sub := joinWithDots(formatSchedule(m.Starts, m.Ends), m.Place); sub != "" {
@@ -172,7 +172,7 @@ func (v *meetingsPage) section(key string, rows []agenda.MeetingRow) []fyne.Canv
 	if len(rows) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(words.T(key), widget.StyleHeading))}, v.cards(rows, key != "meetings.past")...)
+	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading))}, v.cards(rows, key != "meetings.past")...)
 }
 
 // pastSection lists the past meetings, latest first. A long list is grouped by month.
@@ -180,7 +180,7 @@ func (v *meetingsPage) pastSection() []fyne.CanvasObject {
 	if !v.hasManyMeetings() {
 		return v.section("meetings.past", v.data.Past)
 	}
-	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(words.T("meetings.past"), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
 	out = append(out, v.finder.filterControls(v.data.Past)...)
 	month, listed := "", 0
 	for i, m := range v.data.Past {
@@ -188,7 +188,7 @@ func (v *meetingsPage) pastSection() []fyne.CanvasObject {
 			continue
 		}
 		if listed == v.finder.limit {
-			return append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("finding.more"), widget.Outlined, func() {
+			return append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
 				v.finder.limit += pastMeetingsPageSize
 				v.shell.redraw()
 			})))
@@ -201,7 +201,7 @@ func (v *meetingsPage) pastSection() []fyne.CanvasObject {
 		out = append(out, v.cards(v.data.Past[i:i+1], false)...)
 	}
 	if listed == 0 {
-		out = append(out, widget.NewText(words.T("finding.none"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleSecondary))
 	}
 	return out
 }
@@ -209,9 +209,9 @@ func (v *meetingsPage) pastSection() []fyne.CanvasObject {
 // monthLabel returns the month heading for a planned start time.
 func monthLabel(starts time.Time) string {
 	if starts.IsZero() {
-		return words.T("finding.undated")
+		return i18n.T("finding.undated")
 	}
-	return words.T("finding.month", starts.Local().Format("01/2006"))
+	return i18n.T("finding.month", starts.Local().Format("01/2006"))
 }
 
 // cards returns the meeting cards. If answers is true, it adds reply buttons to unanswered invitations.
@@ -219,14 +219,14 @@ func (v *meetingsPage) cards(rows []agenda.MeetingRow, answers bool) (out []fyne
 	for _, m := range rows {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: joinWithDots(formatSchedule(m.Starts, m.Ends), m.Place), Chevron: true}
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
-			data.Chips = append(data.Chips, widget.NewChip(words.T(m.PhaseKey), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
 		}
 		if m.New {
-			data.Chips = append(data.Chips, widget.NewChip(words.T("toread.new"), widget.ChipNotice))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 		}
 		data.Chips = slices.Concat(data.Chips, v.openingChips(m), takenOverChips(m), pendingOpinionChips(m), answerChips(m.Invitation))
 		for _, f := range m.Functions {
-			data.Chips = append(data.Chips, widget.NewChip(words.T(roleKey(f)), widget.ChipAccent))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
 		}
 		out = append(out, widget.NewCard(data, func() { v.open(m) }))
 		if m.Invitation.NeedsAnswer() && answers {
@@ -249,7 +249,7 @@ func (v *meetingsPage) openingChips(m agenda.MeetingRow) []*widget.Chip {
 	if v.shell.switchingTo != m.ID {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(words.T("join.connecting"), widget.ChipAccent)}
+	return []*widget.Chip{widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent)}
 }
 
 // roleKey returns the translation key of a meeting role.
@@ -274,7 +274,7 @@ func formatSchedule(starts, ends time.Time) string {
 	}
 	starts, ends = starts.Local(), ends.Local()
 	if ends.IsZero() || starts.Format(time.DateOnly) != ends.Format(time.DateOnly) {
-		return joinWithDots(words.Date(starts), words.Clock(starts))
+		return joinWithDots(i18n.Date(starts), i18n.Clock(starts))
 	}
-	return words.T("meetings.when", words.Date(starts), words.Clock(starts), words.Clock(ends))
+	return i18n.T("meetings.when", i18n.Date(starts), i18n.Clock(starts), i18n.Clock(ends))
 }

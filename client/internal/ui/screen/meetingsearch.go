@@ -10,13 +10,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -36,11 +36,11 @@ type meetingSearch struct {
 	shell  *Shell
 	field  *widget.TextField
 	timer  *time.Timer
-	filter reading.MeetingFilter
+	filter reader.MeetingFilter
 	limit  int // number of past meetings listed
-	data   reading.MeetingSearchView
+	data   reader.MeetingSearchView
 	// language is the language in which the field was built.
-	language words.Language
+	language i18n.Language
 }
 
 func newMeetingSearch(s *Shell) *meetingSearch {
@@ -52,7 +52,7 @@ func newMeetingSearch(s *Shell) *meetingSearch {
 
 // buildField creates the search field with an initial text.
 func (f *meetingSearch) buildField(text string) {
-	f.language, f.field = words.Current(), widget.NewTextField("", words.T("finding.hint"))
+	f.language, f.field = i18n.Current(), widget.NewTextField("", i18n.T("finding.hint"))
 	f.field.SetText(text)
 	f.field.OnChanged = func(string) {
 		f.stopTimer()
@@ -64,13 +64,13 @@ func (f *meetingSearch) buildField(text string) {
 
 // draw returns the search field, rebuilding it after a language change.
 func (f *meetingSearch) draw() fyne.CanvasObject {
-	if f.language != words.Current() {
+	if f.language != i18n.Current() {
 		f.buildField(f.field.Text())
 	}
 	return f.field
 }
 
-func (f *meetingSearch) snapshot() reading.MeetingSearchView {
+func (f *meetingSearch) snapshot() reader.MeetingSearchView {
 	f.data = f.shell.actions.MeetingSearchResults()
 	return f.data
 }
@@ -89,7 +89,7 @@ func (f *meetingSearch) search() {
 		return
 	}
 	if f.shell.actions.FindMeetings(f.filter, f.field.Text()) != "" {
-		f.field.SetError(words.T("search.invalid"))
+		f.field.SetError(i18n.T("search.invalid"))
 	}
 	f.shell.Update()
 }
@@ -98,14 +98,14 @@ func (f *meetingSearch) search() {
 func (f *meetingSearch) reset() {
 	f.field.SetText("")
 	f.stopTimer()
-	f.filter, f.limit = reading.MeetingFilter{}, pastMeetingsPageSize
+	f.filter, f.limit = reader.MeetingFilter{}, pastMeetingsPageSize
 	f.shell.window.Canvas().Unfocus()
 	f.shell.actions.FindMeetings(f.filter, "")
 	f.shell.redraw()
 }
 
 // setFilter changes the filter and repeats the search.
-func (f *meetingSearch) setFilter(in reading.MeetingFilter) {
+func (f *meetingSearch) setFilter(in reader.MeetingFilter) {
 	f.filter, f.limit = in, pastMeetingsPageSize
 	if f.data.IsActive() || in.Unit != "" {
 		f.search()
@@ -128,7 +128,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 		all := slices.Sorted(maps.Keys(years))
 		slices.Reverse(all)
 		all = all[:min(len(all), maxFilterChoices)]
-		said := []string{words.T("finding.any_year")}
+		said := []string{i18n.T("finding.any_year")}
 		for _, y := range all {
 			said = append(said, strconv.Itoa(y))
 		}
@@ -141,7 +141,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 	if len(kinds) > 1 {
 		all := slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
-		out = append(out, widget.NewChoice(append([]string{words.T("finding.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
+		out = append(out, widget.NewChoice(append([]string{i18n.T("finding.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
 			in := f.filter
 			in.Kind = append([]string{""}, all...)[i]
 			f.setFilter(in)
@@ -177,14 +177,14 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.shell.openSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
 		if m.Pages > pages {
-			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(words.N("finding.pages", m.Pages), widget.Outlined, func() { f.showAllHits(m.Meeting.ID) })))
+			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.Outlined, func() { f.showAllHits(m.Meeting.ID) })))
 		}
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
 	if v.More && !v.Busy {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("finding.more"), widget.Outlined, f.shell.actions.FindMoreMeetings)))
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, f.shell.actions.FindMoreMeetings)))
 	}
 	return out
 }
@@ -192,18 +192,18 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 // showAllHits shows every hit in the documents of one meeting.
 func (f *meetingSearch) showAllHits(id string) {
 	f.shell.push(newAgendaPage(f.shell, id))
-	f.shell.actions.Search(id, reading.SearchScope{}, f.data.Phrase)
+	f.shell.actions.Search(id, reader.SearchScope{}, f.data.Phrase)
 	f.shell.push(newSearchScreen(f.shell, id))
 }
 
 // hitLabel returns the label that locates a search hit in its meeting.
 func hitLabel(p protocol.MeetingHit) string {
-	at := words.T("agenda.item", p.Number)
+	at := i18n.T("agenda.item", p.Number)
 	switch p.In {
 	case protocol.InPage:
 		return joinWithDots(at, p.Title)
 	case protocol.InConclusion:
-		return joinWithDots(at, words.T("finding.conclusion"))
+		return joinWithDots(at, i18n.T("finding.conclusion"))
 	}
 	return at
 }
@@ -213,19 +213,19 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	v := f.data
 	switch {
 	case v.Code != "":
-		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(v.Code), words.T("common.retry"), f.search))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.Code), i18n.T("common.retry"), f.search))
 	case v.Busy && len(v.Meetings) == 0:
-		out = append(out, widget.NewText(words.T("search.busy"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
-		out = append(out, widget.NewText(words.T("finding.none"), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleStrong))
 	case len(v.Meetings) == 0:
-		out = append(out, widget.NewText(words.T("search.none", v.Phrase), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
 		if v.Exact {
-			out = append(out, widget.NewText(words.T("search.none_exact"), widget.StyleSecondary))
+			out = append(out, widget.NewText(i18n.T("search.none_exact"), widget.StyleSecondary))
 		}
 	}
 	if v.Offline {
-		out = append(out, widget.NewBanner(widget.BannerOffline, words.T("finding.kept"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("finding.kept"), "", nil))
 	}
 	return out
 }
@@ -240,7 +240,7 @@ type searchTarget struct {
 // openSearchHit opens the agenda and then the search hit on top of it, with the matching text highlighted.
 func (s *Shell) openSearchHit(id string, at protocol.MeetingHit, typed string) {
 	s.pendingTarget = &searchTarget{id, at, time.Now().Add(searchTargetTimeout)}
-	s.actions.Search(id, reading.SearchScope{}, typed)
+	s.actions.Search(id, reader.SearchScope{}, typed)
 	s.push(newAgendaPage(s, id))
 	s.openPendingTarget()
 }

@@ -4,14 +4,14 @@ import (
 	"encoding/json"
 	"strings"
 
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/inkview"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 )
 
 // noteFieldLines is the height of the text note field in lines.
@@ -19,7 +19,7 @@ const noteFieldLines = 4
 
 // noteDraft is an unfinished text note as stored on the device.
 type noteDraft struct {
-	To   writing.InkTarget
+	To   annotations.InkTarget
 	X, Y float64
 	Text string
 }
@@ -56,7 +56,7 @@ func (p *annotator) restoreNoteDraft() {
 }
 
 // startNote opens the editor for a new text note at the given position.
-func (p *annotator) startNote(to writing.InkTarget, x, y float64) {
+func (p *annotator) startNote(to annotations.InkTarget, x, y float64) {
 	p.editNote(noteDraft{To: to, X: x, Y: y})
 }
 
@@ -64,7 +64,7 @@ func (p *annotator) startNote(to writing.InkTarget, x, y float64) {
 func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
 	var sheet *widget.Dialog
-	field := widget.NewTextArea(words.T("ink.note_text"), words.T("ink.note_hint"), noteFieldLines)
+	field := widget.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLines)
 	field.OnEdited(func() {
 		n.Text = field.Text()
 		p.saveNoteDraft(n)
@@ -85,11 +85,11 @@ func (p *annotator) editNote(n noteDraft) {
 		}
 		s, ok := inkview.NewNote(p.data.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.data.Pen, float64(w)-n.X)))
 		if !ok {
-			field.SetError(words.T("ink.note_long"))
+			field.SetError(i18n.T("ink.note_long"))
 			return
 		}
 		if code := r.shell.actions.AddStroke(r.id, n.To, s); code != "" {
-			field.SetError(words.Refusal(code))
+			field.SetError(i18n.Refusal(code))
 			return
 		}
 		drop()
@@ -102,11 +102,11 @@ func (p *annotator) editNote(n noteDraft) {
 			return
 		}
 		r.shell.confirm(widget.Confirmation{
-			Title: words.T("ink.note_drop_ask"), Yes: words.T("ink.note_drop"), No: words.T("ink.note_go_on"), Destructive: true,
+			Title: i18n.T("ink.note_drop_ask"), Yes: i18n.T("ink.note_drop"), No: i18n.T("ink.note_go_on"), Destructive: true,
 		}, drop)
 	}
-	no := widget.NewButton(words.T("common.cancel"), widget.Outlined, drop)
-	yes := widget.NewButton(words.T("common.save"), widget.Filled, done)
+	no := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, drop)
+	yes := widget.NewButton(i18n.T("common.save"), widget.Filled, done)
 	sheet = widget.NewDialog(widget.Column(theme.Gap, field, widget.Flow(theme.Gap, no, yes)), 520)
 	sheet.OnTappedOutside = done // a tap outside the dialog saves the note
 	sheet.WithFocus(field).ShowOn(r.shell.window.Canvas())

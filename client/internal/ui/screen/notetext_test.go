@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // openNoteDialog returns a harness with the text note dialog open.
@@ -71,7 +71,7 @@ func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
 	}
 	s.typeText("Nhà")
 	escape()
-	answer(words.T("ink.note_go_on"))
+	answer(i18n.T("ink.note_go_on"))
 	s.typeText(" phố")
 	s.window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.ink.Private.Page(6)

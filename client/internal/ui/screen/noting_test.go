@@ -7,14 +7,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/noting"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
-func (f *fakeActions) NotesTaken(_ string, of meeting.ItemID, limit int) noting.View {
+func (f *fakeActions) NotesTaken(_ string, of meeting.ItemID, limit int) minutes.View {
 	out := f.noting
 	out.Total = len(out.Rows)
 	out.Rows = slices.Clone(out.Rows[:min(limit, len(out.Rows))])
@@ -24,8 +24,8 @@ func (f *fakeActions) NotesTaken(_ string, of meeting.ItemID, limit int) noting.
 	return out
 }
 
-func (f *fakeActions) NoteTargets(string) []noting.NoteTarget {
-	return []noting.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
+func (f *fakeActions) NoteTargets(string) []minutes.NoteTarget {
+	return []minutes.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
 }
 
 func (f *fakeActions) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
@@ -34,17 +34,17 @@ func (f *fakeActions) UpdateNoteDraft(_ string, of meeting.ItemID, text string) 
 
 func (f *fakeActions) TakeNote(_ string, of meeting.ItemID, text string) string {
 	if f.code == "" {
-		f.noting.Rows = slices.Insert(f.noting.Rows, 0, noting.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
+		f.noting.Rows = slices.Insert(f.noting.Rows, 0, minutes.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
 	return f.recordCommand("take %q %s", of, text)
 }
-func (f *fakeActions) EditNote(_ string, r noting.Row, text string) string {
+func (f *fakeActions) EditNote(_ string, r minutes.Row, text string) string {
 	return f.recordCommand("mend %s %s", r.ID, text)
 }
-func (f *fakeActions) RemoveNote(_ string, r noting.Row) string {
+func (f *fakeActions) RemoveNote(_ string, r minutes.Row) string {
 	return f.recordCommand("remove %s", r.ID)
 }
-func (f *fakeActions) RestoreNote(_ string, r noting.Row) string {
+func (f *fakeActions) RestoreNote(_ string, r minutes.Row) string {
 	return f.recordCommand("restore %s", r.ID)
 }
 
@@ -53,7 +53,7 @@ func fakeTakingMinutes() *fakeActions {
 	f := signedInFake()
 	f.meeting.Phase, f.meeting.IsSecretary, f.meeting.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.noting = noting.View{CanTake: true, On: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []noting.Row{
+	f.noting = minutes.View{CanTake: true, On: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.Row{
 		{ID: "d", Item: "i2", Number: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
 		{ID: "c", Item: "i2", Number: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Mended: true},
 		{ID: "b", Item: "i2", Number: "2", At: at(33), Speaker: "Lê Quốc Bình", By: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},
@@ -67,7 +67,7 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := fakeTakingMinutes()
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
-	s.tap(words.T("noting.title"))
+	s.tap(i18n.T("noting.title"))
 	page := s.top().(*minutesPage)
 	if s.window.Canvas().Focused() != page.field.Focusable() {
 		t.Fatal("one cannot write at once")
@@ -94,10 +94,10 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	}
 	f.calls = fakeWithCalls(true).calls // somebody needs something meanwhile
 	s.Update()
-	if !s.shows(words.N("call.waiting", 2)) {
+	if !s.shows(i18n.N("call.waiting", 2)) {
 		t.Error("who writes does not see who calls")
 	}
-	s.tap(words.T("noting.all"))
+	s.tap(i18n.T("noting.all"))
 	s.tap("Báo cáo tình hình kinh tế - xã hội tháng 11")
 	page.field.SetText("Bổ sung")
 	page.field.OnSubmitted("")
@@ -114,10 +114,10 @@ func TestEditAndRestoreNote(t *testing.T) {
 	s.tap("Thống nhất tổng mức đầu tư")
 	mending := s.top().(*noteEditor)
 	mending.text.SetText("Thống nhất tổng mức đầu tư 1.250 tỷ đồng")
-	s.tap(words.T("common.save"))
+	s.tap(i18n.T("common.save"))
 	s.tap("Phát tài liệu bổ sung tại phòng họp")
-	s.tap(words.T("noting.remove"))
-	s.tap(words.T("noting.restore"))
+	s.tap(i18n.T("noting.remove"))
+	s.tap(i18n.T("noting.restore"))
 	did := slices.DeleteFunc(f.commands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
 	if want := []string{"mend c Thống nhất tổng mức đầu tư 1.250 tỷ đồng", "remove a", "restore a"}; !slices.Equal(did, want) {
 		t.Errorf("%q", did)
@@ -126,7 +126,7 @@ func TestEditAndRestoreNote(t *testing.T) {
 
 func TestMinutesScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	english := Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
+	english := Options{Preferences: Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
 	for name, c := range map[string]struct {
 		size  fyne.Size
 		look  Options

@@ -4,12 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -39,7 +39,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.tap("Họp giao ban tuần 48")
 	s.expectCommands("go to w in UBND phường Đông Sơn")
-	if !s.shows(words.T("join.connecting")) {
+	if !s.shows(i18n.T("join.connecting")) {
 		t.Error("the tap was not felt")
 	}
 	f.commands = nil
@@ -49,7 +49,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	// The other room does not answer.
 	f.switchDone(session.CodeNetwork)
 	s.drain()
-	if !s.shows(words.Refusal(session.CodeNetwork)) || s.shows(words.T("join.connecting")) {
+	if !s.shows(i18n.Refusal(session.CodeNetwork)) || s.shows(i18n.T("join.connecting")) {
 		t.Error("it does not say that the room is not to be reached")
 	}
 

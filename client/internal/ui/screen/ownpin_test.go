@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/protocol"
 )
 
@@ -36,7 +36,7 @@ func TestChangeOwnPIN(t *testing.T) {
 	if v.code != "wrong_pin" || v.busy || v.pin.Text() != "482913" || s.top() != view(v) {
 		t.Fatalf("after a refusal: %q, busy %t, %q", v.code, v.busy, v.pin.Text())
 	}
-	words.SetLanguage(words.English)
+	i18n.SetLanguage(i18n.English)
 	s.Update()
 	if v.pin.Text() != "482913" {
 		t.Error("another language loses what was typed")

@@ -7,11 +7,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // outlinePageSize is how many outline entries are listed at first and added by each "more".
@@ -110,7 +110,7 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 		if !t.live {
 			continue
 		}
-		b := widget.NewIconButton(t.icon, words.T(t.key), func() {
+		b := widget.NewIconButton(t.icon, i18n.T(t.key), func() {
 			l.tab = t.tab
 			l.reader.scroll.Offset = fyne.NewPos(0, 0)
 			l.reader.shell.redraw()
@@ -138,12 +138,12 @@ func (l *pageList) goTo(page int) {
 
 func (l *pageList) pageNumberField() fyne.CanvasObject {
 	pages := l.reader.data.Pages
-	f := widget.NewTextField("", words.T("reader.go_to_hint", words.Number(pages)))
+	f := widget.NewTextField("", i18n.T("reader.go_to_hint", i18n.Number(pages)))
 	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
 	f.OnSubmitted = func(text string) {
 		n, err := strconv.Atoi(strings.TrimSpace(text))
 		if err != nil || n < 1 || n > pages {
-			f.SetError(words.T("reader.go_to_hint", words.Number(pages)))
+			f.SetError(i18n.T("reader.go_to_hint", i18n.Number(pages)))
 			return
 		}
 		l.goTo(n)
@@ -190,7 +190,7 @@ func (l *pageList) outline() []fyne.CanvasObject {
 		out = append(out, indented(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
 	if left := len(entries) - l.outlineLimit; left > 0 {
-		out = append(out, widget.NewButton(words.T("search.more", left), widget.Outlined, func() {
+		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.Outlined, func() {
 			l.outlineLimit += outlinePageSize
 			l.reader.shell.redraw()
 		}))
@@ -212,7 +212,7 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{r.bookmarkButton()}
 	all := r.shell.actions.Bookmarks(r.id)
 	if len(all) == 0 {
-		return append(out, widget.NewText(words.T("reader.no_bookmarks"), widget.StyleSecondary))
+		return append(out, widget.NewText(i18n.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
 	for _, b := range all {
 		at := b.Position.Place
@@ -230,11 +230,11 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 }
 
 // bookmarkSubtitle names the item of a bookmark, and its version if that is not the newest.
-func bookmarkSubtitle(b reading.Bookmark) string {
+func bookmarkSubtitle(b reader.Bookmark) string {
 	if b.OnOldVersion {
-		return joinWithDots(words.T("agenda.item", b.Number), words.T("reader.marked_old", b.Position.Place.Version))
+		return joinWithDots(i18n.T("agenda.item", b.Number), i18n.T("reader.marked_old", b.Position.Place.Version))
 	}
-	return words.T("agenda.item", b.Number)
+	return i18n.T("agenda.item", b.Number)
 }
 
 // documents lists the documents of the item, if it has several.
@@ -244,9 +244,9 @@ func (l *pageList) documents() []fyne.CanvasObject {
 	if len(docs) < 2 {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewText(words.T("reader.documents_of", r.data.ItemRow.Number), widget.StyleHeading)}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("reader.documents_of", r.data.ItemRow.Number), widget.StyleHeading)}
 	for _, d := range docs {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: joinWithDots(d.Kind, words.N("agenda.pages", d.Pages)),
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: joinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages)),
 			Compact: true, Selected: d.ID == r.data.Document.ID}
 		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
 	}

@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 )
 
 // paletteWidth is the width of the side palette at 100 % scale.
@@ -19,24 +19,24 @@ const paletteWidth = 250
 
 // penTool describes a tool button in the palette.
 type penTool struct {
-	tool writing.Tool
+	tool annotations.Tool
 	icon icons.Name
 	key  string
 }
 
 var penTools = []penTool{
-	{writing.ToolPen, icons.Pencil, "reader.pen"},
-	{writing.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
-	{writing.ToolMark, icons.ScanText, "ink.mark"},
-	{writing.ToolEraser, icons.Eraser, "reader.eraser"},
-	{writing.ToolPartialEraser, icons.Delete, "ink.rubber"},
-	{writing.ToolNote, icons.Type, "ink.note"},
-	{writing.ToolLine, icons.Slash, "ink.line"},
-	{writing.ToolArrow, icons.MoveUpRight, "ink.arrow"},
-	{writing.ToolRect, icons.Square, "ink.rect"},
-	{writing.ToolEllipse, icons.Circle, "ink.ellipse"},
-	{writing.ToolLasso, icons.Lasso, "ink.lasso"},
-	{writing.ToolLaser, icons.Crosshair, "ink.laser"},
+	{annotations.ToolPen, icons.Pencil, "reader.pen"},
+	{annotations.ToolHighlighter, icons.Highlighter, "reader.highlighter"},
+	{annotations.ToolMark, icons.ScanText, "ink.mark"},
+	{annotations.ToolEraser, icons.Eraser, "reader.eraser"},
+	{annotations.ToolPartialEraser, icons.Delete, "ink.rubber"},
+	{annotations.ToolNote, icons.Type, "ink.note"},
+	{annotations.ToolLine, icons.Slash, "ink.line"},
+	{annotations.ToolArrow, icons.MoveUpRight, "ink.arrow"},
+	{annotations.ToolRect, icons.Square, "ink.rect"},
+	{annotations.ToolEllipse, icons.Circle, "ink.ellipse"},
+	{annotations.ToolLasso, icons.Lasso, "ink.lasso"},
+	{annotations.ToolLaser, icons.Crosshair, "ink.laser"},
 }
 
 var penColours = [ink.Colours]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
@@ -46,11 +46,11 @@ var penWidths = [ink.Widths]string{"ink.thin", "ink.medium", "ink.thick"}
 // modeButton returns the button that toggles between reading and annotating.
 func (p *annotator) modeButton() *widget.IconButton {
 	if p.view.Drawing() {
-		b := widget.NewIconButton(icons.BookOpen, words.T("ink.read"), p.toggle)
+		b := widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggle)
 		b.SetSelected(true)
 		return b
 	}
-	return widget.NewIconButton(icons.Pencil, words.T("ink.write"), p.toggle)
+	return widget.NewIconButton(icons.Pencil, i18n.T("ink.write"), p.toggle)
 }
 
 // layerSelector returns the always-visible choice between the private and the shared layer.
@@ -59,18 +59,18 @@ func (p *annotator) layerSelector() fyne.CanvasObject {
 	if p.data.Target.Shared {
 		chosen = 1
 	}
-	return widget.NewChoice([]string{words.T("reader.private_layer"), words.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
+	return widget.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
 }
 
 // layerHint explains the selected layer, or why the shared layer is unavailable.
 func (p *annotator) layerHint() fyne.CanvasObject {
 	switch {
 	case p.data.Target.Shared:
-		return widget.NewText(words.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.Shared))
+		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.Shared))
 	case p.data.ShareDeniedKey != "" && p.data.ShareDeniedKey != "ink.why_not_running" && p.data.ShareDeniedKey != "ink.why_not_presenter":
-		return widget.NewText(words.T(p.data.ShareDeniedKey), widget.StyleSecondary)
+		return widget.NewText(i18n.T(p.data.ShareDeniedKey), widget.StyleSecondary)
 	}
-	return widget.NewText(words.T("ink.private_note"), widget.StyleSecondary)
+	return widget.NewText(i18n.T("ink.private_note"), widget.StyleSecondary)
 }
 
 // palette builds the annotation palette shown beside the page.
@@ -89,7 +89,7 @@ func (p *annotator) toolControls() []fyne.CanvasObject {
 	out = append(out, p.styleControls()...)
 	out = append(out, p.undoButtons())
 	if p.view.SelectedCount() > 0 {
-		out = append(out, widget.NewButton(words.T("ink.delete_caught"), widget.Outlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("ink.delete_caught"), widget.Outlined, p.view.DeleteSelection).WithIcon(icons.Trash2))
 	}
 	return out
 }
@@ -97,10 +97,10 @@ func (p *annotator) toolControls() []fyne.CanvasObject {
 func (p *annotator) toolButtons() fyne.CanvasObject {
 	var all []fyne.CanvasObject
 	for _, t := range penTools {
-		if t.tool == writing.ToolLaser && !p.data.CanPoint {
+		if t.tool == annotations.ToolLaser && !p.data.CanPoint {
 			continue
 		}
-		b := widget.NewIconButton(t.icon, words.T(t.key), func() {
+		b := widget.NewIconButton(t.icon, i18n.T(t.key), func() {
 			h := p.data.Pen
 			h.Tool = t.tool
 			p.applySettings(h)
@@ -116,7 +116,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 	h := p.data.Pen
 	tool, draws := h.Tool.InkTool()
 	colour, width := h.Style()
-	if h.Tool == writing.ToolLasso || h.Tool == writing.ToolLaser {
+	if h.Tool == annotations.ToolLasso || h.Tool == annotations.ToolLaser {
 		return nil
 	}
 	var out []fyne.CanvasObject
@@ -133,9 +133,9 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Flow(2, dots...))
 	}
-	said := words.T(penWidths[width])
+	said := i18n.T(penWidths[width])
 	if draws {
-		said = joinWithDots(words.T(names[colour]), said)
+		said = joinWithDots(i18n.T(names[colour]), said)
 	}
 	if tool != ink.TextHighlight {
 		var dots []fyne.CanvasObject
@@ -144,24 +144,24 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Row(8, 1, widget.Row(2, -1, dots...), widget.NewText(said, widget.StyleSecondary)))
 	} else {
-		out = append(out, widget.NewText(words.T(names[colour]), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T(names[colour]), widget.StyleSecondary))
 	}
 	return out
 }
 
 func (p *annotator) undoButtons() fyne.CanvasObject {
 	act, id := p.reader.shell.actions, p.reader.id
-	back := widget.NewIconButton(icons.Undo2, words.T("ink.undo"), func() { p.handleResult(act.UndoInk(id)) })
+	back := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), func() { p.handleResult(act.UndoInk(id)) })
 	if p.data.Target.Shared {
-		back.Set(icons.Undo2, words.T("ink.withdraw"))
+		back.Set(icons.Undo2, i18n.T("ink.withdraw"))
 	}
 	back.SetEnabled(p.data.CanUndo)
-	again := widget.NewIconButton(icons.Redo2, words.T("ink.redo"), func() { p.handleResult(act.RedoInk(id)) })
+	again := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.handleResult(act.RedoInk(id)) })
 	again.SetEnabled(p.data.CanRedo)
 	if p.reader.panel == inkPanel {
 		return widget.Row(8, -1, back, again)
 	}
-	more := widget.NewIconButton(icons.Ellipsis, words.T("common.more"), func() { p.reader.togglePanel(inkPanel) })
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), func() { p.reader.togglePanel(inkPanel) })
 	return widget.Row(4, -1, back, again, more)
 }
 
@@ -173,7 +173,7 @@ func (p *annotator) compactToolbar() fyne.CanvasObject {
 			tool = t
 		}
 	}
-	now := widget.NewIconButton(tool.icon, words.T(tool.key), func() { p.reader.togglePanel(inkPanel) })
+	now := widget.NewIconButton(tool.icon, i18n.T(tool.key), func() { p.reader.togglePanel(inkPanel) })
 	now.SetSelected(true)
 	back := widget.NewIconButton(icons.Undo2, "", func() { p.handleResult(p.reader.shell.actions.UndoInk(p.reader.id)) })
 	back.SetEnabled(p.data.CanUndo)
@@ -208,14 +208,14 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	act, id, v := p.reader.shell.actions, p.reader.id, p.data
 	add := func(enabled bool, key string, icon icons.Name, do func() string) {
 		if enabled {
-			out = append(out, widget.NewButton(words.T(key), widget.Outlined, func() {
+			out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() {
 				p.reader.panel = noPanel
 				p.handleResult(do())
 				p.reader.shell.redraw()
 			}).WithIcon(icon))
 		}
 	}
-	out = append(out, widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
 	add(v.MayShare && v.PrivateCount() > 0, "ink.copy_to_shared", icons.Copy, func() string { return act.CopyInk(id, true) })
 	add(v.SharedCount() > 0, "ink.copy_to_private", icons.Copy, func() string { return act.CopyInk(id, false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() string { return act.SetInkOpenToAll(id, true) })
@@ -225,14 +225,14 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() string { return act.HideInk(id, true) })
 	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() string { return act.HideInk(id, false) })
 	if v.CanClear {
-		out = append(out, widget.NewButton(words.T("ink.clear"), widget.Outlined, p.confirmClear).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.Outlined, p.confirmClear).WithIcon(icons.Trash2))
 	}
 	return append(out, p.infoRows()...)
 }
 
 func (p *annotator) confirmClear() {
 	r := p.reader
-	r.shell.confirm(widget.Confirmation{Title: words.T("ink.clear_ask"), Help: words.T("ink.clear_help"), Yes: words.T("ink.clear"), No: words.T("common.cancel"), Destructive: true},
+	r.shell.confirm(widget.Confirmation{Title: i18n.T("ink.clear_ask"), Help: i18n.T("ink.clear_help"), Yes: i18n.T("ink.clear"), No: i18n.T("common.cancel"), Destructive: true},
 		func() {
 			r.panel = noPanel
 			p.handleResult(r.shell.actions.ClearInk(r.id))
@@ -244,23 +244,23 @@ func (p *annotator) confirmClear() {
 func (p *annotator) infoRows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if len(p.data.Authors) > 0 {
-		out = append(out, widget.NewText(words.T("ink.writers"), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("ink.writers"), widget.StyleStrong))
 		for _, w := range p.data.Authors {
-			out = append(out, widget.NewText(words.T("ink.writer", w.Name, w.Strokes), widget.StyleBody))
+			out = append(out, widget.NewText(i18n.T("ink.writer", w.Name, w.Strokes), widget.StyleBody))
 		}
 	}
 	if p.data.OldVersion > 0 {
-		out = append(out, widget.NewText(words.T("ink.old_version", p.data.OldVersion), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("ink.old_version", p.data.OldVersion), widget.StyleSecondary))
 	}
 	if p.view.StylusSeen() {
-		out = append(out, widget.NewText(words.T("ink.stylus"), widget.StyleSecondary))
-		press := widget.NewButton(words.T("ink.pressure_on"), widget.Outlined, func() {
+		out = append(out, widget.NewText(i18n.T("ink.stylus"), widget.StyleSecondary))
+		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.Outlined, func() {
 			h := p.data.Pen
 			h.Pressure = !h.Pressure
 			p.applySettings(h)
 		})
 		if p.data.Pen.Pressure {
-			press.SetLabel(words.T("ink.pressure_off"))
+			press.SetLabel(i18n.T("ink.pressure_off"))
 		}
 		out = append(out, press)
 	}
@@ -273,26 +273,26 @@ func (p *annotator) annotatedPages() []fyne.CanvasObject {
 	rows := r.shell.actions.MyNotes(r.id)
 	out := []fyne.CanvasObject{}
 	if r.doc != nil {
-		out = append(out, widget.NewButton(words.T("ink.take_mine"), widget.Outlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
-			widget.NewButton(words.T("ink.take_shared"), widget.Outlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(words.T("ink.take_original"), widget.Outlined, func() { p.exportPDF(session.Original) }).WithIcon(icons.Download))
+		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.Outlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
+			widget.NewButton(i18n.T("ink.take_shared"), widget.Outlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
+			widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { p.exportPDF(session.Original) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
-		return append(out, widget.NewText(words.T("ink.no_notes"), widget.StyleSecondary))
+		return append(out, widget.NewText(i18n.T("ink.no_notes"), widget.StyleSecondary))
 	}
 	if b := p.exportAllButton(); b != nil {
 		out = append(out, b)
 	}
 	for _, n := range rows {
 		at := n.Position.Place
-		sub := joinWithDots(words.T("agenda.item", n.Number), words.N("ink.strokes", n.Strokes))
+		sub := joinWithDots(i18n.T("agenda.item", n.Number), i18n.N("ink.strokes", n.Strokes))
 		if n.Text != "" {
 			sub = joinWithDots(sub, n.Text)
 		}
 		if n.OnOldVersion {
-			sub = joinWithDots(sub, words.T("ink.of_old", at.Version))
+			sub = joinWithDots(sub, i18n.T("ink.of_old", at.Version))
 		}
-		data := widget.CardData{Badge: widget.Badge{Text: words.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.data.Position}
+		data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(at.Page)}, Title: n.Document, Subtitle: sub, Compact: true, Selected: n.Position == r.data.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if r.shell.isNarrowReader() {
 				r.panel = noPanel

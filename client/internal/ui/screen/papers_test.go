@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -25,7 +25,7 @@ func fakeClosedMeeting() *fakeActions {
 
 func openReports(s *harness) {
 	s.options.Consoles.Save = func(fyne.Window, string, []byte, func(string)) {}
-	s.options.Consoles.Pick = func(fyne.Window, func([]preparing.File)) {}
+	s.options.Consoles.Pick = func(fyne.Window, func([]admin.File)) {}
 	s.push(newReportsPage(s.Shell, "m"))
 	for s.runPending(0) {
 	}
@@ -34,7 +34,7 @@ func openReports(s *harness) {
 // openTemplates navigates to the custom templates screen.
 func openTemplates(s *harness) {
 	openReports(s)
-	s.tap(words.T("papers.own"))
+	s.tap(i18n.T("papers.own"))
 }
 
 // The secretary can download each document with two taps from the agenda.
@@ -47,32 +47,32 @@ func TestExportGeneratedDocuments(t *testing.T) {
 		done("")
 	}
 	s.push(newAgendaPage(s.Shell, "m"))
-	s.tap(words.T("papers.title"))
+	s.tap(i18n.T("papers.title"))
 	for _, paper := range protocol.ReportKinds() {
-		if !s.shows(words.T("papers.kind." + paper)) {
+		if !s.shows(i18n.T("papers.kind." + paper)) {
 			t.Errorf("no %s", paper)
 		}
 	}
 	f.commands = nil
-	s.tap(words.T("papers.word"))
+	s.tap(i18n.T("papers.word"))
 	for s.runPending(0) {
 	}
 	s.expectCommands("minutes of m as docx")
 	if len(kept) != 1 || kept[0] != "bien-ban.docx docx" {
 		t.Errorf("kept: %q", kept)
 	}
-	if i := f.meeting.Items[1]; !s.shows(words.T("papers.apart", i.Number, i.Title)) {
+	if i := f.meeting.Items[1]; !s.shows(i18n.T("papers.apart", i.Number, i.Title)) {
 		t.Error("a restricted item has no minutes of its own")
 	}
 	f.commands = nil
-	s.tap(words.T("papers.word_own"))
+	s.tap(i18n.T("papers.word_own"))
 	for s.runPending(0) {
 	}
 	s.expectCommands("minutes of m as own")
 	s.pop()
 	f.meeting.IsSecretary, f.meeting.IsChair = false, false
 	s.Update()
-	if s.shows(words.T("papers.title")) {
+	if s.shows(i18n.T("papers.title")) {
 		t.Error("a delegate is led to the papers")
 	}
 }
@@ -82,26 +82,26 @@ func TestManageCustomTemplates(t *testing.T) {
 	f := fakeClosedMeeting()
 	s := newHarness(t, f, viOptions(1), tablet)
 	openTemplates(s)
-	s.options.Consoles.Pick = func(_ fyne.Window, chosen func([]preparing.File)) { chosen([]preparing.File{{Name: "Mẫu.docx"}}) }
+	s.options.Consoles.Pick = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.docx"}}) }
 	f.commands = nil
-	s.tap(words.T("papers.own_replace"))
-	s.tap(words.T("papers.own_choose"))
+	s.tap(i18n.T("papers.own_replace"))
+	s.tap(i18n.T("papers.own_choose"))
 	f.forms = nil
-	s.tap(words.T("papers.own_drop"))
+	s.tap(i18n.T("papers.own_drop"))
 	for s.runPending(0) {
 	}
 	s.expectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "drop the form of minutes")
-	if s.shows(words.T("papers.own_drop")) {
+	if s.shows(i18n.T("papers.own_drop")) {
 		t.Error("what was taken away is there")
 	}
 	s.pop()
-	if s.shows(words.T("papers.word_own")) {
+	if s.shows(i18n.T("papers.word_own")) {
 		t.Error("a form that is not there is offered")
 	}
 	f.meetings.CanCreate = false
 	s.Update()
 	s.redraw()
-	if s.shows(words.T("papers.own")) {
+	if s.shows(i18n.T("papers.own")) {
 		t.Error("who does not keep the room is led to its forms")
 	}
 }

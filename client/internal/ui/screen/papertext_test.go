@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
@@ -30,7 +30,7 @@ func fakeWithMinutesText() *fakeActions {
 
 func openReportPreview(s *harness) {
 	openReports(s)
-	s.tap(words.T("papers.open"))
+	s.tap(i18n.T("papers.open"))
 	for s.runPending(0) {
 	}
 }
@@ -67,27 +67,27 @@ func TestEditPassageInPlace(t *testing.T) {
 	field().SetTextAndMoveToEnd("Địa điểm: Hội trường.")
 	f.code = "changed" // a concurrent edit must not lose the typed text
 	f.paper.Passages[5].Text, f.paper.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
-	s.tap(words.T("common.save"))
+	s.tap(i18n.T("common.save"))
 	settle()
 	if field().Text() != "Địa điểm: Hội trường." || !s.shows("Địa điểm: Tầng 2.") {
 		t.Error("what he wrote, or what the other one wrote, is not there")
 	}
 	f.code = ""
-	s.tap(words.T("common.save"))
+	s.tap(i18n.T("common.save"))
 	settle()
 	s.expectCommands(`minutes of m: place m-place "Địa điểm: Hội trường." false`, `minutes of m: place m-2 "Địa điểm: Hội trường." false`)
 	s.tapPassage("III. NỘI DUNG")
-	s.tap(words.T("papers.add"))
+	s.tap(i18n.T("papers.add"))
 	field().SetTextAndMoveToEnd("Đoạn thêm.")
-	s.tap(words.T("common.save"))
+	s.tap(i18n.T("common.save"))
 	settle()
 	s.tapPassage("Chủ tọa: Nguyễn Văn Minh, Chủ tịch.")
-	s.tap(words.T("papers.leave_out"))
+	s.tap(i18n.T("papers.leave_out"))
 	settle()
 	s.tapPassage("- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.")
-	s.tap(words.T("papers.undo"))
+	s.tap(i18n.T("papers.undo"))
 	settle()
-	s.tap(words.T("papers.forget"))
+	s.tap(i18n.T("papers.forget"))
 	settle()
 	s.expectCommands(`minutes of m: h+  "Đoạn thêm." false`, `minutes of m: chair m-chair "" false`, `minutes of m: dropped m-dropped "" true`, `minutes of m: lost  "" true`)
 }
@@ -102,10 +102,10 @@ func TestLongReadOnlyReportIsPaginated(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	openReportPreview(s)
 	s.tapPassage("BIÊN BẢN")
-	if s.shows(words.T("papers.passage")) || s.shows("Hết./.") {
+	if s.shows(i18n.T("papers.passage")) || s.shows("Hết./.") {
 		t.Error("it can be changed, or all of it is there at once")
 	}
-	s.tap(words.T("list.next"))
+	s.tap(i18n.T("list.next"))
 	if !s.shows("Hết./.") {
 		t.Error("the end is not there")
 	}

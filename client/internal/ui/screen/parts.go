@@ -8,11 +8,11 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Column widths at 100 % scale.
@@ -73,19 +73,19 @@ func (s *Shell) userButton() fyne.CanvasObject {
 
 // languageButton returns the button that switches to the other language and is labelled in that language.
 func (s *Shell) languageButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.Languages, words.T("language.switch"), func() {
+	return widget.NewIconButton(icons.Languages, i18n.T("language.switch"), func() {
 		p := s.prefs
-		if words.Current() == words.English {
-			p.Language = words.Vietnamese
+		if i18n.Current() == i18n.English {
+			p.Language = i18n.Vietnamese
 		} else {
-			p.Language = words.English
+			p.Language = i18n.English
 		}
 		s.setPreferences(p)
 	}).WithLabelBeside()
 }
 
 func (s *Shell) settingsButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.Settings, words.T("common.settings"), func() { s.push(newSettingsPage(s)) }).WithLabelBeside()
+	return widget.NewIconButton(icons.Settings, i18n.T("common.settings"), func() { s.push(newSettingsPage(s)) }).WithLabelBeside()
 }
 
 // bannerStack stacks banners for the bottom edge of the scroll area, where they can appear without moving any button.
@@ -107,38 +107,38 @@ func (s *Shell) statusBanners(st agenda.Status) []fyne.CanvasObject {
 			out = append(out, offlineLine(st.Pending))
 			break
 		}
-		text := words.T("state.offline_reading")
+		text := i18n.T("state.offline_reading")
 		if st.Pending > 0 {
-			text += " " + words.N("state.pending", st.Pending)
+			text += " " + i18n.N("state.pending", st.Pending)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.Ended:
 		out = append(out, s.endedBanner(st.WhyCode))
 	}
 	if st.Restored > 0 || st.Lacks != "" {
-		text := []string{words.T("restored.server")}
+		text := []string{i18n.T("restored.server")}
 		if st.Restored > 0 {
-			text = append(text, words.N("restored.notes", st.Restored))
+			text = append(text, i18n.N("restored.notes", st.Restored))
 		}
 		if st.Lacks != "" {
-			text = append(text, words.T("restored.lacks", st.Lacks))
+			text = append(text, i18n.T("restored.lacks", st.Lacks))
 		}
 		if st.More > 0 {
-			text = append(text, words.N("restored.more", st.More))
+			text = append(text, i18n.N("restored.more", st.More))
 		}
-		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), words.T("restored.understood"), s.actions.DismissRestoreReport))
+		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), i18n.T("restored.understood"), s.actions.DismissRestoreReport))
 	}
 	if st.Unkept {
-		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("state.unkept"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.unkept"), "", nil))
 	}
 	return out
 }
 
 // offlineLine returns a one-line offline indicator, which saves space on a phone.
 func offlineLine(pending int) fyne.CanvasObject {
-	text := words.T("state.offline_line")
+	text := i18n.T("state.offline_line")
 	if pending > 0 {
-		text = words.T("state.offline_waits", pending)
+		text = i18n.T("state.offline_waits", pending)
 	}
 	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.Secondary, 20), widget.NewText(text, widget.StyleSecondary))
 }
@@ -147,16 +147,16 @@ func offlineLine(pending int) fyne.CanvasObject {
 // user never sends a PIN to an untrusted server; it leads to the room list instead.
 func (s *Shell) endedBanner(why string) fyne.CanvasObject {
 	if session.IsVersionMismatch(why) { // signing in again would not help, and could lose pending commands
-		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("common.retry"), s.actions.Wake)
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(why), i18n.T("common.retry"), s.actions.Wake)
 	}
 	if why != session.CodeKeyChanged {
-		return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("signin.title"), s.actions.SignOut)
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(why), i18n.T("signin.title"), s.actions.SignOut)
 	}
 	leave := s.leaveRoomAction()
 	if leave == nil {
-		return widget.NewBanner(widget.BannerError, words.Refusal(why), "", nil)
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(why), "", nil)
 	}
-	return widget.NewBanner(widget.BannerError, words.Refusal(why), words.T("join.other_room"), leave)
+	return widget.NewBanner(widget.BannerError, i18n.Refusal(why), i18n.T("join.other_room"), leave)
 }
 
 // tinyWidthThreshold is the width at 100 % scale below which a line fits only about one word, as on a phone at 200 %.
@@ -170,9 +170,9 @@ func (s *Shell) isTinyWidth() bool {
 func connectionChip(st agenda.Status) fyne.CanvasObject {
 	switch st.Link {
 	case session.Offline, session.Ended:
-		return widget.NewChip(words.T("state.offline_short"), widget.ChipOffline)
+		return widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)
 	case session.Connecting:
-		return widget.NewChip(words.T("state.connecting"), widget.ChipNeutral)
+		return widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral)
 	}
 	return nil
 }

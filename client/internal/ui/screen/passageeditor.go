@@ -6,9 +6,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
@@ -27,19 +27,19 @@ func newPassageEditor(of *reportPreview, p protocol.Passage) *passageEditor {
 	return &passageEditor{preview: of, passage: p, originalText: p.Text, scroll: newScroll()}
 }
 
-func (v *passageEditor) name() string { return words.T("papers.passage") }
+func (v *passageEditor) name() string { return i18n.T("papers.passage") }
 
-func (v *passageEditor) model() any { return []any{v.passage, v.busy, words.Current(), theme.Scale()} }
+func (v *passageEditor) model() any { return []any{v.passage, v.busy, i18n.Current(), theme.Scale()} }
 
 func (v *passageEditor) draw() fyne.CanvasObject {
 	s, before := v.preview.shell, v.text
 	var objects []fyne.CanvasObject
 	if v.passage.Text != v.originalText { // someone else has edited it meanwhile
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("papers.quicker", v.passage.By), "", nil), widget.NewPanel(widget.NewText(v.passage.Text, widget.StyleBody)))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("papers.quicker", v.passage.By), "", nil), widget.NewPanel(widget.NewText(v.passage.Text, widget.StyleBody)))
 	}
 	fixed := v.passage.Style == "table"
 	if fixed {
-		objects = append(objects, widget.NewText(words.T("papers.table"), widget.StyleBody))
+		objects = append(objects, widget.NewText(i18n.T("papers.table"), widget.StyleBody))
 	} else {
 		v.ensureField(s, "paper/"+v.preview.list.id+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *widget.TextField {
 			lines := conclusionFieldLines
@@ -56,30 +56,30 @@ func (v *passageEditor) draw() fyne.CanvasObject {
 		objects = append(objects, v.text)
 	}
 	if !v.passage.At.IsZero() && v.passage.Source != "" {
-		said := words.T("papers.source")
+		said := i18n.T("papers.source")
 		if v.passage.SourceChanged {
-			said = words.T("papers.source_news")
+			said = i18n.T("papers.source_news")
 		}
-		back := widget.NewButton(words.T("papers.undo"), widget.Outlined, func() { v.send(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
+		back := widget.NewButton(i18n.T("papers.undo"), widget.Outlined, func() { v.send(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
 		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(said, widget.StyleStrong), widget.NewText(v.passage.Source, widget.StyleBody), widget.Flow(theme.Gap, back))))
 	}
 	var actions []fyne.CanvasObject
 	if v.passage.CanAppend {
-		actions = append(actions, widget.NewButton(words.T("papers.add"), widget.Outlined, v.addAfter).WithIcon(icons.Plus))
+		actions = append(actions, widget.NewButton(i18n.T("papers.add"), widget.Outlined, v.addAfter).WithIcon(icons.Plus))
 	}
 	if v.passage.Text != "" {
-		actions = append(actions, widget.NewButton(words.T("papers.leave_out"), widget.Outlined, func() { v.send(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
+		actions = append(actions, widget.NewButton(i18n.T("papers.leave_out"), widget.Outlined, func() { v.send(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
 	}
 	if len(actions) > 0 {
 		objects = append(objects, widget.Flow(theme.Gap, actions...))
 	}
 	var foot fyne.CanvasObject
 	if !fixed {
-		save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+		save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
 		save.SetEnabled(!v.busy)
 		foot = buttonFooter([]fyne.CanvasObject{save})
 	}
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), s.pop, v.name()), scrollBody(v.scroll, conclusionWidth, objects...), foot)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), s.pop, v.name()), scrollBody(v.scroll, conclusionWidth, objects...), foot)
 }
 
 // addAfter opens an editor for text after this passage, continuing any text already added there.

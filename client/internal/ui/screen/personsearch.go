@@ -1,7 +1,7 @@
 package screen
 
 import (
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
 )
 
 // personSearchText returns the text against which a search for a person is matched.

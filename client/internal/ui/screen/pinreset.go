@@ -3,10 +3,10 @@ package screen
 import (
 	"strings"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/workday"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/workday"
 )
 
 // showPINResets reports after a sign-in who has reset the person's PIN, and when.
@@ -21,10 +21,10 @@ func (s *Shell) showPINResets() {
 	var lines []string
 	for _, r := range resets {
 		at := r.At.In(workday.Zone)
-		lines = append(lines, words.T("signin.reset_by", r.Name, words.Clock(at), words.Date(at)))
+		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.Clock(at), i18n.Date(at)))
 	}
-	help := strings.Join(append(lines, words.T("signin.reset_help")), "\n")
-	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: words.T("signin.reset_title"), Help: help, Yes: words.T("signin.change_pin"), No: words.T("signin.reset_seen")}, func() {
+	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
+	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), Help: help, Yes: i18n.T("signin.change_pin"), No: i18n.T("signin.reset_seen")}, func() {
 		if s.stage == device.StageSignedIn {
 			s.push(newChangePINPage(s))
 		}

@@ -3,10 +3,10 @@ package screen
 import (
 	"testing"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // The text describes what the audience sees, not what the presenter sees.
@@ -14,14 +14,14 @@ func TestPresenterStatusText(t *testing.T) {
 	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
 		name string
-		view reading.ReaderView
+		view reader.ReaderView
 		want string
 	}{
-		{"with them", reading.ReaderView{Presenting: at, CanTurnForAll: true}, words.T("presenter.you")},
-		{"apart", reading.ReaderView{Presenting: at}, words.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reading.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Outdated = true })}, words.T("presenter.you_apart", words.T("presenter.old_version", "Tờ trình"), 3)},
-		{"without the server", reading.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, words.T("presenter.unsent")},
-		{"nothing yet", reading.ReaderView{Presenting: agenda.PresentingView{IsMe: true}}, words.T("projector.no_page")},
+		{"with them", reader.ReaderView{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
+		{"apart", reader.ReaderView{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
+		{"in the new version", reader.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
+		{"without the server", reader.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
+		{"nothing yet", reader.ReaderView{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
 	} {
 		if got := presenterStatusText(c.view); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)

@@ -8,16 +8,16 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/inkview"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // projectorBaseSize is the length of the window's shorter side at which the projector view has 100 % scale; larger
@@ -28,7 +28,7 @@ const projectorBaseSize = 560
 // see.
 type projectorPage struct {
 	shell       *Shell
-	data        running.ProjectorView
+	data        chair.ProjectorView
 	page        *widget.PageView
 	ink         *inkview.View
 	doc         Document
@@ -53,7 +53,7 @@ func newProjectorPage(s *Shell) *projectorPage {
 }
 
 type projectorModel struct {
-	View  running.ProjectorView
+	View  chair.ProjectorView
 	Doc   string
 	Scale float32
 	Turn  int
@@ -147,7 +147,7 @@ func (p *projectorPage) followViewport() {
 
 // showInk shows the shared annotation layer of the page and the presenter's laser pointer.
 func (p *projectorPage) showInk() {
-	v := writing.InkView{}
+	v := annotations.InkView{}
 	if p.doc != nil && p.hash == p.data.Hash {
 		v = p.shell.actions.ProjectorInk()
 	}
@@ -157,7 +157,7 @@ func (p *projectorPage) showInk() {
 	p.ink.Show(v)
 }
 
-func (p *projectorPage) name() string { return words.T("role.projector") }
+func (p *projectorPage) name() string { return i18n.T("role.projector") }
 
 func (p *projectorPage) close() {
 	p.ink.Close()
@@ -192,11 +192,11 @@ func (p *projectorPage) draw() fyne.CanvasObject {
 	case v.Phase == meeting.Paused:
 		return p.recessCard()
 	case v.Phase == meeting.Closed:
-		return p.messageCard(v.Title, words.T("projector.closed"), words.T("projector.thanks"))
+		return p.messageCard(v.Title, i18n.T("projector.closed"), i18n.T("projector.thanks"))
 	case v.Phase == meeting.Adjourned:
-		return p.messageCard(v.Title, words.T("chair.adjourned"), words.T("projector.thanks"))
+		return p.messageCard(v.Title, i18n.T("chair.adjourned"), i18n.T("projector.thanks"))
 	case v.RestrictedNow:
-		return p.messageCard(v.Title, words.T("state.restricted_now"), "")
+		return p.messageCard(v.Title, i18n.T("state.restricted_now"), "")
 	case v.Mode == meeting.ProjectorTitle:
 		return p.messageCard("", v.Title, "")
 	case len(v.Seats.Seats) > 0:
@@ -211,7 +211,7 @@ func (p *projectorPage) draw() fyne.CanvasObject {
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
 	case p.doc == nil:
-		return p.messageCard(v.Title, numberedTitle(v.Item), words.T("reader.loading"))
+		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}
 	p.showPage()
 	return widget.Frame(p.header(), p.page, nil)
@@ -282,7 +282,7 @@ func (p *projectorPage) header() fyne.CanvasObject {
 	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.Speaker != "" { // a long title displaces the name of someone who only turns pages
 		objects = append(objects, p.speakerLabel()...)
 	}
-	objects = append(objects, widget.NewText(words.T("projector.page", v.Page, v.Pages), widget.StyleStrong.Colored(theme.Secondary)))
+	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.Pages), widget.StyleStrong.Colored(theme.Secondary)))
 	// While offline, the last page stays visible with a small indicator.
 	if mark := connectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)
@@ -294,7 +294,7 @@ func (p *projectorPage) header() fyne.CanvasObject {
 func (p *projectorPage) speakerLabel() []fyne.CanvasObject {
 	v := p.data
 	if v.Speaker != "" {
-		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(words.T("projector.speaks", v.Speaker), widget.StyleStrong))}
+		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.Speaker), widget.StyleStrong))}
 	}
 	if v.Presenter == "" {
 		return nil
@@ -304,7 +304,7 @@ func (p *projectorPage) speakerLabel() []fyne.CanvasObject {
 	if v.PresenterIsReporter {
 		who = "presenter.is"
 	}
-	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(words.T(who, v.Presenter), widget.StyleStrong))}
+	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(i18n.T(who, v.Presenter), widget.StyleStrong))}
 }
 
 // footer shows the time and the connection state on screens without a page.
@@ -320,5 +320,5 @@ func (p *projectorPage) clock() fyne.CanvasObject {
 	if p.data.Now.IsZero() {
 		return widget.Column(0)
 	}
-	return widget.NewText(words.Clock(p.data.Now.Local()), widget.StyleLead)
+	return widget.NewText(i18n.Clock(p.data.Now.Local()), widget.StyleLead)
 }

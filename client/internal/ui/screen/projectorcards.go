@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
 	"phonghop/shared/discovery"
 )
 
@@ -52,14 +52,14 @@ func (p *projectorPage) recessCard() fyne.CanvasObject {
 	v := p.data
 	switch {
 	case v.Resumes.IsZero():
-		return p.messageCard(v.Title, words.T("projector.paused"), "")
+		return p.messageCard(v.Title, i18n.T("projector.paused"), "")
 	case !v.Now.Before(v.Resumes):
-		return p.messageCard(v.Title, words.T("projector.come_in"), "")
+		return p.messageCard(v.Title, i18n.T("projector.come_in"), "")
 	}
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
-		return widget.Column(4, widget.NewText(words.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
-			widget.NewText(words.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(words.Clock(v.Resumes.Local()), widget.StyleFigure.Scaled(4-0.7*float32(size)).Centered()))
+		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
+			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
+			widget.NewText(i18n.Clock(v.Resumes.Local()), widget.StyleFigure.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
@@ -75,18 +75,18 @@ func (p *projectorPage) agendaCard() fyne.CanvasObject {
 		if first.Current {
 			key = "agenda.running"
 		}
-		objects := []fyne.CanvasObject{widget.NewText(words.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numberedTitle(first), headlineStyle(size))}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numberedTitle(first), headlineStyle(size))}
 		if first.Unit != "" {
 			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.Secondary)))
 		}
 		if limit := cardSizes - 1 - size; len(rest) > 0 && limit > 0 {
 			shown := rest[:min(limit, len(rest))]
-			objects = append(objects, widget.Divider(), widget.NewText(words.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
+			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
 			for _, i := range shown {
 				objects = append(objects, widget.NewText(numberedTitle(i), widget.StyleHeading))
 			}
 			if more := len(rest) - len(shown); more > 0 {
-				objects = append(objects, widget.NewText(words.T("projector.more_items", more), widget.StyleHeading.Colored(theme.Secondary)))
+				objects = append(objects, widget.NewText(i18n.T("projector.more_items", more), widget.StyleHeading.Colored(theme.Secondary)))
 			}
 		}
 		return widget.Column(14, objects...)
@@ -98,12 +98,12 @@ func (p *projectorPage) conclusionCard() fyne.CanvasObject {
 	v := p.data
 	is := v.Item.Conclusion
 	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
-		state := widget.NewText(words.T("conclusion.open"), widget.StyleHeading.Colored(theme.Notice))
+		state := widget.NewText(i18n.T("conclusion.open"), widget.StyleHeading.Colored(theme.Notice))
 		if !is.Approved.IsZero() {
-			state = widget.NewText(words.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
+			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
 		}
 		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}
-		return widget.Column(14, widget.Row(20, 0, widget.NewText(words.T("conclusion.title"), widget.StyleTitle), state), paragraphs(is.Text, styles[min(size, len(styles)-1)]))
+		return widget.Column(14, widget.Row(20, 0, widget.NewText(i18n.T("conclusion.title"), widget.StyleTitle), state), paragraphs(is.Text, styles[min(size, len(styles)-1)]))
 	})
 }
 
@@ -135,26 +135,26 @@ func (p *projectorPage) startLabel() string {
 	if p.data.Starts.IsZero() {
 		return p.data.Place
 	}
-	return joinWithDots(words.Clock(p.data.Starts.Local()), p.data.Place)
+	return joinWithDots(i18n.Clock(p.data.Starts.Local()), p.data.Place)
 }
 
 // expectedAttendees lists the expected attendees. A long list is shown in rotating parts.
-func expectedAttendees(v running.ProjectorView, limit, turn int) []fyne.CanvasObject {
+func expectedAttendees(v chair.ProjectorView, limit, turn int) []fyne.CanvasObject {
 	if len(v.Expected) == 0 && v.Guests == 0 {
 		return nil
 	}
 	part, from := votescreen.Paginate(v.Expected, limit, turn)
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
 	var names []fyne.CanvasObject
 	for _, e := range part {
 		name := e.Name
 		if e.For != "" {
-			name = words.T("projector.stands_in", e.Name, e.For)
+			name = i18n.T("projector.stands_in", e.Name, e.For)
 		}
 		names = append(names, widget.NewText(joinWithDots(name, e.Position), widget.StyleLead))
 	}
 	if v.Guests > 0 {
-		names = append(names, widget.NewText(words.T("projector.guests", v.Guests), widget.StyleLead.Colored(theme.Secondary)))
+		names = append(names, widget.NewText(i18n.T("projector.guests", v.Guests), widget.StyleLead.Colored(theme.Secondary)))
 	}
 	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.Expected))...)...))
 }
@@ -163,13 +163,13 @@ func expectedAttendees(v running.ProjectorView, limit, turn int) []fyne.CanvasOb
 func (p *projectorPage) joinInfo() (out []fyne.CanvasObject) {
 	v := p.data
 	if code := p.qrCode(); code != nil {
-		out = append(out, code, widget.NewText(words.T("projector.join_help"), widget.StyleLead.Centered()))
+		out = append(out, code, widget.NewText(i18n.T("projector.join_help"), widget.StyleLead.Centered()))
 	}
 	if v.JoinURL != "" {
 		out = append(out, widget.NewText(v.JoinURL, widget.StyleLead.Centered()))
 	}
 	if v.KeyCode != "" {
-		out = append(out, widget.NewText(words.T("projector.code")+": "+v.KeyCode, widget.StyleLead.Centered().Colored(theme.Secondary)))
+		out = append(out, widget.NewText(i18n.T("projector.code")+": "+v.KeyCode, widget.StyleLead.Centered().Colored(theme.Secondary)))
 	}
 	return out
 }

@@ -7,10 +7,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // The projector fits a portrait page to its text width at the presenter's position, also after a page turn. It shows
@@ -72,8 +72,8 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	if !r.tappedAt(300, 0.8*h) || len(f.commands) != 1 || !strings.HasPrefix(f.commands[0], "part 0.65 0.35") {
 		t.Errorf("did %q", f.commands)
 	}
-	if at := mark(); at < 0.64 || !s.shows(words.T("presenter.wall_help")) {
-		t.Errorf("marked at %v, and told how: %t", at, s.shows(words.T("presenter.wall_help")))
+	if at := mark(); at < 0.64 || !s.shows(i18n.T("presenter.wall_help")) {
+		t.Errorf("marked at %v, and told how: %t", at, s.shows(i18n.T("presenter.wall_help")))
 	}
 	f.reader = followingView()
 	s.Update()

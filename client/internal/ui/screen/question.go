@@ -4,18 +4,18 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 // QuestionActions covers written questions to other participants. *controller.Controller implements it.
 type QuestionActions interface {
-	Questions(id string) speaking.QuestionsView
+	Questions(id string) speakers.QuestionsView
 	QuestionPeople(id string) []device.PersonRow
 	AskQuestion(id string, to meeting.PersonID, text string) (code string)
 	WithdrawQuestion(id string, q floor.QuestionID) (code string)
@@ -31,7 +31,7 @@ type questionsPage struct {
 }
 
 type questionsModel struct {
-	View   speaking.QuestionsView
+	View   speakers.QuestionsView
 	People []device.PersonRow
 }
 
@@ -47,7 +47,7 @@ func (v *questionsPage) model() any {
 	return v.data
 }
 
-func (v *questionsPage) name() string { return words.T("question.title") }
+func (v *questionsPage) name() string { return i18n.T("question.title") }
 
 func (v *questionsPage) draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
@@ -57,26 +57,26 @@ func (v *questionsPage) draw() fyne.CanvasObject {
 		}
 	}
 	if len(v.data.People) == 0 {
-		objects = append(objects, widget.NewText(words.T("question.closed"), widget.StyleLead))
+		objects = append(objects, widget.NewText(i18n.T("question.closed"), widget.StyleLead))
 	} else {
-		objects = append(objects, widget.NewText(words.T("question.whom"), widget.StyleHeading))
+		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
 	for _, p := range v.data.People {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: joinWithDots(p.Position, p.Unit), Chevron: true, Compact: true},
 			func() { v.shell.push(newQuestionForm(v.shell, v.id, p)) }))
 	}
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 680, objects...), nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 680, objects...), nil)
 }
 
 // ownQuestionPanel shows one of the user's unanswered questions.
-func (v *questionsPage) ownQuestionPanel(q speaking.QuestionRow) fyne.CanvasObject {
+func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObject {
 	state := "question.sent"
 	if q.State == floor.Called {
 		state = "question.called"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T(state, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
-		objects = append(objects, widget.Flow(8, widget.NewButton(words.T("question.withdraw"), widget.Outlined, func() { v.shell.showResult(v.shell.actions.WithdrawQuestion(v.id, q.ID)) })))
+		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.shell.showResult(v.shell.actions.WithdrawQuestion(v.id, q.ID)) })))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -95,15 +95,15 @@ func newQuestionForm(s *Shell, id string, to device.PersonRow) *questionForm {
 	return &questionForm{shell: s, id: id, to: to, scroll: newScroll()}
 }
 
-func (v *questionForm) model() any   { return words.Current() }
-func (v *questionForm) name() string { return words.T("question.title") }
+func (v *questionForm) model() any   { return i18n.Current() }
+func (v *questionForm) name() string { return i18n.T("question.title") }
 
 func (v *questionForm) draw() fyne.CanvasObject {
-	v.ensureField(v.shell, "question/"+v.id+"/"+string(v.to.ID), func() *widget.TextField { return widget.NewTextArea(words.T("question.text"), "", 5) })
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 640,
-		widget.NewText(words.T("question.to", v.to.Name), widget.StyleHeading), widget.NewText(joinWithDots(v.to.Position, v.to.Unit), widget.StyleSecondary), v.text,
-		widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
-			widget.NewButton(words.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send))), nil)
+	v.ensureField(v.shell, "question/"+v.id+"/"+string(v.to.ID), func() *widget.TextField { return widget.NewTextArea(i18n.T("question.text"), "", 5) })
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 640,
+		widget.NewText(i18n.T("question.to", v.to.Name), widget.StyleHeading), widget.NewText(joinWithDots(v.to.Position, v.to.Unit), widget.StyleSecondary), v.text,
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),
+			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send))), nil)
 }
 
 func (v *questionForm) send() {
@@ -113,5 +113,5 @@ func (v *questionForm) send() {
 	}
 	v.draft.Discard()
 	v.shell.pop()
-	v.shell.toast.show(words.T(v.shell.actions.Meeting(v.id).Status.ConfirmationKey("question.thanks")))
+	v.shell.toast.show(i18n.T(v.shell.actions.Meeting(v.id).Status.ConfirmationKey("question.thanks")))
 }

@@ -7,13 +7,13 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/calling"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // panel identifies the side panel of the reader. On narrow screens the panel replaces the page.
@@ -37,7 +37,7 @@ const lowHeightThreshold = 480
 type readerPage struct {
 	shell     *Shell
 	id        string
-	data      reading.ReaderView
+	data      reader.ReaderView
 	page      *widget.PageView
 	annotator *annotator
 	reflow    *reflowView
@@ -93,7 +93,7 @@ func newReaderPage(s *Shell, id string) *readerPage {
 
 // readerModel is the visible state of the reader.
 type readerModel struct {
-	View      reading.ReaderView
+	View      reader.ReaderView
 	Documents int
 	Failed    string
 	Doc       string
@@ -101,19 +101,19 @@ type readerModel struct {
 	Panel     panel
 	Fit       widget.FitMode
 	Offered   bool
-	Marks     []reading.Bookmark
+	Marks     []reader.Bookmark
 	Low, Tiny bool
 	Narrow    bool // see narrowBar
 	Phone     bool
 	Covered   bool
-	Found     reading.SearchView
+	Found     reader.SearchView
 	Hit, Most int
 	Pen       annotatorState
 	Text      reflowState
 	Words     textLayerState
 	Tabs      []tabState
 	Speaking  floorState
-	Notices   []calling.Announcement
+	Notices   []requests.Announcement
 	Short     bool // the tools panel is open and some tools do not fit in the toolbar
 	Signed    bool // the signature line is shown below the page
 }
@@ -193,7 +193,7 @@ func (r *readerPage) typedKey(e *fyne.KeyEvent) {
 }
 
 // bookmarks returns the bookmarks of the meeting while the pages panel is open, otherwise nil.
-func (r *readerPage) bookmarks() []reading.Bookmark {
+func (r *readerPage) bookmarks() []reader.Bookmark {
 	if r.panel != pagesPanel {
 		return nil
 	}
@@ -265,10 +265,10 @@ func (r *readerPage) draw() fyne.CanvasObject {
 	case r.data.Position.IsZero():
 		middle = r.emptyState()
 	case r.failureCode != "":
-		again := widget.NewButton(words.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
-		middle = scrollBody(r.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("reader.failed"), words.Refusal(r.failureCode), again))
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
+		middle = scrollBody(r.scroll, listWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(r.failureCode), again))
 	case r.doc == nil:
-		middle = scrollBody(r.scroll, listWidth, widget.EmptyState(icons.FileText, words.T("reader.loading"), "", nil))
+		middle = scrollBody(r.scroll, listWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
 	case r.reflow.on:
 		middle = r.reflow.draw(middle)
 	}
@@ -325,12 +325,12 @@ func (r *readerPage) chooseFit() {
 
 func (r *readerPage) emptyState() fyne.CanvasObject {
 	if ended := endedLabel(r.data.Phase); ended != "" {
-		agenda := widget.NewButton(words.T("agenda.title"), widget.Filled, r.leave).WithIcon(icons.List)
+		agenda := widget.NewButton(i18n.T("agenda.title"), widget.Filled, r.leave).WithIcon(icons.List)
 		return scrollBody(r.scroll, listWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
-	title, help := words.T("reader.no_document"), ""
+	title, help := i18n.T("reader.no_document"), ""
 	if r.data.Presenting.Position.IsZero() {
-		title = words.T("projector.no_page")
+		title = i18n.T("projector.no_page")
 	}
 	return scrollBody(r.scroll, listWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }

@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // barCache caches the top and bottom bars with the model they were built from. A page turn changes only the page

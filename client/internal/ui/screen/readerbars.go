@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // minWideReaderWidth is the width from which the reader also shows document tabs and the side palette.
@@ -34,7 +34,7 @@ func (r *readerPage) isPhoneWidth() bool {
 func (r *readerPage) title() string {
 	title := r.data.Document.Title
 	if n := r.data.ItemRow.Number; n != "" && title != "" {
-		return joinWithDots(words.T("agenda.item", n), title)
+		return joinWithDots(i18n.T("agenda.item", n), title)
 	}
 	return title
 }
@@ -42,10 +42,10 @@ func (r *readerPage) title() string {
 func (r *readerPage) topBar() fyne.CanvasObject {
 	title := r.title()
 	if r.annotator.usesCompactToolbar() {
-		return widget.NewTopBar(words.T("agenda.title"), r.leave, "", r.annotator.layerChip())
+		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "", r.annotator.layerChip())
 	}
 	if r.low && r.tiny {
-		return widget.NewTopBar(words.T("agenda.title"), r.leave, "")
+		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "")
 	}
 	switch {
 	case r.isPhoneWidth():
@@ -53,7 +53,7 @@ func (r *readerPage) topBar() fyne.CanvasObject {
 	case r.panelCoversPage():
 		title = truncate(title, maxBarTitleRunes)
 	}
-	return widget.NewTopBar(words.T("agenda.title"), r.leave, title, r.statusChips()...)
+	return widget.NewTopBar(i18n.T("agenda.title"), r.leave, title, r.statusChips()...)
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
@@ -82,15 +82,15 @@ func (r *readerPage) statusChips() []fyne.CanvasObject {
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
 	case v.Presenting.Position.IsZero():
 	case v.Following:
-		out = append(out, widget.NewChip(words.T("state.following_short"), widget.ChipAccent).WithIcon(icons.Eye))
+		out = append(out, widget.NewChip(i18n.T("state.following_short"), widget.ChipAccent).WithIcon(icons.Eye))
 	default:
-		out = append(out, widget.NewChip(words.T("state.reading_alone"), widget.ChipNeutral).WithIcon(icons.BookOpen))
+		out = append(out, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral).WithIcon(icons.BookOpen))
 	}
 	if offer := r.presenterViewportButton(); offer != nil {
 		out = append(out, offer)
 	}
 	if v.KnowsFollowers && !r.annotator.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
-		out = append(out, widget.NewChip(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
+		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
 	}
 	if chip := r.annotator.layerChip(); chip != nil {
 		out = append(out, chip)
@@ -102,7 +102,7 @@ func (r *readerPage) statusChips() []fyne.CanvasObject {
 		return out
 	}
 	if v.CanWithdrawRequest {
-		out = append(out, widget.NewChip(words.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
+		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
 	}
 	if chip := connectionChip(v.Status); chip != nil {
 		out = append(out, chip)
@@ -119,17 +119,17 @@ func (r *readerPage) statusChips() []fyne.CanvasObject {
 // presentingChip shows that the user is presenting, or that the page turn has not been sent yet.
 func (r *readerPage) presentingChip() *widget.Chip {
 	if r.data.Presenting.Unsent {
-		return widget.NewChip(words.T("presenter.unsent_short"), widget.ChipOffline)
+		return widget.NewChip(i18n.T("presenter.unsent_short"), widget.ChipOffline)
 	}
-	return widget.NewChip(words.T("state.presenting"), widget.ChipShared)
+	return widget.NewChip(i18n.T("state.presenting"), widget.ChipShared)
 }
 
 // newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
 func (r *readerPage) newVersionBanner() fyne.CanvasObject {
 	if r.data.CanTurnForAll {
-		return widget.NewBanner(widget.BannerNotice, words.T("presenter.replaced"), words.T("presenter.present_new"), func() { r.shell.showResult(r.shell.actions.PresentNewest(r.id)) })
+		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.shell.showResult(r.shell.actions.PresentNewest(r.id)) })
 	}
-	return widget.NewBanner(widget.BannerNotice, words.T("reader.replaced"), words.T("reader.open_new"), r.openNewestVersion)
+	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
 
 // footer builds the toolbar and at most one line above it, to leave space for the page. That line stays visible when
@@ -172,7 +172,7 @@ func (r *readerPage) footerLine() fyne.CanvasObject {
 	}
 	switch {
 	case r.tracker.ended(r.data.Phase) && !r.barsHidden && !r.data.Position.IsZero():
-		return notice(endedLabel(r.data.Phase), words.T("agenda.title"), r.leave)
+		return notice(endedLabel(r.data.Phase), i18n.T("agenda.title"), r.leave)
 	case r.backFitsInToolbar():
 	case r.data.OffPresentedPage && !(over && low):
 		return r.backButton()
@@ -180,7 +180,7 @@ func (r *readerPage) footerLine() fyne.CanvasObject {
 	case r.data.HasNewerVersion && !r.barsHidden:
 		return widget.Inset(12, 4, r.newVersionBanner())
 	case r.data.FollowersHeld && r.data.MaxPage > 0 && r.canShowLockBanner():
-		return notice(words.T("presenter.together"), "", nil)
+		return notice(i18n.T("presenter.together"), "", nil)
 	}
 	return r.signatureFooter(low || over)
 }
@@ -196,35 +196,35 @@ func (r *readerPage) backButton() fyne.CanvasObject {
 func (r *readerPage) backButtonLabel() string {
 	at := r.data.Presenting
 	if r.tiny {
-		return words.T("reader.back_short", at.Position.Place.Page)
+		return i18n.T("reader.back_short", at.Position.Place.Page)
 	}
 	if r.data.SameDocument {
-		return words.T("reader.back_to_presenter", at.Position.Place.Page)
+		return i18n.T("reader.back_to_presenter", at.Position.Place.Page)
 	}
-	return words.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
+	return i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
 }
 
 // presentedTitle returns the title of the presented document, marked as old if a newer version exists.
 func presentedTitle(at agenda.PresentingView) string {
 	title := truncate(at.Document, maxBarTitleRunes)
 	if at.Outdated {
-		return words.T("presenter.old_version", title)
+		return i18n.T("presenter.old_version", title)
 	}
 	return title
 }
 
 // presenterStatusText tells the presenter what the audience currently sees.
-func presenterStatusText(v reading.ReaderView) string {
+func presenterStatusText(v reader.ReaderView) string {
 	at := v.Presenting
 	switch {
 	case at.Position.IsZero():
-		return words.T("projector.no_page")
+		return i18n.T("projector.no_page")
 	case at.Unsent:
-		return words.T("presenter.unsent")
+		return i18n.T("presenter.unsent")
 	case v.CanTurnForAll:
-		return words.T("presenter.you")
+		return i18n.T("presenter.you")
 	}
-	return words.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
+	return i18n.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
 }
 
 func (r *readerPage) openNewestVersion() {
@@ -293,13 +293,13 @@ func (r *readerPage) wideTools() []fyne.CanvasObject {
 }
 
 func (r *readerPage) tool(icon icons.Name, key string, p panel) *widget.IconButton {
-	b := widget.NewIconButton(icon, words.T(key), func() { r.togglePanel(p) })
+	b := widget.NewIconButton(icon, i18n.T(key), func() { r.togglePanel(p) })
 	b.SetSelected(r.panel == p)
 	return b
 }
 
 func (r *readerPage) findTool() *widget.IconButton {
-	b := widget.NewIconButton(icons.Search, words.T("reader.find"), func() {
+	b := widget.NewIconButton(icons.Search, i18n.T("reader.find"), func() {
 		if r.panel == searchPanel {
 			r.togglePanel(noPanel)
 			return
@@ -312,9 +312,9 @@ func (r *readerPage) findTool() *widget.IconButton {
 
 func (r *readerPage) fitTool() *widget.IconButton {
 	if r.page.Fit() == widget.FitWidth {
-		return widget.NewIconButton(icons.Minimize, words.T("reader.fit_page"), func() { r.fit(widget.FitPage) })
+		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.fit(widget.FitPage) })
 	}
-	return widget.NewIconButton(icons.MoveHorizontal, words.T("reader.fit_width"), func() { r.fit(widget.FitWidth) })
+	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.fit(widget.FitWidth) })
 }
 
 func (r *readerPage) fit(mode widget.FitMode) {
@@ -327,7 +327,7 @@ func (r *readerPage) fit(mode widget.FitMode) {
 func (r *readerPage) buildPager(withWords, withNumber bool) fyne.CanvasObject {
 	previous, next := "", ""
 	if withWords {
-		previous, next = words.T("reader.previous"), words.T("reader.next")
+		previous, next = i18n.T("reader.previous"), i18n.T("reader.next")
 	}
 	t := pager{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turn(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turn(1) })}
 	row := []fyne.CanvasObject{t.previous, t.next}
@@ -354,10 +354,10 @@ func (r *readerPage) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 func (r *readerPage) panelHeader() fyne.CanvasObject {
 	key := map[panel]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.panel]
 	if r.tiny {
-		return widget.Inset(12, 6, widget.NewButton(words.T("common.close"), widget.Outlined, func() { r.togglePanel(noPanel) }))
+		return widget.Inset(12, 6, widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { r.togglePanel(noPanel) }))
 	}
-	shut := widget.NewIconButton(icons.X, words.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
-	return widget.Inset(12, 6, widget.Row(8, 0, widget.NewText(words.T(key), widget.StyleHeading), shut))
+	shut := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
+	return widget.Inset(12, 6, widget.Row(8, 0, widget.NewText(i18n.T(key), widget.StyleHeading), shut))
 }
 
 func (r *readerPage) panelBody() fyne.CanvasObject {
@@ -390,15 +390,15 @@ func (r *readerPage) presenterPanelContent() []fyne.CanvasObject {
 	case v.Presenting.IsMe:
 		out = append(out, widget.NewBanner(widget.BannerNotice, presenterStatusText(v), "", nil))
 	case v.Presenting.Presenter != "":
-		out = append(out, widget.NewText(words.T("presenter.is", v.Presenting.Presenter), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.Presenter), widget.StyleStrong))
 	default:
-		out = append(out, widget.NewText(words.T("presenter.nobody"), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("presenter.nobody"), widget.StyleStrong))
 	}
 	if v.KnowsFollowers {
-		out = append(out, widget.NewText(words.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
 	}
 	if v.CanTurnForAll {
-		out = append(out, widget.NewText(words.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
+		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
 	}
 	take := "presenter.take"
 	if v.HasPresented {
@@ -419,12 +419,12 @@ func (r *readerPage) presenterPanelContent() []fyne.CanvasObject {
 		{v.CanWithdrawRequest, "presenter.drop_ask", icons.X, act.WithdrawPresenterRequest},
 	} {
 		if w.live {
-			out = append(out, widget.NewButton(words.T(w.key), widget.Outlined, func() {
+			out = append(out, widget.NewButton(i18n.T(w.key), widget.Outlined, func() {
 				r.panel = noPanel
 				code := w.do(id)
 				r.shell.showResult(code)
 				if code == "" && w.key == "presenter.ask" {
-					r.shell.toast.show(words.T(v.Status.ConfirmationKey("presenter.asked")))
+					r.shell.toast.show(i18n.T(v.Status.ConfirmationKey("presenter.asked")))
 				}
 				r.shell.redraw()
 			}).WithIcon(w.icon))

@@ -7,10 +7,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
 )
 
 // hasIconButton reports whether an icon button with the given label is visible.
@@ -24,7 +24,7 @@ func (s *harness) hasIconButton(word string) bool {
 func TestToolbarIsNotClipped(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	const step = 20
-	for _, language := range []words.Language{words.Vietnamese, words.English} {
+	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
 		for _, scale := range []float32{1, 1.25, 1.5, 2} {
 			o := enOptions(theme.Light)
 			o.Preferences.Language, o.Preferences.Scale = language, scale
@@ -43,7 +43,7 @@ func TestToolbarIsNotClipped(t *testing.T) {
 					for _, what := range uitest.HorizontalOverflows(s.window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
-					if whole := s.hasIconButton(words.T("reader.pages")); !r.tiny && whole == r.hasToolOverflow() {
+					if whole := s.hasIconButton(i18n.T("reader.pages")); !r.tiny && whole == r.hasToolOverflow() {
 						t.Errorf("%s: all tools in the row %t, in the panel %t", where, whole, r.hasToolOverflow())
 					}
 				}
@@ -65,7 +65,7 @@ func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
 	}{{1280, true, true}, {800, false, true}, {360, false, false}} {
 		s.window.Resize(fyne.NewSize(x.width, 1280))
 		s.Update()
-		if arrows, tools := s.hasIconButton(words.T("reader.next")), s.hasIconButton(words.T("reader.pages")); arrows != x.arrows || tools != x.tools {
+		if arrows, tools := s.hasIconButton(i18n.T("reader.next")), s.hasIconButton(i18n.T("reader.pages")); arrows != x.arrows || tools != x.tools {
 			t.Errorf("%.0f wide: words at the arrows %t, all tools %t", x.width, arrows, tools)
 		}
 	}

@@ -12,28 +12,28 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/dialog"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/inkview"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
-	"phonghop/shared/ink"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
 
 // InkActions covers page annotations. *controller.Controller implements it.
 type InkActions interface {
-	Ink(id string) writing.InkView
-	ProjectorInk() writing.InkView
-	SetPenSettings(h writing.PenSettings)
+	Ink(id string) annotations.InkView
+	ProjectorInk() annotations.InkView
+	SetPenSettings(h annotations.PenSettings)
 	ShareInk(id string, on bool) (code string)
-	AddStroke(id string, to writing.InkTarget, s ink.Stroke) (code string)
-	SendLiveStroke(id string, to writing.InkTarget, s ink.Stroke, from int, points []ink.Point)
-	EraseStrokes(id string, to writing.InkTarget, all []writing.EraseResult) (code string)
+	AddStroke(id string, to annotations.InkTarget, s ink.Stroke) (code string)
+	SendLiveStroke(id string, to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point)
+	EraseStrokes(id string, to annotations.InkTarget, all []annotations.EraseResult) (code string)
 	MoveLaser(id string, x, y float64, off bool)
 	UndoInk(id string) (code string)
 	RedoInk(id string) (code string)
@@ -42,23 +42,23 @@ type InkActions interface {
 	HideInk(id string, on bool) (code string)
 	ClearInk(id string) (code string)
 	CopyInk(id string, toShared bool) (code string)
-	MyNotes(id string) []writing.NoteRow
+	MyNotes(id string) []annotations.NoteRow
 	Download(id string, which session.DownloadVariant, to io.WriteCloser, done func(code string))
 	DownloadURL(id string, which session.DownloadVariant) string
-	DownloadAll(id string, to writing.Folder, told func(writing.DownloadProgress))
+	DownloadAll(id string, to annotations.Folder, told func(annotations.DownloadProgress))
 }
 
 // annotator handles annotation in the reader: the ink layer over the page, the palette and the text note dialog.
 type annotator struct {
 	reader           *readerPage
 	view             *inkview.View
-	data             writing.InkView
+	data             annotations.InkView
 	draftCheckedHash string // hash of the document last checked for a note draft
 
 	textCache   map[pageKey]protocol.PageText
 	textLoading map[pageKey]bool
 	scroll      *widget.Scroll
-	export      *writing.DownloadProgress // progress of the running export, or nil
+	export      *annotations.DownloadProgress // progress of the running export, or nil
 	cancel      context.CancelFunc
 	ctx         context.Context
 }
@@ -77,9 +77,11 @@ func newAnnotator(r *readerPage) *annotator {
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	act, id := r.shell.actions, r.id
 	p.view = inkview.New(r.page, inkview.Callbacks{
-		OnStroke: func(to writing.InkTarget, s ink.Stroke) { p.handleResult(act.AddStroke(id, to, s)) },
-		OnErase:  func(to writing.InkTarget, all []writing.EraseResult) { p.handleResult(act.EraseStrokes(id, to, all)) },
-		OnLiveStroke: func(to writing.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+		OnStroke: func(to annotations.InkTarget, s ink.Stroke) { p.handleResult(act.AddStroke(id, to, s)) },
+		OnErase: func(to annotations.InkTarget, all []annotations.EraseResult) {
+			p.handleResult(act.EraseStrokes(id, to, all))
+		},
+		OnLiveStroke: func(to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 			act.SendLiveStroke(id, to, s, from, points)
 		},
 		OnLaser:            func(x, y float64, off bool) { act.MoveLaser(id, x, y, off) },
@@ -101,7 +103,7 @@ func (p *annotator) handleResult(code string) { p.reader.shell.showResult(code) 
 // annotatorState is the visible annotation state, apart from the strokes themselves.
 type annotatorState struct {
 	On                                    bool
-	Hand                                  writing.PenSettings
+	Hand                                  annotations.PenSettings
 	Shared, MayShare                      bool
 	WhyNot                                string
 	CanUndo, CanRedo, CanPoint            bool
@@ -117,7 +119,7 @@ type annotatorState struct {
 // model loads and shows the current annotations, and returns the visible state.
 func (p *annotator) model() annotatorState {
 	r := p.reader
-	p.data = writing.InkView{}
+	p.data = annotations.InkView{}
 	if r.doc != nil && r.hash == r.data.Hash {
 		p.data = r.shell.actions.Ink(r.id)
 	}
@@ -127,10 +129,10 @@ func (p *annotator) model() annotatorState {
 	v := p.data
 	var pages, people []string
 	for _, n := range v.AnnotatedPages {
-		pages = append(pages, words.Number(n))
+		pages = append(pages, i18n.Number(n))
 	}
 	for _, w := range v.Authors {
-		people = append(people, words.T("ink.writer", w.Name, w.Strokes))
+		people = append(people, i18n.T("ink.writer", w.Name, w.Strokes))
 	}
 	return annotatorState{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
 		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedSpot()}
@@ -159,7 +161,7 @@ func (p *annotator) setEnabled(on bool) {
 func (p *annotator) setShared(on bool) {
 	r := p.reader
 	if on && !p.data.MayShare {
-		r.shell.toast.show(words.T(p.data.ShareDeniedKey))
+		r.shell.toast.show(i18n.T(p.data.ShareDeniedKey))
 		r.shell.redraw()
 		return
 	}
@@ -167,7 +169,7 @@ func (p *annotator) setShared(on bool) {
 	r.shell.redraw()
 }
 
-func (p *annotator) applySettings(h writing.PenSettings) {
+func (p *annotator) applySettings(h annotations.PenSettings) {
 	p.reader.shell.actions.SetPenSettings(h)
 	if p.reader.panel == inkPanel && p.reader.shell.isNarrowReader() {
 		p.reader.panel = noPanel
@@ -204,7 +206,7 @@ func (p *annotator) pageText() (protocol.PageText, bool) {
 }
 
 // noteRunesPerLine estimates how many runes of a text note fit in a width given in points.
-func noteRunesPerLine(h writing.PenSettings, points float64) int {
+func noteRunesPerLine(h annotations.PenSettings, points float64) int {
 	size := ink.Stroke{Tool: ink.Note, Width: h.Width}.Thickness()
 	return max(int(points/(size*0.58)), 8)
 }
@@ -244,9 +246,9 @@ func (p *annotator) layerChip() fyne.CanvasObject {
 	case !p.view.Drawing():
 		return nil
 	case p.data.Target.Shared:
-		return widget.NewChip(words.T("reader.shared_note"), widget.ChipShared)
+		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)
 	}
-	return widget.NewChip(words.T("ink.private_note"), widget.ChipNeutral)
+	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral)
 }
 
 // exportPDF saves the current document as a PDF. An annotated copy is named as a copy, because signatures apply only
@@ -273,7 +275,7 @@ func (p *annotator) exportPDF(which session.DownloadVariant) {
 					r.shell.showResult(code)
 					return
 				}
-				r.shell.toast.show(words.T("ink.taken_home"))
+				r.shell.toast.show(i18n.T("ink.taken_home"))
 			})
 		})
 	}, r.shell.window)
@@ -282,9 +284,9 @@ func (p *annotator) exportPDF(which session.DownloadVariant) {
 }
 
 func exportFileName(title string, which session.DownloadVariant) string {
-	name := writing.SanitizeFileName(title)
+	name := annotations.SanitizeFileName(title)
 	if which != session.Original {
-		name = words.T("ink.copy_name", name)
+		name = i18n.T("ink.copy_name", name)
 	}
 	return name + ".pdf"
 }

@@ -7,9 +7,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
 )
 
 // A page turn updates only the page number; any other change rebuilds the bars.
@@ -38,7 +38,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		if r.bars.bottom != foot {
 			t.Errorf("page %d: the tools were drawn anew", page)
 		}
-		if want := words.T("reader.page_short", page, 27); !says(want) {
+		if want := i18n.T("reader.page_short", page, 27); !says(want) {
 			t.Errorf("page %d: the tools do not say %q", page, want)
 		}
 		for _, w := range r.bars.pagers {
@@ -56,7 +56,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		"another title": func() { f.reader.Document.Title = "Tên khác" },
 		"the network":   func() { f.reader.Status = agenda.Status{} },
 		"a size":        func() { s.redraw() },
-		"a language":    func() { words.SetLanguage(words.English); s.redraw() },
+		"a language":    func() { i18n.SetLanguage(i18n.English); s.redraw() },
 	}
 	for _, name := range []string{"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size", "a language"} {
 		top, bottom := r.bars.top, r.bars.bottom
@@ -69,7 +69,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	if !says("Tên khác") {
 		t.Error("the bar has another title than the document")
 	}
-	if want := words.T("reader.back_to_presenter", 3); !says(want) {
+	if want := i18n.T("reader.back_to_presenter", 3); !says(want) {
 		t.Errorf("the way back does not say %q", want)
 	}
 }

@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/inkview"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // minTwoPageWidth is the width at 100 % scale from which two pages side by side are readable.
@@ -65,9 +65,9 @@ func (r *readerPage) closeAdjacentPages() {
 // layoutSelector builds the page layout choice.
 func (r *readerPage) layoutSelector() fyne.CanvasObject {
 	all := []widget.PageLayout{widget.OnePage, widget.Continuous}
-	names := []string{words.T("reader.layout_one"), words.T("reader.layout_rolling")}
+	names := []string{i18n.T("reader.layout_one"), i18n.T("reader.layout_rolling")}
 	if r.fitsTwoPages() {
-		all, names = append(all, widget.TwoPages), append(names, words.T("reader.layout_two"))
+		all, names = append(all, widget.TwoPages), append(names, i18n.T("reader.layout_two"))
 	}
 	at := 0
 	for i, l := range all {
@@ -91,7 +91,7 @@ func (r *readerPage) layoutSelector() fyne.CanvasObject {
 		if r.shell.prefs.Cover {
 			key = "reader.cover_paired"
 		}
-		parts = append(parts, widget.NewButton(words.T(key), widget.Outlined, func() {
+		parts = append(parts, widget.NewButton(i18n.T(key), widget.Outlined, func() {
 			p := r.shell.prefs
 			p.Cover = !p.Cover
 			r.shell.setPreferences(p)
@@ -106,9 +106,9 @@ func (r *readerPage) layoutSelector() fyne.CanvasObject {
 func (r *readerPage) pageNumberLabel() string {
 	first, last := r.page.Spread()
 	if first < last && r.doc != nil {
-		return words.T("reader.pages_short", first, last, r.data.Pages)
+		return i18n.T("reader.pages_short", first, last, r.data.Pages)
 	}
-	return words.T("reader.page_short", r.data.Page, r.data.Pages)
+	return i18n.T("reader.page_short", r.data.Page, r.data.Pages)
 }
 
 // turn moves by delta pages. Pages shown side by side turn together.
@@ -122,7 +122,7 @@ func (r *readerPage) turn(delta int) {
 
 // rotateButton returns the button that rotates the document by 90 degrees on this device only.
 func (r *readerPage) rotateButton() fyne.CanvasObject {
-	b := widget.NewButton(words.T("reader.rotate"), widget.Outlined, func() {
+	b := widget.NewButton(i18n.T("reader.rotate"), widget.Outlined, func() {
 		r.shell.actions.RotateDocument(r.hash)
 		r.shell.redraw()
 	}).WithIcon(icons.RotateCw)
@@ -174,7 +174,7 @@ func (r *readerPage) presenterViewportButton() fyne.CanvasObject {
 	if !r.viewportOffered || r.data.Viewport == nil || !r.data.Following {
 		return nil
 	}
-	return widget.NewIconButton(icons.Eye, words.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
+	return widget.NewIconButton(icons.Eye, i18n.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
 }
 
 // shareViewportButton returns the button with which the presenter shares or hides their viewport.
@@ -183,7 +183,7 @@ func (r *readerPage) shareViewportButton() fyne.CanvasObject {
 	if r.viewportPrivate {
 		key = "presenter.show_part"
 	}
-	return widget.NewButton(words.T(key), widget.Outlined, func() {
+	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		if !r.viewportPrivate {
 			r.shell.actions.ShareViewport(r.id, 0, 1) // the whole page
 		}

@@ -4,9 +4,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // orphanedSpot returns the matching page of an earlier version that has annotations which could not be moved to this
@@ -24,7 +24,7 @@ func (p *annotator) orphanedNotesButton() fyne.CanvasObject {
 	if at.IsZero() {
 		return nil
 	}
-	return widget.NewIconButton(icons.Pencil, words.T("ink.left_on", at.Place.Version), func() {
+	return widget.NewIconButton(icons.Pencil, i18n.T("ink.left_on", at.Place.Version), func() {
 		r.shell.showResult(r.shell.actions.OpenDocument(r.id, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
 		r.shell.redraw()
 	}).WithLabelBeside()

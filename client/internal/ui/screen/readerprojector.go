@@ -1,12 +1,12 @@
 package screen
 
 import (
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
-const projectedFraction = reading.ProjectorViewportHeight
+const projectedFraction = reader.ProjectorViewportHeight
 
 // sendViewport sends the presenter's viewport to the followers and the projector.
 func (r *readerPage) sendViewport() {
@@ -18,7 +18,7 @@ func (r *readerPage) sendViewport() {
 	r.updateHighlights()
 	if height == projectedFraction && !r.projectorHintShown && !r.tiny { // on tiny screens only the panel shows the hint
 		r.projectorHintShown = true
-		r.shell.toast.show(words.T("presenter.wall_help"))
+		r.shell.toast.show(i18n.T("presenter.wall_help"))
 	}
 }
 

@@ -1,9 +1,9 @@
 package screen
 
 import (
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // openSearch opens the search panel and focuses its field.
@@ -15,7 +15,7 @@ func (r *readerPage) openSearch() {
 }
 
 // openHit navigates to a search hit. In a narrow window it closes the panel to show the page.
-func (r *readerPage) openHit(_ int, h reading.SearchHit) {
+func (r *readerPage) openHit(_ int, h reader.SearchHit) {
 	s := r.shell
 	if r.panel == searchPanel && s.window.Canvas().Size().Width < theme.Scaled(minWideWidth) {
 		r.panel = noPanel
@@ -57,7 +57,7 @@ func (r *readerPage) highlightsOn(page int) []widget.Highlight {
 }
 
 // scrollToHit scrolls a hit into view if its page is shown.
-func (r *readerPage) scrollToHit(h reading.SearchHit) {
+func (r *readerPage) scrollToHit(h reader.SearchHit) {
 	if h.Hash == r.hash && h.Position.Place.Page == r.page.Page() && len(h.Boxes) > 0 {
 		r.page.Reveal(boxToRect(h.Boxes[0]))
 	}

@@ -4,10 +4,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // showsSignatureLine reports whether the signers are shown below the page. They appear only on the first page, to save
@@ -38,6 +38,6 @@ func (r *readerPage) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	original := widget.NewButton(words.T("ink.take_original"), widget.Outlined, func() { r.annotator.exportPDF(session.Original) }).WithIcon(icons.Download)
+	original := widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { r.annotator.exportPDF(session.Original) }).WithIcon(icons.Download)
 	return append(pane.SignatureDetails(r.doc.Signatures()), original)
 }

@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
 	"phonghop/shared/protocol"
 )
 
@@ -70,7 +70,7 @@ func TestSignersShownOnFirstPageOnly(t *testing.T) {
 		t.Error("it is not among the tools")
 	}
 	s.tap(line)
-	if r.panel != signaturesPanel || !s.shows(words.T("signed.offline")) || !s.shows(words.T("ink.take_original")) {
+	if r.panel != signaturesPanel || !s.shows(i18n.T("signed.offline")) || !s.shows(i18n.T("ink.take_original")) {
 		t.Error("a press does not tell more")
 	}
 }

@@ -4,10 +4,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // maxTabs is how many documents of a meeting can be open at once, so that their full titles fit side by side. Opening
@@ -214,7 +214,7 @@ func (t *tabStrip) rows() []fyne.CanvasObject {
 	for _, l := range t.shown {
 		mark, subtitle := widget.Badge{Icon: icons.FileText}, ""
 		if l.Presented {
-			mark, subtitle = widget.Badge{Icon: icons.Presentation}, words.T("reader.tab_presented")
+			mark, subtitle = widget.Badge{Icon: icons.Presentation}, i18n.T("reader.tab_presented")
 		}
 		card := widget.NewCard(widget.CardData{Badge: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.Current}, func() { t.selectTab(l) })
 		out = append(out, widget.Row(0, 0, card, widget.NewIconButton(icons.X, "", func() { t.closeTab(l) })))
@@ -235,5 +235,5 @@ func (t *tabStrip) list() []fyne.CanvasObject {
 	if len(t.shown) < 2 || !t.reader.shell.isNarrowReader() {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.NewText(words.T("reader.open_documents"), widget.StyleStrong)}, t.rows()...)
+	return append([]fyne.CanvasObject{widget.NewText(i18n.T("reader.open_documents"), widget.StyleStrong)}, t.rows()...)
 }

@@ -6,17 +6,17 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // secondDocumentView returns the view of a user who reads the item's second document alone.
-func secondDocumentView() reading.ReaderView {
+func secondDocumentView() reader.ReaderView {
 	v := followingView()
 	v.Position.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
 	v.Following, v.OffPresentedPage, v.SameDocument = false, true, false

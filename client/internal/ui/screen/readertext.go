@@ -7,12 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/reflow"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 
@@ -181,17 +181,17 @@ func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, paper widget
 func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	switch {
 	case v.page == nil:
-		return scrollBody(v.scroll, listWidth, widget.EmptyState(icons.ScanText, words.T("reader.text_loading"), "", nil))
+		return scrollBody(v.scroll, listWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
 	case v.page.code != "":
-		return widget.Frame(v.header(words.T("reader.text_failed"), v.retryButton()), page, nil)
+		return widget.Frame(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
 	case v.page.isBlank():
-		return widget.Frame(v.header(words.T("reader.text_none")), page, nil)
+		return widget.Frame(v.header(i18n.T("reader.text_none")), page, nil)
 	}
 	if v.content == nil {
 		v.content = v.blocks()
 	}
 	column := widget.MaxWidth(listWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
-	strip := v.header(words.T("reader.text_notice"), v.sizeButtons()...)
+	strip := v.header(i18n.T("reader.text_notice"), v.sizeButtons()...)
 	if v.reader.tiny { // scroll the header with the text to save space
 		column, strip = widget.Column(0, strip, column), nil
 	}
@@ -211,14 +211,14 @@ func (v *reflowView) header(said string, more ...fyne.CanvasObject) fyne.CanvasO
 	if v.reader.tiny {
 		line = widget.Row(4, 0, text, widget.NewIconButton(icons.FileText, "", v.leave))
 	} else {
-		page := widget.NewIconButton(icons.FileText, words.T("reader.original_page"), v.leave).WithLabelBeside()
+		page := widget.NewIconButton(icons.FileText, i18n.T("reader.original_page"), v.leave).WithLabelBeside()
 		line = widget.Flow(4, append([]fyne.CanvasObject{text, page}, more...)...)
 	}
 	return widget.Column(0, widget.Inset(16, 4, line), widget.Divider())
 }
 
 func (v *reflowView) retryButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.RefreshCw, words.T("common.retry"), func() {
+	return widget.NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() {
 		v.reset()
 		v.reader.shell.redraw()
 	}).WithLabelBeside()
@@ -247,7 +247,7 @@ func (v *reflowView) blocks() []fyne.CanvasObject {
 		out = append(out, widget.Flow(4, v.sizeButtons()...))
 	}
 	if r.data.Page < r.data.Pages {
-		out = append(out, widget.Inset(0, 12, widget.NewButton(words.T("reader.next"), widget.Outlined, func() { r.turn(1) }).WithIcon(icons.ChevronRight)))
+		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turn(1) }).WithIcon(icons.ChevronRight)))
 	}
 	return out
 }
@@ -321,9 +321,9 @@ func (v *reflowView) scrollOrTurn(by float32, turn int) {
 // toggleButton returns the button that switches between the page and its text.
 func (v *reflowView) toggleButton() fyne.CanvasObject {
 	if v.on {
-		return widget.NewButton(words.T("reader.original_page"), widget.Outlined, v.toggle).WithIcon(icons.FileText)
+		return widget.NewButton(i18n.T("reader.original_page"), widget.Outlined, v.toggle).WithIcon(icons.FileText)
 	}
-	b := widget.NewButton(words.T("reader.text"), widget.Outlined, v.toggle).WithIcon(icons.ScanText)
+	b := widget.NewButton(i18n.T("reader.text"), widget.Outlined, v.toggle).WithIcon(icons.ScanText)
 	b.SetEnabled(v.reader.doc != nil)
 	return b
 }
@@ -333,5 +333,5 @@ func (v *reflowView) topBarButton() fyne.CanvasObject {
 	if v.on || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.tiny || !v.reader.shell.isNarrowReader() || v.reader.annotator.view.Drawing() {
 		return nil
 	}
-	return widget.NewIconButton(icons.ScanText, words.T("reader.text_short"), v.toggle).WithLabelBeside()
+	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()
 }

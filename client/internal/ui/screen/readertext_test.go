@@ -11,11 +11,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/reflow"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -130,7 +130,7 @@ func (w *textLayer) copy() {
 	width, height := r.doc.PageSize(w.at.page)
 	widget.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
 	r.page.ClearSelection()
-	r.shell.toast.show(words.T("reader.copied"))
+	r.shell.toast.show(i18n.T("reader.copied"))
 }
 
 // actionBar returns the actions for the selection or the tapped link, or nil if there are none.
@@ -145,11 +145,11 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if _, _, ok := r.page.Selection(); !ok || r.reflow.isShowing() || r.doc == nil {
 		return nil
 	}
-	shut := widget.NewIconButton(icons.X, words.T("reader.unchoose"), r.page.ClearSelection).WithLabelBeside()
+	shut := widget.NewIconButton(icons.X, i18n.T("reader.unchoose"), r.page.ClearSelection).WithLabelBeside()
 	if !r.doc.MayCopy() {
-		return widget.Flow(8, widget.NewText(words.T("reader.no_copy"), widget.StyleBody), shut)
+		return widget.Flow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), shut)
 	}
-	take := widget.NewButton(words.T("reader.copy"), widget.Filled, w.copy)
+	take := widget.NewButton(i18n.T("reader.copy"), widget.Filled, w.copy)
 	if !r.tiny {
 		take.SetIcon(icons.Copy)
 	}
@@ -164,14 +164,14 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 		w.reader.shell.redraw()
 	}
 	address := w.link
-	copying := widget.NewButton(words.T("reader.copy_link"), widget.Filled, func() {
+	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.Filled, func() {
 		widget.CopyText(address)
 		w.link = ""
-		w.reader.shell.toast.show(words.T("reader.copied"))
+		w.reader.shell.toast.show(i18n.T("reader.copied"))
 		w.reader.shell.redraw()
 	}).WithIcon(icons.Copy)
 	return widget.Column(theme.Gap/2, widget.NewText(truncateURL(address), widget.StyleBody),
-		widget.Flow(8, copying, widget.NewIconButton(icons.X, words.T("common.close"), shut).WithLabelBeside()))
+		widget.Flow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), shut).WithLabelBeside()))
 }
 
 // truncateURL shortens a very long URL for display. Copying still uses the full URL.
@@ -202,7 +202,7 @@ func (w *textLayer) followLink(page int) {
 // backButton returns the button that goes back to the page with the followed link.
 func (w *textLayer) backButton() fyne.CanvasObject {
 	r, from := w.reader, w.from
-	back := widget.NewButton(words.T("reader.back_from_link", from), widget.Outlined, func() {
+	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.Outlined, func() {
 		w.from, w.to = 0, 0
 		r.shell.showResult(r.shell.actions.ShowPage(r.id, from))
 	}).WithIcon(icons.Undo2)

@@ -4,8 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // toolsPanelContent returns the less frequently used tools, plus those that do not fit in the toolbar.
@@ -31,17 +31,17 @@ func (r *readerPage) toolsPanelContent() []fyne.CanvasObject {
 	short := r.hasToolOverflow()
 	if short {
 		out = append(out,
-			widget.NewButton(words.T("reader.pages"), widget.Outlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
-			widget.NewButton(words.T("reader.search"), widget.Outlined, r.openSearch).WithIcon(icons.Search),
+			widget.NewButton(i18n.T("reader.pages"), widget.Outlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
+			widget.NewButton(i18n.T("reader.search"), widget.Outlined, r.openSearch).WithIcon(icons.Search),
 			r.fitButton())
 	}
 	if r.shell.actions.AssistanceRequests(r.id).CanRequest {
-		out = append(out, widget.NewButton(words.T("call.title"), widget.Outlined, func() { r.shell.push(&callPage{shell: r.shell, id: r.id, scroll: newScroll()}) }).WithIcon(icons.Bell))
+		out = append(out, widget.NewButton(i18n.T("call.title"), widget.Outlined, func() { r.shell.push(&callPage{shell: r.shell, id: r.id, scroll: newScroll()}) }).WithIcon(icons.Bell))
 	}
-	out = append(out, r.bookmarkButton(), widget.NewButton(words.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
 	out = append(out, r.historyButtons()...)
 	out = append(out, r.layoutSelector(), r.rotateButton(), labelled("reader.paper", r.colourModeSelector()),
-		widget.NewButton(words.T("help.inside"), widget.Outlined, r.shell.openHelp).WithIcon(icons.Info))
+		widget.NewButton(i18n.T("help.inside"), widget.Outlined, r.shell.openHelp).WithIcon(icons.Info))
 	if short {
 		out = append(out, widget.Inset(0, 8, widget.Divider()))
 		out = append(out, r.presenterPanelContent()...)
@@ -54,7 +54,7 @@ func (r *readerPage) fitButton() fyne.CanvasObject {
 	if r.page.Fit() == widget.FitWidth {
 		fit, key, mode = icons.Minimize, "reader.fit_page", widget.FitPage
 	}
-	return widget.NewButton(words.T(key), widget.Outlined, func() {
+	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		r.panel = noPanel
 		r.fit(mode)
 	}).WithIcon(fit)
@@ -66,7 +66,7 @@ func (r *readerPage) bookmarkButton() fyne.CanvasObject {
 	if r.data.Bookmarked {
 		key = "reader.unmark_page"
 	}
-	b := widget.NewButton(words.T(key, r.data.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
+	b := widget.NewButton(i18n.T(key, r.data.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
 	b.SetEnabled(!r.data.Position.IsZero())
 	return b
 }
@@ -81,9 +81,9 @@ func (r *readerPage) historyButtons() []fyne.CanvasObject {
 	if !r.data.CanGoBack && !r.data.CanGoForward {
 		return nil
 	}
-	back := widget.NewButton(words.T("reader.go_back"), widget.Outlined, r.goBack).WithIcon(icons.Undo2)
+	back := widget.NewButton(i18n.T("reader.go_back"), widget.Outlined, r.goBack).WithIcon(icons.Undo2)
 	back.SetEnabled(r.data.CanGoBack)
-	on := widget.NewButton(words.T("reader.go_forward"), widget.Outlined, r.goForward).WithIcon(icons.Redo2)
+	on := widget.NewButton(i18n.T("reader.go_forward"), widget.Outlined, r.goForward).WithIcon(icons.Redo2)
 	on.SetEnabled(r.data.CanGoForward)
 	return []fyne.CanvasObject{widget.Flow(8, back, on)}
 }
@@ -93,7 +93,7 @@ func (r *readerPage) goForward() { r.shell.showResult(r.shell.actions.GoForward(
 
 // colourModeSelector builds the choice of page colour mode, which applies to all documents on this device.
 func (r *readerPage) colourModeSelector() fyne.CanvasObject {
-	names := []string{words.T("reader.paper_white"), words.T("reader.paper_cream"), words.T("reader.paper_night")}
+	names := []string{i18n.T("reader.paper_white"), i18n.T("reader.paper_cream"), i18n.T("reader.paper_night")}
 	return widget.NewChoice(names, int(r.page.ColorMode()), func(i int) {
 		p := r.shell.prefs
 		p.Paper = widget.ColorMode(i)

@@ -4,9 +4,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // meetingTracker remembers the meeting state that the reader last saw, in order to detect changes.
@@ -25,10 +25,10 @@ func (c *meetingTracker) observe(r *readerPage) {
 	v := r.data
 	item := v.Presenting.Position.Item
 	if c.initialized && item == c.item && v.Recalls > c.recalls && item != "" && !v.Presenting.IsMe && !v.CanRecall {
-		r.shell.toast.show(words.T("presenter.recalled", v.Presenting.Position.Place.Page))
+		r.shell.toast.show(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
 	}
 	if v.MaxPage > 0 && !c.together && !r.canShowLockBanner() {
-		r.shell.toast.show(words.T("presenter.together"))
+		r.shell.toast.show(i18n.T("presenter.together"))
 	}
 	c.together = v.MaxPage > 0
 	c.initialized, c.item, c.recalls = true, item, v.Recalls
@@ -45,9 +45,9 @@ func (c *meetingTracker) ended(now meeting.Phase) bool { return c.wasOpen && end
 func endedLabel(p meeting.Phase) string {
 	switch p {
 	case meeting.Closed:
-		return words.T("projector.closed")
+		return i18n.T("projector.closed")
 	case meeting.Adjourned:
-		return words.T("chair.adjourned")
+		return i18n.T("chair.adjourned")
 	}
 	return ""
 }
@@ -58,7 +58,7 @@ func (r *readerPage) presenterRequestsButton() fyne.CanvasObject {
 	if r.data.PresenterRequests == 0 || r.shell.options.Consoles.Chair == nil {
 		return nil
 	}
-	b := widget.NewIconButton(icons.Hand, words.T("presenter.wishes", r.data.PresenterRequests), r.goToChairConsole).WithLabelBeside()
+	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.data.PresenterRequests), r.goToChairConsole).WithLabelBeside()
 	b.SetSelected(true)
 	return b
 }

@@ -4,9 +4,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // In a wide window the reader has only one bar above the page and one below. Document tabs and the back-to-presenter
@@ -21,7 +21,7 @@ func (r *readerPage) hasInlineTabs() bool {
 
 // topBarWithTabs builds the top bar with the document tabs in place of the title.
 func (r *readerPage) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
-	back := widget.NewIconButton(icons.ChevronLeft, words.T("agenda.title"), r.leave).WithLabelBeside()
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("agenda.title"), r.leave).WithLabelBeside()
 	row := widget.Row(12, 1, append([]fyne.CanvasObject{back, strip}, r.statusChips()...)...)
 	return widget.Column(0, widget.Inset(8, 4, row), widget.Divider())
 }
@@ -29,9 +29,9 @@ func (r *readerPage) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
 // toolbarVariantsWithBack returns the toolbar variants that include the back-to-presenter button.
 func (r *readerPage) toolbarVariantsWithBack() []fyne.CanvasObject {
 	row := func(withWords bool) fyne.CanvasObject {
-		label := words.T("reader.back_to_other")
+		label := i18n.T("reader.back_to_other")
 		if r.data.SameDocument {
-			label = words.T("reader.back_to_presenter", r.data.Presenting.Position.Place.Page)
+			label = i18n.T("reader.back_to_presenter", r.data.Presenting.Position.Place.Page)
 		}
 		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
 		return withWideMargins(handedRow(widget.Row(16, -1, back, r.buildPager(withWords, true)), widget.Row(8, -1, append(r.wideTools(), r.moreTool())...)))

@@ -8,12 +8,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -64,23 +64,23 @@ func (v *reportPreview) handleText(t protocol.ReportText, code string) {
 }
 
 func (v *reportPreview) model() any {
-	return []any{v.revision, v.code, v.firstShown, v.list.templates, words.Current()}
+	return []any{v.revision, v.code, v.firstShown, v.list.templates, i18n.Current()}
 }
 
 func (v *reportPreview) name() string { return v.title }
 
 func (v *reportPreview) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	switch {
 	case v.code != "":
-		again := widget.NewButton(words.T("common.retry"), widget.Outlined, func() { v.load(); v.shell.redraw() }).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.CloudOff, words.T("papers.text_failed"), words.Refusal(v.code), again)), nil)
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.load(); v.shell.redraw() }).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.Refusal(v.code), again)), nil)
 	case v.revision == 0:
-		return widget.Frame(top, widget.EmptyState(icons.FileText, words.T("common.loading"), "", nil), nil)
+		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
 	}
 	var objects []fyne.CanvasObject
 	if v.text.MayChange {
-		objects = append(objects, widget.NewText(words.T("papers.tap"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("papers.tap"), widget.StyleSecondary))
 	}
 	all := v.text.Passages
 	to := min(v.firstShown+passagesPerPage, len(all))
@@ -102,7 +102,7 @@ func (v *reportPreview) draw() fyne.CanvasObject {
 // pager returns the pagination controls of a long document.
 func (v *reportPreview) pager(to int) fyne.CanvasObject {
 	turn := func(key string, icon icons.Name, from int) fyne.CanvasObject {
-		b := widget.NewButton(words.T(key), widget.Outlined, func() {
+		b := widget.NewButton(i18n.T(key), widget.Outlined, func() {
 			v.firstShown = from
 			v.shell.redraw()
 			v.scroll.ScrollToTop()
@@ -110,7 +110,7 @@ func (v *reportPreview) pager(to int) fyne.CanvasObject {
 		b.SetEnabled(from >= 0 && from < len(v.text.Passages))
 		return b
 	}
-	return widget.Flow(theme.Gap, widget.NewText(words.T("list.part", v.firstShown+1, to, len(v.text.Passages)), widget.StyleStrong),
+	return widget.Flow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShown+1, to, len(v.text.Passages)), widget.StyleStrong),
 		turn("list.before", icons.ChevronLeft, v.firstShown-passagesPerPage), turn("list.next", icons.ChevronRight, v.firstShown+passagesPerPage))
 }
 
@@ -141,12 +141,12 @@ func (v *reportPreview) passage(p protocol.Passage) fyne.CanvasObject {
 		text = "Nơi nhận:\n- " + strings.ReplaceAll(text, "\n", "\n- ")
 	}
 	if !p.At.IsZero() {
-		note = words.T("papers.changed", cmp.Or(p.By, "?"), words.Clock(p.At.Local()), words.ShortDate(p.At.Local()))
+		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.Clock(p.At.Local()), i18n.ShortDate(p.At.Local()))
 		if p.Text == "" {
-			text, note, style = p.Source, words.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
+			text, note, style = p.Source, i18n.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
 		}
 		if p.SourceChanged {
-			note = words.T("papers.news") + " · " + note
+			note = i18n.T("papers.news") + " · " + note
 		}
 	}
 	if !v.text.MayChange {
@@ -161,11 +161,11 @@ func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 	if len(v.text.Orphaned) == 0 {
 		return nil
 	}
-	out = append(out, widget.NewText(words.T("papers.gone"), widget.StyleHeading), widget.NewText(words.T("papers.gone_help"), widget.StyleSecondary))
+	out = append(out, widget.NewText(i18n.T("papers.gone"), widget.StyleHeading), widget.NewText(i18n.T("papers.gone_help"), widget.StyleSecondary))
 	for _, p := range v.text.Orphaned {
 		objects := []fyne.CanvasObject{widget.NewText(p.Text, widget.StyleBody)}
 		if v.text.MayChange {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("papers.forget"), widget.Outlined, func() {
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("papers.forget"), widget.Outlined, func() {
 				v.change(protocol.PassageChange{ID: p.ID, Undo: true}, v.shell.showResult)
 			}).WithIcon(icons.Trash2)))
 		}
@@ -189,7 +189,7 @@ func (v *reportPreview) change(c protocol.PassageChange, done func(code string))
 // exportButtons returns the buttons that download the document, including all edits.
 func (v *reportPreview) exportButtons() []fyne.CanvasObject {
 	get := func(key, form string, kind widget.ButtonKind) fyne.CanvasObject {
-		return widget.NewButton(words.T(key), kind, func() { v.list.export(v.kind, form, v.item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), kind, func() { v.list.export(v.kind, form, v.item) }).WithIcon(icons.Download)
 	}
 	actions := []fyne.CanvasObject{get("papers.pdf", "pdf", widget.Filled), get("papers.word", "docx", widget.Outlined)}
 	if slices.ContainsFunc(v.list.templates, func(f protocol.ReportTemplate) bool { return f.Report == v.kind }) {

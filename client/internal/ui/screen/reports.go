@@ -6,13 +6,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -29,7 +29,7 @@ func (v *agendaPage) reportsCard() fyne.CanvasObject {
 	if !held || !v.data.IsSecretary && !v.data.IsChair || v.shell.options.Consoles.Save == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("papers.title"), Subtitle: words.T("papers.which"), Chevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), Chevron: true},
 		func() { v.shell.push(newReportsPage(v.shell, v.id)) })
 }
 
@@ -54,34 +54,34 @@ type reportsModel struct {
 	Items    []agenda.ItemRow
 	Status   agenda.Status
 	Forms    []protocol.ReportTemplate
-	Language words.Language
+	Language i18n.Language
 }
 
 func (v *reportsPage) model() any {
 	v.data = v.shell.actions.Meeting(v.id)
-	return reportsModel{v.data.Title, v.data.Items, v.data.Status, v.templates, words.Current()}
+	return reportsModel{v.data.Title, v.data.Items, v.data.Status, v.templates, i18n.Current()}
 }
 
-func (v *reportsPage) name() string { return words.T("papers.title") }
+func (v *reportsPage) name() string { return i18n.T("papers.title") }
 
 func (v *reportsPage) draw() fyne.CanvasObject {
-	objects := append(v.shell.statusBanners(v.data.Status), widget.NewText(v.data.Title, widget.StyleHeading), widget.NewText(words.T("papers.help"), widget.StyleSecondary))
+	objects := append(v.shell.statusBanners(v.data.Status), widget.NewText(v.data.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
 	for _, paper := range protocol.ReportKinds() {
-		objects = append(objects, v.row(words.T("papers.kind."+paper), paper, ""))
+		objects = append(objects, v.row(i18n.T("papers.kind."+paper), paper, ""))
 		if paper != protocol.ReportMinutes {
 			continue
 		}
 		for _, i := range v.data.Items { // a restricted item has separate minutes
 			if i.Restricted && i.Readable {
-				objects = append(objects, v.row(words.T("papers.apart", i.Number, i.Title), paper, i.ID))
+				objects = append(objects, v.row(i18n.T("papers.apart", i.Number, i.Title), paper, i.ID))
 			}
 		}
 	}
 	if v.shell.actions.Meetings().CanCreate && v.shell.options.Consoles.Pick != nil {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("papers.own"), Subtitle: words.T("papers.own_what"), Chevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), Chevron: true},
 			func() { v.shell.push(&templatesPage{shell: v.shell, papers: v, scroll: newScroll()}) }))
 	}
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), nil)
 }
 
 // loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
@@ -105,13 +105,13 @@ func (v *reportsPage) customTemplate(paper string) (protocol.ReportTemplate, boo
 
 func (v *reportsPage) row(title, paper string, item meeting.ItemID) fyne.CanvasObject {
 	get := func(key, form string) fyne.CanvasObject {
-		return widget.NewButton(words.T(key), widget.Outlined, func() { v.export(paper, form, item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(paper, form, item) }).WithIcon(icons.Download)
 	}
 	look := "approving.look"
 	if v.data.IsSecretary {
 		look = "papers.open"
 	}
-	read := widget.NewButton(words.T(look), widget.Outlined, func() { v.shell.push(newReportPreview(v, paper, item, title)) }).WithIcon(icons.Pencil)
+	read := widget.NewButton(i18n.T(look), widget.Outlined, func() { v.shell.push(newReportPreview(v, paper, item, title)) }).WithIcon(icons.Pencil)
 	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
 	if _, own := v.customTemplate(paper); own {
 		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))

@@ -1,10 +1,10 @@
 package screen
 
 import (
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
 )
 
 // Route is the user's location in the UI, saved so that a reopened window can return to it.

@@ -15,11 +15,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
 )
 
 var update = flag.Bool("update", false, "write the pictures anew: look at them before they are kept")
@@ -44,7 +44,7 @@ func newHarness(t *testing.T, f *fakeActions, o Options, size fyne.Size) *harnes
 	t.Cleanup(func() {
 		s.Close()
 		restore()
-		words.SetLanguage(words.Vietnamese)
+		i18n.SetLanguage(i18n.Vietnamese)
 	})
 	return s
 }
@@ -69,7 +69,7 @@ func (s *harness) runPending(wait time.Duration) bool {
 
 // isLoading reports whether a page is still loading, in which case a screenshot would miss it.
 func (s *harness) isLoading() bool {
-	return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(t uitest.Element) bool { return t.Text == words.T("reader.loading") })
+	return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(t uitest.Element) bool { return t.Text == i18n.T("reader.loading") })
 }
 
 // assertScreenshot compares the window with the golden image of that name, waiting for pages that are painted in the
@@ -139,11 +139,11 @@ var (
 )
 
 func viOptions(scale float32) Options {
-	return Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Light, Scale: scale}, Consoles: stubConsoles}
+	return Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale}, Consoles: stubConsoles}
 }
 
 func enOptions(mode theme.Mode) Options {
-	return Options{Preferences: Preferences{Language: words.English, Mode: mode, Scale: 1}, Consoles: stubConsoles}
+	return Options{Preferences: Preferences{Language: i18n.English, Mode: mode, Scale: 1}, Consoles: stubConsoles}
 }
 
 // The golden images in testdata have been reviewed by a person.
@@ -162,7 +162,7 @@ func TestScreenshots(t *testing.T) {
 
 // stubConsoles makes the consoles available. Their content is tested in their own packages.
 var stubConsoles = Consoles{
-	Pick:  func(fyne.Window, func([]preparing.File)) {},
+	Pick:  func(fyne.Window, func([]admin.File)) {},
 	Chair: func(string, fyne.Window, Navigation) Console { return nil },
 	Desk:  func(string, fyne.Window, Navigation) Console { return nil },
 }

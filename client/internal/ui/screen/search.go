@@ -7,11 +7,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 const (
@@ -31,19 +31,19 @@ type documentSearch struct {
 	// hash returns the hash of the current document. If it returns "", all documents are searched.
 	hash func() string
 	// open shows a hit; index is its position among all hits.
-	open func(index int, hit reading.SearchHit)
+	open func(index int, hit reader.SearchHit)
 
 	field        *widget.TextField
 	allDocuments bool
 	limit        int // number of hits listed
 	timer        *time.Timer
-	data         reading.SearchView
+	data         reader.SearchView
 	current      int // index of the current hit, or -1
 }
 
-func newDocumentSearch(s *Shell, id string, hash func() string, open func(int, reading.SearchHit)) *documentSearch {
+func newDocumentSearch(s *Shell, id string, hash func() string, open func(int, reader.SearchHit)) *documentSearch {
 	f := &documentSearch{shell: s, id: id, hash: hash, open: open, limit: hitsPageSize, current: -1}
-	f.field = widget.NewTextField("", words.T("search.hint"))
+	f.field = widget.NewTextField("", i18n.T("search.hint"))
 	f.snapshot()
 	f.allDocuments = f.data.Scope.Hash == ""
 	f.field.SetText(f.data.Phrase)
@@ -57,7 +57,7 @@ func newDocumentSearch(s *Shell, id string, hash func() string, open func(int, r
 }
 
 // snapshot loads and returns the results so far.
-func (f *documentSearch) snapshot() reading.SearchView {
+func (f *documentSearch) snapshot() reader.SearchView {
 	f.data = f.shell.actions.SearchResults(f.id)
 	if f.current >= f.data.Total {
 		f.current = -1
@@ -77,11 +77,11 @@ func (f *documentSearch) debounceSearch() {
 	f.timer = time.AfterFunc(searchDebounce, func() { mainthread.Do(f.search) })
 }
 
-func (f *documentSearch) scope() reading.SearchScope {
+func (f *documentSearch) scope() reader.SearchScope {
 	if f.allDocuments {
-		return reading.SearchScope{}
+		return reader.SearchScope{}
 	}
-	return reading.SearchScope{Hash: f.hash()}
+	return reader.SearchScope{Hash: f.hash()}
 }
 
 // search runs the search unless the query and scope are unchanged and the last search succeeded.
@@ -93,7 +93,7 @@ func (f *documentSearch) search() {
 	}
 	f.limit, f.current = hitsPageSize, -1
 	if f.shell.actions.Search(f.id, in, f.field.Text()) != "" {
-		f.field.SetError(words.T("search.invalid"))
+		f.field.SetError(i18n.T("search.invalid"))
 	}
 	f.shell.Update()
 }
@@ -103,7 +103,7 @@ func (f *documentSearch) reset() {
 	f.field.SetText("")
 	f.close()
 	f.current = -1
-	f.shell.actions.Search(f.id, reading.SearchScope{}, "")
+	f.shell.actions.Search(f.id, reader.SearchScope{}, "")
 	f.shell.Update()
 }
 
@@ -122,7 +122,7 @@ func (f *documentSearch) step(by int) {
 	f.selectHit(((f.current+by)%n+n)%n, hits)
 }
 
-func (f *documentSearch) selectHit(index int, hits []reading.SearchHit) {
+func (f *documentSearch) selectHit(index int, hits []reader.SearchHit) {
 	f.current = index
 	f.shell.window.Canvas().Unfocus() // keys now go to the page
 	f.open(index, hits[index])
@@ -133,7 +133,7 @@ func (f *documentSearch) draw() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.field}
 	if f.hash() != "" {
 		at := map[bool]int{false: 0, true: 1}[f.allDocuments]
-		out = append(out, widget.NewChoice([]string{words.T("search.here"), words.T("search.all")}, at, func(i int) {
+		out = append(out, widget.NewChoice([]string{i18n.T("search.here"), i18n.T("search.all")}, at, func(i int) {
 			f.allDocuments = i == 1
 			f.search()
 		}))
@@ -144,7 +144,7 @@ func (f *documentSearch) draw() []fyne.CanvasObject {
 func (f *documentSearch) results() []fyne.CanvasObject {
 	v := f.data
 	if v.Phrase == "" {
-		return []fyne.CanvasObject{widget.NewText(words.T("search.help"), widget.StyleSecondary)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T("search.help"), widget.StyleSecondary)}
 	}
 	out := f.statusMessages()
 	hits, index := v.Hits(), 0
@@ -152,8 +152,8 @@ func (f *documentSearch) results() []fyne.CanvasObject {
 		if index >= f.limit {
 			break
 		}
-		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(joinWithDots(words.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
-			widget.NewText(words.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
+		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(joinWithDots(i18n.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
+			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
 			if index >= f.limit {
@@ -166,7 +166,7 @@ func (f *documentSearch) results() []fyne.CanvasObject {
 		out = append(out, widget.Column(0, rows...))
 	}
 	if index < v.Total {
-		out = append(out, widget.NewButton(words.T("search.more", v.Total-index), widget.Outlined, func() {
+		out = append(out, widget.NewButton(i18n.T("search.more", v.Total-index), widget.Outlined, func() {
 			f.limit += hitsPageSize
 			f.shell.redraw()
 		}))
@@ -181,40 +181,40 @@ func (f *documentSearch) statusMessages() []fyne.CanvasObject {
 	say := func(text string) { out = append(out, widget.NewText(text, widget.StyleSecondary)) }
 	switch {
 	case v.Code != "":
-		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(v.Code), words.T("common.retry"), func() {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.Code), i18n.T("common.retry"), func() {
 			f.data.Phrase = ""
 			f.search()
 		}))
 	case v.Busy && v.Total == 0:
-		say(words.T("search.busy"))
+		say(i18n.T("search.busy"))
 	case v.Total == 0:
-		out = append(out, widget.NewText(words.T("search.none", v.Phrase), widget.StyleStrong))
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
 		if v.Exact {
-			say(words.T("search.none_exact"))
+			say(i18n.T("search.none_exact"))
 		}
 	case v.More:
-		say(words.T("search.first", v.Total))
+		say(i18n.T("search.first", v.Total))
 	default:
-		say(words.N("search.hits_in", v.Total, words.N("agenda.documents", len(v.Groups))))
+		say(i18n.N("search.hits_in", v.Total, i18n.N("agenda.documents", len(v.Groups))))
 	}
 	if v.Offline {
-		text := words.T("search.kept")
+		text := i18n.T("search.kept")
 		if v.UncachedPages > 0 {
-			text += " " + words.N("search.missing", v.UncachedPages)
+			text += " " + i18n.N("search.missing", v.UncachedPages)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	}
 	if v.UnindexedPages > 0 {
-		say(words.N("search.unread", v.UnindexedPages))
+		say(i18n.N("search.unread", v.UnindexedPages))
 	}
 	for i, s := range v.Unsearchable {
 		if i == maxScansListed {
-			say(words.N("search.more_scans", len(v.Unsearchable)-i))
+			say(i18n.N("search.more_scans", len(v.Unsearchable)-i))
 			break
 		}
-		text := words.T("search.scan", s.Title)
+		text := i18n.T("search.scan", s.Title)
 		if !s.Whole {
-			text = words.N("search.scanned_pages", s.Scanned, s.Title)
+			text = i18n.N("search.scanned_pages", s.Scanned, s.Title)
 		}
 		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.Notice, 24), widget.NewText(text, widget.StyleSecondary)))
 	}
@@ -226,9 +226,9 @@ func (f *documentSearch) navigationBar(narrow bool) fyne.CanvasObject {
 	if f.data.Total == 0 {
 		return nil
 	}
-	text := words.T("search.at", f.current+1, f.data.Total)
+	text := i18n.T("search.at", f.current+1, f.data.Total)
 	if f.current < 0 {
-		text = words.N("search.hits", f.data.Total)
+		text = i18n.N("search.hits", f.data.Total)
 	}
 	if !narrow {
 		text = "“" + f.data.Phrase + "” · " + text
@@ -237,7 +237,7 @@ func (f *documentSearch) navigationBar(narrow bool) fyne.CanvasObject {
 		if narrow {
 			return ""
 		}
-		return words.T(key)
+		return i18n.T(key)
 	}
 	return widget.Row(4, 1,
 		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.step(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
@@ -254,7 +254,7 @@ type searchScreen struct {
 
 func newSearchScreen(s *Shell, id string) *searchScreen {
 	v := &searchScreen{scroll: newScroll()}
-	v.finder = newDocumentSearch(s, id, func() string { return "" }, func(index int, h reading.SearchHit) {
+	v.finder = newDocumentSearch(s, id, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
 		if code := s.actions.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); code != "" {
 			s.showResult(code)
@@ -269,7 +269,7 @@ func newSearchScreen(s *Shell, id string) *searchScreen {
 }
 
 type searchModel struct {
-	View reading.SearchView
+	View reader.SearchView
 	At   int
 	Most int
 }
@@ -278,7 +278,7 @@ func (v *searchScreen) model() any {
 	return searchModel{v.finder.snapshot(), v.finder.current, v.finder.limit}
 }
 
-func (v *searchScreen) name() string { return words.T("search.title") }
+func (v *searchScreen) name() string { return i18n.T("search.title") }
 func (v *searchScreen) close()       { v.finder.close() }
 
 func (v *searchScreen) typedRune(r rune) {
@@ -287,6 +287,6 @@ func (v *searchScreen) typedRune(r rune) {
 }
 
 func (v *searchScreen) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("agenda.title"), v.finder.shell.pop, words.T("search.title"))
+	top := widget.NewTopBar(i18n.T("agenda.title"), v.finder.shell.pop, i18n.T("search.title"))
 	return widget.Frame(top, scrollBody(v.scroll, listWidth, v.finder.draw()...), nil)
 }

@@ -6,34 +6,34 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // sampleSearchResults returns hits in two documents and reports a third as a scan. The first hits are on the current
 // page.
-func sampleSearchResults() reading.SearchView {
-	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reading.SearchHit {
-		return reading.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
+func sampleSearchResults() reader.SearchView {
+	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reader.SearchHit {
+		return reader.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
 			Before: before, Match: match, After: after, Boxes: [][4]float64{{230, y, 300, y + 14}}}
 	}
-	return reading.SearchView{Phrase: "đầu tư", Exact: true, Total: 4,
-		Groups: []reading.SearchGroup{
-			{Item: "i2", Number: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reading.SearchHit{
+	return reader.SearchView{Phrase: "đầu tư", Exact: true, Total: 4,
+		Groups: []reader.SearchGroup{
+			{Item: "i2", Number: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reader.SearchHit{
 				hit("d1", "h1", 6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205),
 				hit("d1", "h1", 6, "chi", "đầu tư", "xây dựng cơ bản", 380),
 				hit("d1", "h1", 11, "…theo Luật", "Đầu tư", "công ngày 29 tháng 11 năm 2024 và các văn bản hướng dẫn thi hành", 90)}},
-			{Item: "i2", Number: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reading.SearchHit{
+			{Item: "i2", Number: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reader.SearchHit{
 				hit("d2", "h2", 3, "I. Chi", "đầu tư", "phát triển", 120)}},
 		},
-		Unsearchable: []reading.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", Whole: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Scanned: 2}},
+		Unsearchable: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", Whole: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Scanned: 2}},
 	}
 }
 
-func offlineSearchResults() reading.SearchView {
+func offlineSearchResults() reader.SearchView {
 	v := sampleSearchResults()
 	v.Phrase, v.Exact, v.Offline, v.UncachedPages = "dau tu", false, true, 31
 	return v
@@ -155,7 +155,7 @@ func TestSearchShowsErrors(t *testing.T) {
 	v.finder.field.SetText("…")
 	v.finder.search()
 	f.code = ""
-	f.found = reading.SearchView{Phrase: "x", Code: session.CodeNetwork}
+	f.found = reader.SearchView{Phrase: "x", Code: session.CodeNetwork}
 	s.Update()
 	if n := len(v.finder.results()); n == 0 {
 		t.Error("a failed search says nothing")

@@ -6,14 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
-	"phonghop/shared/seating"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
 )
 
 // seatingPage shows the seating plan. A secretary seats everybody with one tap, or one person by tapping the person
@@ -23,7 +23,7 @@ type seatingPage struct {
 	shell  *Shell
 	id     string
 	scroll *widget.Scroll
-	data   attending.SeatsView
+	data   rollcall.SeatsView
 	// chosen is the person being reseated. The next fields are the seat on which the plan is zoomed (0 for the whole
 	// room) and whether the layout choices are shown.
 	chosen         device.PersonRow
@@ -32,19 +32,19 @@ type seatingPage struct {
 }
 
 type seatingModel struct {
-	Seen     attending.SeatsView
+	Seen     rollcall.SeatsView
 	Chosen   meeting.PersonID
 	Around   int
 	Shapes   bool
 	Width    float32
-	Language words.Language
+	Language i18n.Language
 }
 
 func (s *Shell) openSeats(id string) { s.push(&seatingPage{shell: s, id: id, scroll: newScroll()}) }
 
 // seatsCard returns the card that opens the seating plan.
 func (s *Shell) seatsCard(id string) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T("seats.title"), Chevron: true}, func() { s.openSeats(id) })
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), Chevron: true}, func() { s.openSeats(id) })
 }
 
 func (v *seatingPage) model() any {
@@ -52,10 +52,10 @@ func (v *seatingPage) model() any {
 	if v.zoomSeat > len(v.data.Seats) {
 		v.zoomSeat = 0
 	}
-	return seatingModel{v.data, v.chosen.ID, v.zoomSeat, v.choosingLayout, v.shell.window.Canvas().Size().Width, words.Current()}
+	return seatingModel{v.data, v.chosen.ID, v.zoomSeat, v.choosingLayout, v.shell.window.Canvas().Size().Width, i18n.Current()}
 }
 
-func (v *seatingPage) name() string { return words.T("seats.title") }
+func (v *seatingPage) name() string { return i18n.T("seats.title") }
 
 // back clears the selection, closes the layout choices or zooms out, in that order. It returns false if none applies.
 func (v *seatingPage) back() bool {
@@ -74,7 +74,7 @@ func (v *seatingPage) back() bool {
 }
 
 func (v *seatingPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), func() {
+	top := widget.NewTopBar(i18n.T("common.back"), func() {
 		if !v.back() {
 			v.shell.pop()
 		}
@@ -82,9 +82,9 @@ func (v *seatingPage) draw() fyne.CanvasObject {
 	s := v.data
 	switch {
 	case !s.Exists:
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Calendar, words.T("agenda.gone"), "", nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	case s.Shape == seating.None && !s.CanAssignSeats:
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.LayoutGrid, words.T("seats.none"), "", nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil)), nil)
 	case s.Shape == seating.None || v.choosingLayout:
 		return widget.Frame(top, scrollBody(v.scroll, listWidth, v.layoutChoices()...), nil)
 	}
@@ -93,7 +93,7 @@ func (v *seatingPage) draw() fyne.CanvasObject {
 		objects = append(objects, v.tools())
 	}
 	if len(s.Unseated) > 0 {
-		objects = append(objects, widget.NewText(words.N("seats.without", len(s.Unseated)), widget.StyleHeading))
+		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.Unseated)), widget.StyleHeading))
 		for _, p := range s.Unseated {
 			var choose func()
 			if s.CanAssignSeats {
@@ -116,9 +116,9 @@ func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
 	if first {
 		help = "seats.choose"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T(help), widget.StyleBody)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: words.T(layoutLabelKeys[shape]), Subtitle: words.T("seats.most", words.Number(shape.Capacity())), Selected: shape == v.data.Shape}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.Number(shape.Capacity())), Selected: shape == v.data.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
 			v.choosingLayout, v.zoomSeat = false, 0
 			v.handleResult(v.shell.actions.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
@@ -128,7 +128,7 @@ func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
 }
 
 // seatStyle returns how a seat is drawn, based on its occupant's state.
-func seatStyle(s attending.SeatRow) widget.SeatState {
+func seatStyle(s rollcall.SeatRow) widget.SeatState {
 	switch {
 	case s.Person.ID == "":
 		return widget.SeatFree
@@ -154,7 +154,7 @@ func (v *seatingPage) legend() fyne.CanvasObject {
 	}
 	var chips []fyne.CanvasObject
 	if speaker != "" {
-		chips = append(chips, widget.NewChip(words.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(widget.SeatSpeaking.Icon()))
+		chips = append(chips, widget.NewChip(i18n.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(widget.SeatSpeaking.Icon()))
 	}
 	for _, l := range []struct {
 		look widget.SeatState
@@ -167,7 +167,7 @@ func (v *seatingPage) legend() fyne.CanvasObject {
 		{widget.SeatFree, "seats.free", widget.ChipNeutral},
 	} {
 		if count[l.look] > 0 {
-			chip := widget.NewChip(words.T("seats.count", words.T(l.key), words.Number(count[l.look])), l.kind)
+			chip := widget.NewChip(i18n.T("seats.count", i18n.T(l.key), i18n.Number(count[l.look])), l.kind)
 			if icon := l.look.Icon(); icon != "" {
 				chip.WithIcon(icon)
 			}
@@ -175,7 +175,7 @@ func (v *seatingPage) legend() fyne.CanvasObject {
 		}
 	}
 	if n := len(v.data.Unseated); n > 0 {
-		chips = append(chips, widget.NewChip(words.N("seats.without", n), widget.ChipNotice))
+		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipNotice))
 	}
 	return widget.Flow(8, chips...)
 }
@@ -206,7 +206,7 @@ func (p *projectorPage) seatingPlan() fyne.CanvasObject {
 			seats[i].Name = ""
 		}
 	}
-	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(words.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.speakerLabel()...)))
+	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(i18n.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.speakerLabel()...)))
 	return widget.Frame(top, widget.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
 }
 
@@ -256,14 +256,14 @@ func (v *seatingPage) choose(p device.PersonRow) {
 // manual changes.
 func (v *seatingPage) tools() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		return widget.NewButton(words.T(key), widget.Outlined, do).WithIcon(icon)
+		return widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon)
 	}
 	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
 		button("seats.more", icons.Plus, func() {
 			v.handleResult(v.shell.actions.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, Seats: len(v.data.Seats) + max(1, len(v.data.Unseated))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
-			v.shell.confirm(widget.Confirmation{Title: words.T("seats.by_precedence_ask"), Yes: words.T("seats.by_precedence"), No: words.T("common.cancel")}, func() {
+			v.shell.confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), Yes: i18n.T("seats.by_precedence"), No: i18n.T("common.cancel")}, func() {
 				v.handleResult(v.shell.actions.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, ByPrecedence: true}))
 			})
 		}),
@@ -275,7 +275,7 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 	if v.shell.options.Consoles.Save == nil {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewButton(words.T("seats.cards"), widget.Outlined, func() {
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.Outlined, func() {
 		v.shell.saveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, string)) { v.shell.actions.SeatCards(v.id, done) }, v.handleResult)
 	}).WithIcon(icons.QRCode)}
 }
@@ -284,7 +284,7 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 func (v *seatingPage) footer() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
-		buttons = append(buttons, widget.NewButton(words.T(key), widget.Outlined, do).WithIcon(icon))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon))
 	}
 	if v.zoomSeat > 0 {
 		add("seats.whole", icons.ZoomOut, func() { v.zoomSeat = 0; v.shell.Update() })
@@ -296,14 +296,14 @@ func (v *seatingPage) footer() fyne.CanvasObject {
 		}
 		return widget.Inset(16, 12, widget.Flow(theme.Gap, buttons...))
 	}
-	if slices.ContainsFunc(v.data.Seats, func(s attending.SeatRow) bool { return s.Person.ID == who }) {
+	if slices.ContainsFunc(v.data.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.chosen = device.PersonRow{}
 			v.handleResult(v.shell.actions.AssignSeat(v.id, meeting.AssignSeat{Person: who}))
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.choose(device.PersonRow{}) })
-	return widget.Inset(16, 12, widget.Column(10, widget.NewText(words.T("seats.where", v.chosen.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
+	return widget.Inset(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.chosen.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
 }
 
 func (v *seatingPage) handleResult(code string) {

@@ -9,15 +9,15 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/attendance"
-	"phonghop/shared/meeting"
-	"phonghop/shared/seating"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
 )
 
 var seatedNames = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa", "Vũ Đức Giang",
@@ -28,10 +28,10 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *fakeA
 	return func() *fakeActions {
 		f := fakeWithAttendance(canSeat)
 		room := seating.NewLayout(shape, seats)
-		f.seats = attending.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
+		f.seats = rollcall.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
 			Unseated: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
 		for i, at := range room.Seats {
-			row := attending.SeatRow{Number: i + 1, At: at}
+			row := rollcall.SeatRow{Number: i + 1, At: at}
 			if i < seats-2 {
 				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: seatedNames[i%len(seatedNames)], Position: "Ủy viên Ủy ban nhân dân"}
 				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
@@ -58,13 +58,13 @@ func seatStates() []screenCase {
 	}
 	none := func() *fakeActions {
 		f := fakeWithAttendance(true)
-		f.seats = attending.SeatsView{Exists: true, CanAssignSeats: true}
+		f.seats = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
 		return f
 	}
 	onWall := func(shape seating.Shape, seats int) func() *fakeActions {
 		return func() *fakeActions {
 			f := fakeWithSeating(shape, seats, false)()
-			f.projector = running.ProjectorView{Meeting: "m", Title: f.meeting.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.seats, Speaker: seatedNames[5], Now: monday}
+			f.projector = chair.ProjectorView{Meeting: "m", Title: f.meeting.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.seats, Speaker: seatedNames[5], Now: monday}
 			return f
 		}
 	}
@@ -108,14 +108,14 @@ func TestAssignSeats(t *testing.T) { synctest.Test(t, testAssignSeats) }
 
 func testAssignSeats(t *testing.T) {
 	f := fakeWithAttendance(true)
-	f.seats = attending.SeatsView{Exists: true, CanAssignSeats: true}
+	f.seats = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
 	s := newHarness(t, f, viOptions(1), tablet)
 	var kept string
 	s.options.Consoles.Save = func(_ fyne.Window, name string, data []byte, _ func(string)) { kept = name + " " + string(data) }
 	s.openAttendance("m")
-	s.tap(words.T("seats.title"))
+	s.tap(i18n.T("seats.title"))
 	f.commands = nil
-	s.tap(words.T("seats.u"))
+	s.tap(i18n.T("seats.u"))
 	s.expectCommands("seats of m u 0 true")
 	f.seats = fakeWithSeating(seating.U, 19, true)().seats
 	s.Update()
@@ -126,26 +126,26 @@ func testAssignSeats(t *testing.T) {
 	s.tapSeat(1)
 	s.expectCommands("seat 1 of m to p2 for p1")
 	s.tapSeat(2)
-	s.tap(words.T("seats.take_away"))
+	s.tap(i18n.T("seats.take_away"))
 	s.expectCommands("seat 0 of m to p2 for ")
 	s.tapSeat(2)
 	s.pressKey(fyne.KeyEscape)
 	s.tapSeat(2)
 	s.tapSeat(2) // cancel the selection
 	s.expectCommands()
-	s.tap(words.T("seats.more"))
-	s.tap(words.T("seats.by_precedence"))
+	s.tap(i18n.T("seats.more"))
+	s.tap(i18n.T("seats.by_precedence"))
 	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
-	s.tap(words.T("seats.by_precedence"))  // asks for confirmation first
+	s.tap(i18n.T("seats.by_precedence"))   // asks for confirmation first
 	s.expectCommands("seats of m u 20 false", "seats of m u 0 true")
-	s.tap(words.T("seats.cards"))
+	s.tap(i18n.T("seats.cards"))
 	for s.runPending(0) {
 	}
 	if s.expectCommands("seat cards of m"); kept != "ma-qr-bao-co-mat.pdf cards" {
 		t.Errorf("kept: %q", kept)
 	}
-	s.tap(words.T("seats.other"))
-	s.tap(words.T("seats.hall"))
+	s.tap(i18n.T("seats.other"))
+	s.tap(i18n.T("seats.hall"))
 	s.expectCommands("seats of m hall 0 false")
 }
 

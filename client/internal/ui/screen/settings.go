@@ -7,10 +7,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // settingsPage shows the signed-in user and the display settings.
@@ -41,16 +41,16 @@ func (v *settingsPage) model() any {
 	return settingsModel{v.me, v.room, v.shell.prefs}
 }
 
-func (v *settingsPage) name() string { return words.T("common.settings") }
+func (v *settingsPage) name() string { return i18n.T("common.settings") }
 
 func (v *settingsPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, words.T("common.settings"))
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, i18n.T("common.settings"))
 	var objects []fyne.CanvasObject
 	if v.me.ID != "" {
 		objects = append(objects, widget.NewText(v.me.Name, widget.StyleHeading),
 			widget.NewText(joinWithDots(v.me.Position, v.me.Unit, v.room), widget.StyleSecondary.Colored(theme.Secondary)))
 		if v.me.Desk && v.shell.options.Consoles.Machine != nil {
-			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("machine.title"), widget.Outlined, v.shell.openServerConsole).WithIcon(icons.Monitor)))
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.Outlined, v.shell.openServerConsole).WithIcon(icons.Monitor)))
 		}
 	}
 	objects = append(objects,
@@ -61,19 +61,19 @@ func (v *settingsPage) draw() fyne.CanvasObject {
 		labelled("settings.hand", v.boolChoice("settings.right_hand", "settings.left_hand", v.shell.prefs.LeftHand, func(p *Preferences, on bool) { p.LeftHand = on })),
 		labelled("settings.motion", v.boolChoice("settings.motion_on", "settings.motion_off", v.shell.prefs.Still, func(p *Preferences, on bool) { p.Still = on })))
 	if v.shell.options.ToggleFullScreen != nil {
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("settings.full_screen"), widget.Outlined, v.shell.options.ToggleFullScreen).WithIcon(icons.Maximize)))
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.Outlined, v.shell.options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
 	if v.me.ID != "" {
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("help.inside"), widget.Outlined, v.shell.openHelp).WithIcon(icons.Info),
-			widget.NewButton(words.T("signin.change_pin"), widget.Outlined, func() { v.shell.push(newChangePINPage(v.shell)) }).WithIcon(icons.KeyRound)))
-		out := widget.NewButton(words.T("signin.sign_out"), widget.Danger, v.confirmSignOut).WithIcon(icons.LogOut)
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("help.inside"), widget.Outlined, v.shell.openHelp).WithIcon(icons.Info),
+			widget.NewButton(i18n.T("signin.change_pin"), widget.Outlined, func() { v.shell.push(newChangePINPage(v.shell)) }).WithIcon(icons.KeyRound)))
+		out := widget.NewButton(i18n.T("signin.sign_out"), widget.Danger, v.confirmSignOut).WithIcon(icons.LogOut)
 		objects = append(objects, widget.Inset(0, 8, widget.Divider()), widget.Flow(theme.Gap, out))
 	}
 	return widget.Frame(top, scrollBody(v.scroll, 640, objects...), nil)
 }
 
 func labelled(key string, o fyne.CanvasObject) fyne.CanvasObject {
-	return widget.Inset(0, 6, widget.Column(8, widget.NewText(words.T(key), widget.StyleStrong), o))
+	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(key), widget.StyleStrong), o))
 }
 
 // boolChoice builds a two-option choice for a boolean preference. off and on are translation keys.
@@ -82,7 +82,7 @@ func (v *settingsPage) boolChoice(off, on string, chosen bool, set func(*Prefere
 	if chosen {
 		at = 1
 	}
-	return widget.NewChoice([]string{words.T(off), words.T(on)}, at, func(i int) {
+	return widget.NewChoice([]string{i18n.T(off), i18n.T(on)}, at, func(i int) {
 		p := v.shell.prefs
 		set(&p, i == 1)
 		v.shell.setPreferences(p)
@@ -90,14 +90,14 @@ func (v *settingsPage) boolChoice(off, on string, chosen bool, set func(*Prefere
 }
 
 func (v *settingsPage) languageChoice() fyne.CanvasObject {
-	here, other := words.T("language.name"), words.T("language.switch")
+	here, other := i18n.T("language.name"), i18n.T("language.switch")
 	names, at := []string{here, other}, 0
-	if words.Current() == words.English {
+	if i18n.Current() == i18n.English {
 		names, at = []string{other, here}, 1
 	}
 	return widget.NewChoice(names, at, func(i int) {
 		p := v.shell.prefs
-		p.Language = []words.Language{words.Vietnamese, words.English}[i]
+		p.Language = []i18n.Language{i18n.Vietnamese, i18n.English}[i]
 		v.shell.setPreferences(p)
 	})
 }
@@ -121,7 +121,7 @@ func (v *settingsPage) scaleChoice() fyne.CanvasObject {
 }
 
 func (v *settingsPage) themeChoice() fyne.CanvasObject {
-	names := []string{words.T("common.as_device"), words.T("common.light"), words.T("common.dark")}
+	names := []string{i18n.T("common.as_device"), i18n.T("common.light"), i18n.T("common.dark")}
 	return widget.NewChoice(names, int(v.shell.prefs.Mode), func(i int) {
 		p := v.shell.prefs
 		p.Mode = theme.Mode(i)
@@ -130,11 +130,11 @@ func (v *settingsPage) themeChoice() fyne.CanvasObject {
 }
 
 func (v *settingsPage) confirmSignOut() {
-	q := widget.Confirmation{Title: words.T("signin.sign_out_ask"), Help: words.T("signin.sign_out_help"),
-		Yes: words.T("signin.sign_out"), No: words.T("common.cancel"), Destructive: true}
+	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), Help: i18n.T("signin.sign_out_help"),
+		Yes: i18n.T("signin.sign_out"), No: i18n.T("common.cancel"), Destructive: true}
 	if lines := v.shell.unsentWarnings(); len(lines) > 0 {
-		q.Title, q.Help = words.T("signin.unsent_ask"), strings.Join(lines, "\n")
-		q.Yes, q.No = words.T("signin.unsent_out"), words.T("signin.unsent_stay")
+		q.Title, q.Help = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
+		q.Yes, q.No = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
 	}
 	v.shell.confirm(q, func() {
 		v.shell.actions.SignOut()
@@ -147,16 +147,16 @@ func (v *settingsPage) confirmSignOut() {
 func (s *Shell) unsentWarnings() (lines []string) {
 	u := s.actions.Unsent()
 	if u.Ballots > 0 {
-		lines = append(lines, words.N("signin.unsent_ballots", u.Ballots))
+		lines = append(lines, i18n.N("signin.unsent_ballots", u.Ballots))
 	}
 	if u.Commands > 0 {
-		lines = append(lines, words.N("signin.unsent_wishes", u.Commands))
+		lines = append(lines, i18n.N("signin.unsent_wishes", u.Commands))
 	}
 	if len(lines) > 0 {
-		lines = append(lines, words.T("signin.unsent_help"))
+		lines = append(lines, i18n.T("signin.unsent_help"))
 	}
 	if s.ballot != nil && s.ballot.HasUnsentInput() {
-		lines = append(lines, words.T("signin.unsent_draft"))
+		lines = append(lines, i18n.T("signin.unsent_draft"))
 	}
 	return lines
 }

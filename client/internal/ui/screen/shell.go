@@ -12,13 +12,13 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/driver/mobile"
 
-	"phonghop/client/internal/attending"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/running"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // view is one screen on the Shell's stack.
@@ -82,8 +82,8 @@ type Shell struct {
 	pendingTarget    *searchTarget // search hit waiting for its data, or nil
 	content          *fyne.Container
 	toast            *toast
-	unattendedPrompt *prompt[running.ChairAbsence]
-	guestCallPrompt  *prompt[attending.GuestCall]
+	unattendedPrompt *prompt[chair.ChairAbsence]
+	guestCallPrompt  *prompt[rollcall.GuestCall]
 	insecureBanner   *widget.Banner   // nil if the connection is encrypted
 	ballot           BallotOverlay    // nil in projector mode
 	ballotLayout     *ballotBarLayout // lays out the screens and the ballot overlay
@@ -98,16 +98,16 @@ type Shell struct {
 
 // New creates the Shell for a window and shows the first screen. Call Close to release it.
 func New(act Actions, window fyne.Window, options Options) *Shell {
-	s := &Shell{actions: act, window: window, options: options, prefs: options.Preferences, content: container.New(fillLayout{}), toast: newToast(), unattendedPrompt: newPrompt[running.ChairAbsence](), guestCallPrompt: newPrompt[attending.GuestCall](), afterUpdate: make(chan func(), 1)}
+	s := &Shell{actions: act, window: window, options: options, prefs: options.Preferences, content: container.New(fillLayout{}), toast: newToast(), unattendedPrompt: newPrompt[chair.ChairAbsence](), guestCallPrompt: newPrompt[rollcall.GuestCall](), afterUpdate: make(chan func(), 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	words.SetLanguage(s.prefs.Language)
+	i18n.SetLanguage(s.prefs.Language)
 	s.applyTheme(0)
 	s.translateFyne()
 	window.SetPadded(false)
 	s.ballotLayout = &ballotBarLayout{shell: s}
 	s.ballotLayout.box = container.New(s.ballotLayout, s.content, s.ballotLayer())
 	window.SetContent(s.withInsecureBanner(container.New(fillLayout{}, s.ballotLayout.box, s.unattendedPrompt.layer, s.guestCallPrompt.layer, s.toast.layer)))
-	s.unsubscribeLanguage = words.OnChange(func() {
+	s.unsubscribeLanguage = i18n.OnChange(func() {
 		s.translateFyne()
 		s.translateInsecureBanner()
 		s.updateUnattendedPrompt(true)
@@ -297,7 +297,7 @@ func (s *Shell) title() string {
 	if s.stage != device.StageRooms {
 		parts = append(parts, s.actions.Projector().Room)
 	}
-	parts = append(parts, words.T("app.title"))
+	parts = append(parts, i18n.T("app.title"))
 	full := parts[:0]
 	for _, p := range parts {
 		if p != "" {
@@ -406,7 +406,7 @@ func (s *Shell) applyTheme(scale float32) {
 }
 
 func (s *Shell) translateFyne() {
-	if err := words.InstallFyneTranslations(); err != nil {
+	if err := i18n.InstallFyneTranslations(); err != nil {
 		fyne.LogError("the toolkit's own words stay in its language", err)
 	}
 }
@@ -418,14 +418,14 @@ func (s *Shell) setPreferences(p Preferences) {
 		s.options.SavePreferences(p)
 	}
 	s.applyTheme(0)
-	words.SetLanguage(p.Language)
+	i18n.SetLanguage(p.Language)
 	s.redraw()
 }
 
 // showResult shows a toast for a refusal code, unless it is "", and updates the screen.
 func (s *Shell) showResult(code string) {
 	if code != "" {
-		s.toast.show(words.Refusal(code))
+		s.toast.show(i18n.Refusal(code))
 	}
 	s.Update()
 }

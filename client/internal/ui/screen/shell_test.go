@@ -9,12 +9,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // tap taps the button or card with the given label.
@@ -77,7 +77,7 @@ func TestStagesLeadToTheirScreens(t *testing.T) {
 	s.expectCommands("choose b")
 	f.stage = device.StageSignIn
 	s.Update()
-	if !s.shows(words.T("signin.choose_name")) {
+	if !s.shows(i18n.T("signin.choose_name")) {
 		t.Error("no names to choose from after a room was entered")
 	}
 	f.stage = device.StageSignedIn
@@ -96,7 +96,7 @@ func TestStagesLeadToTheirScreens(t *testing.T) {
 	}
 	f.stage = device.StageRooms
 	s.Update()
-	if !s.shows(words.T("join.title")) {
+	if !s.shows(i18n.T("join.title")) {
 		t.Error("no rooms to choose from after leaving")
 	}
 }
@@ -104,7 +104,7 @@ func TestStagesLeadToTheirScreens(t *testing.T) {
 func TestWindowTitleNamesRoomPartAndPerson(t *testing.T) {
 	s := newHarness(t, signedInFake(), viOptions(1), tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
-	for _, part := range []string{words.T("role.chair"), hoa.Name, "Phòng họp A"} {
+	for _, part := range []string{i18n.T("role.chair"), hoa.Name, "Phòng họp A"} {
 		if !strings.Contains(s.window.Title(), part) {
 			t.Errorf("title %q lacks %q", s.window.Title(), part)
 		}
@@ -116,13 +116,13 @@ func TestManualAddressEntry(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	j := s.top().(*joinPage)
 	j.address.SetText("khong phai")
-	s.tap(words.T("join.enter"))
-	if !s.shows(words.T("join.address_bad")) {
+	s.tap(i18n.T("join.enter"))
+	if !s.shows(i18n.T("join.address_bad")) {
 		t.Error("a wrong address was not said to be wrong")
 	}
 	f.code = ""
 	j.address.SetText("192.168.1.10")
-	s.tap(words.T("join.enter"))
+	s.tap(i18n.T("join.enter"))
 	s.expectCommands("address khong phai", "address 192.168.1.10")
 	f.rooms.Searching = true
 	s.Update()
@@ -137,17 +137,17 @@ func TestChangedKeyShowsWarning(t *testing.T) {
 	s.tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
 	f.rooms.Code = session.CodeKeyChanged
 	s.Update()
-	if !s.shows(words.T("join.key_changed_title")) || s.shows("Hội trường Thống Nhất") {
+	if !s.shows(i18n.T("join.key_changed_title")) || s.shows("Hội trường Thống Nhất") {
 		t.Fatal("a changed key does not have a page of its own")
 	}
-	s.tap(words.T("join.forget"))
+	s.tap(i18n.T("join.forget"))
 	s.expectCommands("choose a")
 	if s.window.Canvas().Overlays().Top() == nil {
 		t.Fatal("forgetting a key does not ask first")
 	}
 	s.pressKey(fyne.KeyEscape)
-	s.tap(words.T("join.other_room"))
-	if !s.shows(words.T("join.title")) {
+	s.tap(i18n.T("join.other_room"))
+	if !s.shows(i18n.T("join.title")) {
 		t.Error("no way back to the rooms")
 	}
 }
@@ -156,12 +156,12 @@ func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 	f := &fakeActions{stage: device.StageSignIn, signIn: sampleSignIn()}
 	f.signIn.FirstTime, f.signIn.KeyCode = true, "KH7Q-2M4T-XW9P"
 	s := newHarness(t, f, viOptions(1), tablet)
-	if !s.shows("KH7Q-2M4T-XW9P") || s.shows(words.T("signin.choose_name")) {
+	if !s.shows("KH7Q-2M4T-XW9P") || s.shows(i18n.T("signin.choose_name")) {
 		t.Fatal("names are shown before the code was compared")
 	}
-	s.tap(words.T("join.fingerprint_differs"))
+	s.tap(i18n.T("join.fingerprint_differs"))
 	s.expectCommands("leave room")
-	s.tap(words.T("join.fingerprint_same"))
+	s.tap(i18n.T("join.fingerprint_same"))
 	s.expectCommands("confirm code")
 }
 
@@ -198,7 +198,7 @@ func TestPINByKeyboard(t *testing.T) {
 	f.signIn.Code = "wrong_pin"
 	f.signIn.WaitUntil = time.Now().Add(30 * time.Second)
 	s.Update()
-	if !s.shows(words.Refusal("wrong_pin")) {
+	if !s.shows(i18n.Refusal("wrong_pin")) {
 		t.Error("a wrong PIN is not told")
 	}
 	typePIN()
@@ -208,7 +208,7 @@ func TestPINByKeyboard(t *testing.T) {
 	typePIN()
 	s.expectCommands("sign in hoa 204060 true")
 	s.pressKey(fyne.KeyEscape)
-	if !s.shows(words.T("signin.choose_name")) {
+	if !s.shows(i18n.T("signin.choose_name")) {
 		t.Error("Escape does not lead back to the names")
 	}
 	s.pressKey(fyne.KeyEscape)
@@ -221,7 +221,7 @@ func TestSignInListIsBounded(t *testing.T) {
 		f.signIn.People = append(f.signIn.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
 	}
 	s := newHarness(t, f, viOptions(1), tablet)
-	if !s.shows(words.N("signin.more_names", 5000-maxNamesListed)) {
+	if !s.shows(i18n.N("signin.more_names", 5000-maxNamesListed)) {
 		t.Error("it is not said that there are more names")
 	}
 }
@@ -233,10 +233,10 @@ func TestReaderCommands(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	s.tap(words.T("reader.back_to_presenter", 6))
+	s.tap(i18n.T("reader.back_to_presenter", 6))
 	s.fake.reader.OffPresentedPage = false // only one line is shown, and the back button has priority
 	s.redraw()
-	s.tap(words.T("reader.open_new"))
+	s.tap(i18n.T("reader.open_new"))
 	s.expectCommands("back to presenter", "newest")
 	s.pressKey(fyne.KeyRight)
 	s.pressKey(fyne.KeyHome)
@@ -244,12 +244,12 @@ func TestReaderCommands(t *testing.T) {
 	s.expectCommands("page 5", "page 1", "turn -1")
 	for key, did := range map[string]string{"presenter.present_page": "present this", "presenter.take": "take", "presenter.bring_back": "recall", "presenter.ask": "ask"} {
 		r.togglePanel(presentPanel)
-		s.tap(words.T(key))
+		s.tap(i18n.T(key))
 		s.expectCommands(did)
 	}
 	f.code = "not_allowed"
 	r.turn(1)
-	if !s.shows(words.Refusal("not_allowed")) {
+	if !s.shows(i18n.Refusal("not_allowed")) {
 		t.Error("a refusal is not told")
 	}
 }
@@ -261,11 +261,11 @@ func TestTapTogglesBars(t *testing.T) {
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.page.OnTapped()
-	if s.shows(words.T("reader.page_short", 4, 27)) || !s.shows(words.T("reader.back_to_presenter", 6)) {
+	if s.shows(i18n.T("reader.page_short", 4, 27)) || !s.shows(i18n.T("reader.back_to_presenter", 6)) {
 		t.Error("a tap shall leave the page and the way back to the presenter")
 	}
 	s.pressKey(fyne.KeyEscape)
-	if !s.shows(words.T("reader.page_short", 4, 27)) {
+	if !s.shows(i18n.T("reader.page_short", 4, 27)) {
 		t.Error("Escape does not bring the bars back")
 	}
 	s.pressKey(fyne.KeyEscape)
@@ -279,13 +279,13 @@ func TestUnavailableDocument(t *testing.T) {
 	f.doc, f.docCode = nil, "network"
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newReaderPage(s.Shell, "m"))
-	if !s.shows(words.Refusal("network")) {
+	if !s.shows(i18n.Refusal("network")) {
 		t.Fatal("it is not said why there is no page")
 	}
 	f.doc = &fakeDocument{pages: 27}
 	s.Update()
-	s.tap(words.T("common.retry"))
-	if s.shows(words.Refusal("network")) {
+	s.tap(i18n.T("common.retry"))
+	if s.shows(i18n.Refusal("network")) {
 		t.Error("trying again does not show the page")
 	}
 }
@@ -328,7 +328,7 @@ func TestProjectorHidesRestrictedItem(t *testing.T) {
 	}
 	f.projector.RestrictedNow = true
 	s.Update()
-	if s.shows("Dự toán") || s.shows("Lê Thu Hà") || !s.shows(words.T("state.restricted_now")) {
+	if s.shows("Dự toán") || s.shows("Lê Thu Hà") || !s.shows(i18n.T("state.restricted_now")) {
 		t.Error("a restricted item shall be told by neutral words only")
 	}
 	s.pressKey(fyne.KeyEscape)
@@ -352,8 +352,8 @@ func TestPreferencesAreAppliedAndSaved(t *testing.T) {
 	o.SavePreferences = func(p Preferences) { kept = append(kept, p) }
 	s := newHarness(t, signedInFake(), o, tablet)
 	s.push(newSettingsPage(s.Shell))
-	s.setPreferences(Preferences{Language: words.English, Mode: theme.Dark, Scale: 1.5})
-	if !s.shows("Text size") || theme.Scale() != 1.5 || len(kept) != 1 || kept[0].Language != words.English {
+	s.setPreferences(Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5})
+	if !s.shows("Text size") || theme.Scale() != 1.5 || len(kept) != 1 || kept[0].Language != i18n.English {
 		t.Errorf("scale %v, kept %v", theme.Scale(), kept)
 	}
 }

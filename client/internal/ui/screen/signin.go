@@ -6,11 +6,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
 
@@ -30,7 +30,7 @@ type signInPage struct {
 	names       *widget.Scroll
 	search      *widget.TextField
 	pad         *widget.PINPad
-	language    words.Language
+	language    i18n.Language
 	// cleared is true once the digits of a failed attempt have been cleared.
 	cleared bool
 }
@@ -71,12 +71,12 @@ func (v *signInPage) waitTimeText() string {
 		return ""
 	}
 	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
-		return words.N("signin.seconds", int(d/time.Second))
+		return i18n.N("signin.seconds", int(d/time.Second))
 	}
-	return words.Duration(d)
+	return i18n.Duration(d)
 }
 
-func (v *signInPage) name() string { return words.T("signin.title") }
+func (v *signInPage) name() string { return i18n.T("signin.title") }
 
 func (v *signInPage) close() {}
 
@@ -132,34 +132,34 @@ func (v *signInPage) typedRune(r rune) {
 func (v *signInPage) draw() fyne.CanvasObject {
 	settings := v.shell.settingsButton()
 	if v.data.FirstTime {
-		top := widget.NewTopBar(words.T("join.rooms"), v.shell.leaveRoomAction(), "", settings)
+		top := widget.NewTopBar(i18n.T("join.rooms"), v.shell.leaveRoomAction(), "", settings)
 		return widget.Frame(top, v.drawFingerprintCheck(), nil)
 	}
 	if p, ok := v.selectedPerson(); ok {
-		top := widget.NewTopBar(words.T("signin.not_me"), func() { v.choose("") }, "", settings)
+		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.choose("") }, "", settings)
 		return widget.Frame(top, v.drawPIN(p), nil)
 	}
 	v.pad = nil
-	top := widget.NewTopBar(words.T("join.rooms"), v.shell.leaveRoomAction(), "", settings)
+	top := widget.NewTopBar(i18n.T("join.rooms"), v.shell.leaveRoomAction(), "", settings)
 	return widget.Frame(top, v.drawNames(), nil)
 }
 
 // drawFingerprintCheck asks the user to compare the room's key fingerprint.
 func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
-	same := widget.NewButton(words.T("join.fingerprint_same"), widget.Filled, func() {
+	same := widget.NewButton(i18n.T("join.fingerprint_same"), widget.Filled, func() {
 		v.shell.actions.ConfirmKeyCode()
 		v.shell.Update()
 	}).WithHeight(widget.HeightLarge).WithIcon(icons.ShieldCheck)
-	differs := widget.NewButton(words.T("join.fingerprint_differs"), widget.Outlined, func() { v.back() }).WithHeight(widget.HeightLarge)
-	objects := []fyne.CanvasObject{widget.NewText(v.data.Room, widget.StyleTitle), widget.NewText(words.T("join.secure_first"), widget.StyleBody),
-		widget.NewPanel(widget.NewText(v.data.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(words.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
+	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.Outlined, func() { v.back() }).WithHeight(widget.HeightLarge)
+	objects := []fyne.CanvasObject{widget.NewText(v.data.Room, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
+		widget.NewPanel(widget.NewText(v.data.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
 	return scrollBody(v.scroll, 560, objects...)
 }
 
 func (v *signInPage) drawNames() fyne.CanvasObject {
-	if v.search == nil || v.language != words.Current() {
-		v.language = words.Current()
-		v.search = widget.NewTextField("", words.T("signin.search_name"))
+	if v.search == nil || v.language != i18n.Current() {
+		v.language = i18n.Current()
+		v.search = widget.NewTextField("", i18n.T("signin.search_name"))
 		if v.query != "" { // Fyne rebuilds the whole field even for empty text
 			v.search.SetText(v.query)
 		}
@@ -173,7 +173,7 @@ func (v *signInPage) drawNames() fyne.CanvasObject {
 			v.shell.refresh()
 		}
 	}
-	head := []fyne.CanvasObject{widget.NewText(words.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.Room, widget.StyleSecondary.Colored(theme.Secondary))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.Room, widget.StyleSecondary.Colored(theme.Secondary))}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.search)
 	setScrollContent(v.names, widget.MaxWidth(listWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
@@ -186,9 +186,9 @@ func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	case v.data.Code == "", v.data.Code == "wrong_pin", v.data.Code == "slow_down", len(v.data.People) == 0:
 		return nil
 	case v.data.Code == "admitted":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.Refusal(v.data.Code), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.data.Code), "", nil)}
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(v.data.Code), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.data.Code), "", nil)}
 }
 
 func (v *signInPage) nameCards() []fyne.CanvasObject {
@@ -213,20 +213,20 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 	out := append(people, screens...)
 	switch {
 	case len(v.data.People) == 0 && v.data.Code == "":
-		out = append(out, widget.EmptyState(icons.Users, words.T("common.loading"), "", nil))
+		out = append(out, widget.EmptyState(icons.Users, i18n.T("common.loading"), "", nil))
 	case len(v.data.People) == 0:
-		out = append(out, widget.EmptyState(icons.CloudOff, words.Refusal(v.data.Code), words.T("signin.retrying"), nil))
+		out = append(out, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.data.Code), i18n.T("signin.retrying"), nil))
 	case len(out) == 0:
-		out = append(out, widget.EmptyState(icons.Search, words.T("signin.no_name"), words.T("signin.no_name_help"), nil))
+		out = append(out, widget.EmptyState(icons.Search, i18n.T("signin.no_name"), i18n.T("signin.no_name_help"), nil))
 	case hidden > 0:
-		out = append(out, widget.NewText(words.N("signin.more_names", hidden), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+		out = append(out, widget.NewText(i18n.N("signin.more_names", hidden), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
 	}
 	return out
 }
 
 func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
-	if v.pad == nil || v.language != words.Current() {
-		v.language = words.Current()
+	if v.pad == nil || v.language != i18n.Current() {
+		v.language = i18n.Current()
 		v.pad = widget.NewPINPad(func(pin string) {
 			v.cleared = false
 			v.shell.actions.SignInAs(v.chosen, pin, v.shared)
@@ -257,17 +257,17 @@ func (v *signInPage) updatePINMessage() {
 	v.pad.SetBusy(v.data.Busy || left != "")
 	switch {
 	case v.data.Busy:
-		v.pad.SetMessage(words.T("signin.checking"), false)
+		v.pad.SetMessage(i18n.T("signin.checking"), false)
 	case v.data.Code == "slow_down" && left != "":
-		v.pad.SetMessage(words.T("signin.too_often", left), true)
+		v.pad.SetMessage(i18n.T("signin.too_often", left), true)
 	case wrong && left != "":
-		v.pad.SetMessage(words.Refusal(v.data.Code)+" "+words.T("signin.wait", left), true)
+		v.pad.SetMessage(i18n.Refusal(v.data.Code)+" "+i18n.T("signin.wait", left), true)
 	case left != "":
-		v.pad.SetMessage(words.T("signin.wait", left), true)
+		v.pad.SetMessage(i18n.T("signin.wait", left), true)
 	case wrong:
-		v.pad.SetMessage(words.Refusal(v.data.Code), true)
+		v.pad.SetMessage(i18n.Refusal(v.data.Code), true)
 	default:
-		v.pad.SetMessage(words.T("signin.pin_hint"), false)
+		v.pad.SetMessage(i18n.T("signin.pin_hint"), false)
 	}
 }
 
@@ -277,9 +277,9 @@ func (v *signInPage) drawShared() fyne.CanvasObject {
 	if v.shared {
 		at, help = 1, "signin.shared_help"
 	}
-	choice := widget.NewChoice([]string{words.T("signin.own"), words.T("signin.shared")}, at, func(i int) {
+	choice := widget.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
 		v.shared = i == 1
 		v.shell.refresh()
 	})
-	return widget.Column(8, choice, widget.NewText(words.T(help), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
 }

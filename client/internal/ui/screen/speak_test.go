@@ -4,16 +4,16 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/speaking"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/floor"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
-func (f *fakeActions) Floor(string) speaking.FloorView       { return f.floor }
+func (f *fakeActions) Floor(string) speakers.FloorView       { return f.floor }
 func (f *fakeActions) FloorPeople(string) []device.PersonRow { return samplePeople()[:4] }
 func (f *fakeActions) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
 	return f.recordCommand("speak %s%s", who, kind)
@@ -23,7 +23,7 @@ func (f *fakeActions) WithdrawFloorRequest(string, meeting.PersonID) string {
 }
 func (f *fakeActions) EndFloor(string, meeting.PersonID) string { return f.recordCommand("end speech") }
 
-func (f *fakeActions) Questions(string) speaking.QuestionsView  { return f.questions }
+func (f *fakeActions) Questions(string) speakers.QuestionsView  { return f.questions }
 func (f *fakeActions) QuestionPeople(string) []device.PersonRow { return samplePeople()[:4] }
 func (f *fakeActions) AskQuestion(_ string, to meeting.PersonID, text string) string {
 	return f.recordCommand("question to %s: %s", to, text)
@@ -33,16 +33,16 @@ func (f *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) string {
 }
 
 var (
-	floorAvailable = speaking.FloorView{Item: "i2", CanAsk: true, CanRaisePointOfOrder: true}
-	floorQueued    = speaking.FloorView{Item: "i2", QueuePosition: 3, Waiting: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
+	floorAvailable = speakers.FloorView{Item: "i2", CanAsk: true, CanRaisePointOfOrder: true}
+	floorQueued    = speakers.FloorView{Item: "i2", QueuePosition: 3, Waiting: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
 )
 
 // floorHeld returns the view of a user who has the floor with the given time left.
-func floorHeld(left time.Duration) speaking.FloorView {
-	return speaking.FloorView{Item: "i2", IsSpeaking: true, Speaker: speaking.Speaker{Remaining: left, Limited: true}}
+func floorHeld(left time.Duration) speakers.FloorView {
+	return speakers.FloorView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, Limited: true}}
 }
 
-func fakeDelegate(v speaking.FloorView) *fakeActions {
+func fakeDelegate(v speakers.FloorView) *fakeActions {
 	f := signedInFake()
 	f.floor = v
 	f.meeting.IsChair, f.meeting.IsSecretary, f.meeting.Me.Roles = false, false, nil
@@ -80,26 +80,26 @@ func TestRequestFloorWithOneTap(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.pop()
 	s.push(newAgendaPage(s.Shell, "m"))
-	s.tap(words.T("floor.ask"))
+	s.tap(i18n.T("floor.ask"))
 	if !s.hasCommand("speak point") {
 		t.Errorf("one tap did %q", f.commands)
 	}
 	f.floor, f.commands = floorQueued, nil
 	s.Update()
-	s.tap(words.T("floor.turn", 3))
+	s.tap(i18n.T("floor.turn", 3))
 	if s.hasCommand("drop speak") {
 		t.Fatal("one tap gave the place away")
 	}
-	s.tapDialogButton(words.T("floor.withdraw"))
+	s.tapDialogButton(i18n.T("floor.withdraw"))
 	if !s.hasCommand("drop speak") {
 		t.Errorf("withdrawing did %q", f.commands)
 	}
 	f.floor = floorHeld(90 * time.Second)
 	s.Update()
-	if !s.shows(words.T("floor.yours_left", 2)) {
+	if !s.shows(i18n.T("floor.yours_left", 2)) {
 		t.Error("who has the floor is not told")
 	}
-	s.tap(words.T("floor.done"))
+	s.tap(i18n.T("floor.done"))
 	if !s.hasCommand("end speech") {
 		t.Errorf("having finished did %q", f.commands)
 	}
@@ -107,7 +107,7 @@ func TestRequestFloorWithOneTap(t *testing.T) {
 
 func fakeWithQuestion() *fakeActions {
 	f := fakeDelegate(floorAvailable)
-	f.questions = speaking.QuestionsView{Enabled: true, CanAsk: true, Rows: []speaking.QuestionRow{{ID: "q1", Mine: true, CanWithdraw: true,
+	f.questions = speakers.QuestionsView{Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", Mine: true, CanWithdraw: true,
 		To: samplePeople()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
 	return f
 }
@@ -134,7 +134,7 @@ func TestAQuestionIsSentToSomebody(t *testing.T) {
 	f := fakeWithQuestion()
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newQuestionsPage(s.Shell, "m"))
-	s.tap(words.T("question.withdraw"))
+	s.tap(i18n.T("question.withdraw"))
 	if !s.hasCommand("withdraw question q1") {
 		t.Errorf("withdrawing did %q", f.commands)
 	}
@@ -155,11 +155,11 @@ func TestAQuestionIsSentToSomebody(t *testing.T) {
 }
 
 func TestASecretaryEntersRaisedHands(t *testing.T) {
-	f := fakeDelegate(speaking.FloorView{Item: "i2", CanAsk: true, CanAddSpeakers: true, Waiting: 2})
+	f := fakeDelegate(speakers.FloorView{Item: "i2", CanAsk: true, CanAddSpeakers: true, Waiting: 2})
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.pop()
 	s.push(newAgendaPage(s.Shell, "m"))
-	s.tap(words.T("floor.enter"))
+	s.tap(i18n.T("floor.enter"))
 	s.assertScreenshot("speak-raised-vi")
 	for _, p := range samplePeople()[1:3] {
 		s.tap(p.Name)

@@ -6,14 +6,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // screenCase describes one screen in one state, for screenshot and layout tests.
@@ -49,7 +49,7 @@ func screenCases(t *testing.T) []screenCase {
 		f.meetings.Status.More = 4
 		return f
 	}
-	with := func(v reading.ReaderView) func() *fakeActions {
+	with := func(v reader.ReaderView) func() *fakeActions {
 		return func() *fakeActions {
 			f := signedInFake()
 			f.reader = v
@@ -58,7 +58,7 @@ func screenCases(t *testing.T) []screenCase {
 	}
 	toMeeting := func(s *harness) { s.pop(); s.push(newAgendaPage(s.Shell, "m")) }
 	toReader := func(s *harness) { s.push(newReaderPage(s.Shell, "m")) }
-	looked := func(v reading.SearchView) func() *fakeActions {
+	looked := func(v reader.SearchView) func() *fakeActions {
 		return func() *fakeActions {
 			f := signedInFake()
 			f.found = v
@@ -77,7 +77,7 @@ func screenCases(t *testing.T) []screenCase {
 		f := signedInFake()
 		f.reader.Bookmarked = true
 		for i, page := range []int{6, 14} {
-			f.marks = append(f.marks, reading.Bookmark{Position: f.reader.Position, Number: "2", Title: f.meeting.Items[1].Documents[0].Title})
+			f.marks = append(f.marks, reader.Bookmark{Position: f.reader.Position, Number: "2", Title: f.meeting.Items[1].Documents[0].Title})
 			f.marks[i].Position.Place.Page, f.marks[i].OnOldVersion = page, page > 10
 		}
 		return f
@@ -92,7 +92,7 @@ func screenCases(t *testing.T) []screenCase {
 		o.Preferences.Layout = l
 		return o
 	}
-	wandered := func() reading.ReaderView {
+	wandered := func() reader.ReaderView {
 		v := followingView()
 		v.CanGoBack = true
 		return v
@@ -150,10 +150,10 @@ func screenCases(t *testing.T) []screenCase {
 		{"finding-vi", fakeWithSearchResults, viOptions(1), tablet, nil},
 		{"finding-vi-200", fakeWithSearchResults, viOptions(2), tablet, nil},
 		{"finding-en-phone-dark", fakeWithSearchResults, enOptions(theme.Dark), phone, nil},
-		{"finding-units-vi-phone", fakeWithManyMeetings, viOptions(1), phone, func(s *harness) { s.tap(words.T("finding.any_unit")) }},
-		{"takeover-vi", fakeWithColleagueMeetings, viOptions(1), tablet, func(s *harness) { s.tap(words.T("takeover.title")) }},
+		{"finding-units-vi-phone", fakeWithManyMeetings, viOptions(1), phone, func(s *harness) { s.tap(i18n.T("finding.any_unit")) }},
+		{"takeover-vi", fakeWithColleagueMeetings, viOptions(1), tablet, func(s *harness) { s.tap(i18n.T("takeover.title")) }},
 		{"takeover-ask-en-phone", fakeWithColleagueMeetings, enOptions(theme.Light), phone, func(s *harness) {
-			s.tap(words.T("takeover.title"))
+			s.tap(i18n.T("takeover.title"))
 			s.tap("Giao ban tuần")
 		}},
 		{"handin-vi", fakeWithSubmissions, viOptions(1), tablet, nil},
@@ -180,9 +180,9 @@ func screenCases(t *testing.T) []screenCase {
 		{"attendance-phone-en-dark", func() *fakeActions { return fakeWithAttendance(true) }, enOptions(theme.Dark), phone, func(s *harness) { s.openAttendance("m") }},
 		{"papers-vi", fakeClosedMeeting, viOptions(1), fyne.NewSize(800, 1280), openReports},
 		{"papers-en-phone", fakeClosedMeeting, enOptions(theme.Dark), phone, openReports},
-		{"handin-read-phone", fakeWithSubmittedPages, viOptions(1), phone, func(s *harness) { s.tapIcon(words.T("handin.read")) }},
+		{"handin-read-phone", fakeWithSubmittedPages, viOptions(1), phone, func(s *harness) { s.tapIcon(i18n.T("handin.read")) }},
 		{"papers-text", fakeWithMinutesText, viOptions(1), fyne.NewSize(800, 1280), openReportPreview},
-		{"papers-text-en-phone-200", fakeWithMinutesText, Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 2}}, phone, openReportPreview},
+		{"papers-text-en-phone-200", fakeWithMinutesText, Options{Preferences: Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, phone, openReportPreview},
 		{"papers-passage-phone", fakeWithMinutesText, viOptions(1), phone, openPassageEditor},
 		{"papers-forms", fakeClosedMeeting, viOptions(1), fyne.NewSize(800, 1280), openTemplates},
 		{"agenda-vi", signedInFake, viOptions(1), tablet, toMeeting},
@@ -203,7 +203,7 @@ func screenCases(t *testing.T) []screenCase {
 		{"reader-presenting-en", with(presenterView()), enOptions(theme.Dark), tablet, readerPanel(presentPanel)},
 		{"search-vi", looked(sampleSearchResults()), viOptions(1), tablet, func(s *harness) { s.push(newSearchScreen(s.Shell, "m")) }},
 		{"search-offline-en-phone", looked(offlineSearchResults()), enOptions(theme.Dark), phone, func(s *harness) { s.push(newSearchScreen(s.Shell, "m")) }},
-		{"search-none-vi", looked(reading.SearchView{Phrase: "đâu tư", Exact: true}), viOptions(1), tablet, func(s *harness) { s.push(newSearchScreen(s.Shell, "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", Exact: true}), viOptions(1), tablet, func(s *harness) { s.push(newSearchScreen(s.Shell, "m")) }},
 		{"reader-search-vi", looked(sampleSearchResults()), viOptions(1), tablet, func(s *harness) {
 			r := newReaderPage(s.Shell, "m")
 			s.push(r)
@@ -242,7 +242,7 @@ func screenCases(t *testing.T) []screenCase {
 			f.meeting.Phase, f.meeting.PhaseKey, f.meeting.Presenting, f.meeting.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 			return f
 		}, viOptions(1), tablet, toMeeting},
-		{"reader-ended-vi", with(reading.ReaderView{Phase: meeting.Closed}), viOptions(1), tablet, toReader},
+		{"reader-ended-vi", with(reader.ReaderView{Phase: meeting.Closed}), viOptions(1), tablet, toReader},
 		{"reader-wishes-vi-phone", func() *fakeActions {
 			f := signedInFake()
 			f.reader.PresenterRequests, f.reader.CanWithdrawRequest = 2, true
@@ -304,10 +304,10 @@ func screenCases(t *testing.T) []screenCase {
 		}, viOptions(1), tablet, nil},
 		{"settings-vi-phone", signedInFake, viOptions(1), phone, func(s *harness) { s.push(newSettingsPage(s.Shell)) }},
 		{"own-pin-vi", signedInFake, viOptions(1), tablet, func(s *harness) { s.push(newChangePINPage(s.Shell)) }},
-		{"own-pin-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 2}}, phone, func(s *harness) { s.push(newChangePINPage(s.Shell)) }},
+		{"own-pin-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, phone, func(s *harness) { s.push(newChangePINPage(s.Shell)) }},
 		{"settings-contrast-vi", signedInFake, Options{Preferences: Preferences{Mode: theme.Light, Scale: 1, Contrast: true}}, tablet, func(s *harness) { s.push(newSettingsPage(s.Shell)) }},
 		{"agenda-contrast-vi-dark", signedInFake, Options{Preferences: Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, tablet, toMeeting},
 		{"settings-vi", signedInFake, viOptions(1), tablet, func(s *harness) { s.push(newSettingsPage(s.Shell)) }},
-		{"settings-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 2}}, phone, func(s *harness) { s.push(newSettingsPage(s.Shell)) }},
+		{"settings-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, phone, func(s *harness) { s.push(newSettingsPage(s.Shell)) }},
 	}...)
 }

@@ -4,20 +4,20 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // taskFamily holds the parent and the subtasks of a task, as far as the user is involved in them.
 type taskFamily struct {
-	Whole assigning.Row
-	Parts []assigning.Row
+	Whole tasks.Row
+	Parts []tasks.Row
 }
 
-func (v *taskPage) family(r assigning.Row) taskFamily {
+func (v *taskPage) family(r tasks.Row) taskFamily {
 	f := taskFamily{Parts: v.shell.actions.Subtasks(v.id)}
 	if r.Parent != "" {
 		f.Whole, _ = v.shell.actions.Task(r.Parent)
@@ -42,22 +42,22 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 			done++
 		}
 	}
-	out = append(out, widget.Inset(0, 8, widget.Column(2, widget.NewText(words.T("task.parts"), widget.StyleHeading),
-		widget.NewText(words.T("task.parts_done", words.Number(done), words.Number(all)), widget.StyleSecondary))))
+	out = append(out, widget.Inset(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleHeading),
+		widget.NewText(i18n.T("task.parts_done", i18n.Number(done), i18n.Number(all)), widget.StyleSecondary))))
 	for _, r := range parts {
 		out = append(out, v.shell.subtaskCard(r))
 	}
 	if v.data.Row.CanDivide {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("task.do.part"), widget.Outlined, v.assignSubtask).WithIcon(icons.Plus)))
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.Outlined, v.assignSubtask).WithIcon(icons.Plus)))
 	}
 	return out
 }
 
 // subtaskCard builds the card of a subtask, which always shows a status.
-func (s *Shell) subtaskCard(r assigning.Row) fyne.CanvasObject {
+func (s *Shell) subtaskCard(r tasks.Row) fyne.CanvasObject {
 	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: joinWithDots(r.Assignee.Name, dueLabel(r)), Chips: taskChips(r), Chevron: true}
 	if len(data.Chips) == 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("task.going"), widget.ChipNeutral))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}
 	return widget.NewCard(data, func() { s.openTask(r.ID) })
 }

@@ -11,9 +11,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
 
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/writing"
 )
 
 func TestExportAll(t *testing.T) {
@@ -23,8 +23,8 @@ func TestExportAll(t *testing.T) {
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
 	r.togglePanel(notesPanel)
-	if !s.shows(words.T("ink.take_all")) {
-		t.Errorf("does not say %q", words.T("ink.take_all"))
+	if !s.shows(i18n.T("ink.take_all")) {
+		t.Errorf("does not say %q", i18n.T("ink.take_all"))
 	}
 	dir := t.TempDir()
 	list, err := storage.ListerForURI(storage.NewFileURI(dir))
@@ -36,20 +36,20 @@ func TestExportAll(t *testing.T) {
 	if n := strings.Count(strings.Join(f.commands, "\n"), "take all home"); n != 1 {
 		t.Fatalf("begun %d times", n)
 	}
-	f.exportProgress(writing.DownloadProgress{Total: 3, Done: 1})
+	f.exportProgress(annotations.DownloadProgress{Total: 3, Done: 1})
 	for s.runPending(0) {
 	}
-	if !s.shows(words.T("ink.taking_all", 2, 3)) {
-		t.Errorf("does not say %q", words.T("ink.taking_all", 2, 3))
+	if !s.shows(i18n.T("ink.taking_all", 2, 3)) {
+		t.Errorf("does not say %q", i18n.T("ink.taking_all", 2, 3))
 	}
-	f.exportProgress(writing.DownloadProgress{Total: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Finished: true})
+	f.exportProgress(annotations.DownloadProgress{Total: 3, Done: 3, Failed: []string{"Phụ lục 1"}, Code: "network", Finished: true})
 	for s.runPending(0) {
 	}
-	if !s.shows(words.T("ink.take_all")) {
-		t.Errorf("does not say %q", words.T("ink.take_all"))
+	if !s.shows(i18n.T("ink.take_all")) {
+		t.Errorf("does not say %q", i18n.T("ink.take_all"))
 	}
-	if !s.shows(words.T("ink.taken_some", 2, 3, "Phụ lục 1", words.Refusal("network"))) {
-		t.Errorf("does not say %q", words.T("ink.taken_some", 2, 3, "Phụ lục 1", words.Refusal("network")))
+	if !s.shows(i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network"))) {
+		t.Errorf("does not say %q", i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network")))
 	}
 	if r.annotator.export != nil {
 		t.Error("it never ends")
@@ -94,13 +94,13 @@ func TestExportNeverOverwrites(t *testing.T) {
 
 func TestExportSummary(t *testing.T) {
 	newHarness(t, signedInFake(), viOptions(1), fyne.NewSize(360, 640))
-	if got := exportSummary(writing.DownloadProgress{Total: 2, Done: 2, Finished: true}); got != words.T("ink.taken_all", 2) {
+	if got := exportSummary(annotations.DownloadProgress{Total: 2, Done: 2, Finished: true}); got != i18n.T("ink.taken_all", 2) {
 		t.Error(got)
 	}
-	if got := exportSummary(writing.DownloadProgress{Code: "not_found", Finished: true}); got != words.Refusal("not_found") {
+	if got := exportSummary(annotations.DownloadProgress{Code: "not_found", Finished: true}); got != i18n.Refusal("not_found") {
 		t.Error(got)
 	}
-	many := exportSummary(writing.DownloadProgress{Total: 9, Done: 9, Failed: []string{"a", "b", "c", "d", "e"}, Code: "network"})
+	many := exportSummary(annotations.DownloadProgress{Total: 9, Done: 9, Failed: []string{"a", "b", "c", "d", "e"}, Code: "network"})
 	if !strings.Contains(many, "a; b; c; …") || strings.Contains(many, "d;") {
 		t.Error(many)
 	}

@@ -7,24 +7,24 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // takeoverPage lists the meetings of other secretaries, so that the user can take over one whose secretary is absent.
 type takeoverPage struct {
 	baseView
 	shell   *Shell
-	rows    []preparing.TakeoverCandidate
+	rows    []admin.TakeoverCandidate
 	pending bool // a request is in flight
 	scroll  *widget.Scroll
 }
 
 type takeoverModel struct {
-	Rows   []preparing.TakeoverCandidate
+	Rows   []admin.TakeoverCandidate
 	Asking bool
 }
 
@@ -33,18 +33,18 @@ func (v *takeoverPage) model() any {
 	return takeoverModel{v.rows, v.pending}
 }
 
-func (v *takeoverPage) name() string { return words.T("takeover.title") }
+func (v *takeoverPage) name() string { return i18n.T("takeover.title") }
 
 func (v *takeoverPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, words.T("takeover.title"))
-	objects := []fyne.CanvasObject{widget.NewText(words.T("takeover.help"), widget.StyleSecondary)}
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.shell.pop, i18n.T("takeover.title"))
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.rows {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
-			Subtitle: joinWithDots(formatSchedule(m.Starts, time.Time{}), words.T(m.PhaseKey), words.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
+			Subtitle: joinWithDots(formatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseKey), i18n.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
 			func() { v.confirmTakeover(m) }))
 	}
 	if len(v.rows) == 0 {
-		objects = append(objects, widget.EmptyState(icons.Check, words.T("takeover.none"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("takeover.none"), "", nil))
 	}
 	return widget.Frame(top, scrollBody(v.scroll, listWidth, objects...), nil)
 }
@@ -54,14 +54,14 @@ func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(words.T("takeover.told", m.TakenOver.Name, words.ShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
+	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, i18n.ShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
 }
 
-func (v *takeoverPage) confirmTakeover(m preparing.TakeoverCandidate) {
+func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
 	if v.pending {
 		return
 	}
-	v.shell.confirm(widget.Confirmation{Title: words.T("takeover.ask", m.Title), Help: words.T("takeover.ask_help"), Yes: words.T("takeover.yes"), No: words.T("common.cancel")}, func() {
+	v.shell.confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), Help: i18n.T("takeover.ask_help"), Yes: i18n.T("takeover.yes"), No: i18n.T("common.cancel")}, func() {
 		v.pending = true
 		v.shell.actions.TakeOverMeeting(m.ID, func(code string) {
 			mainthread.Do(func() { v.handleResult(m.ID, code) })

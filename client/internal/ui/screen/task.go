@@ -4,12 +4,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // taskPage shows one task: its description, people, due date, pending decisions and history.
@@ -22,20 +22,20 @@ type taskPage struct {
 }
 
 type taskModel struct {
-	Row      assigning.Row
+	Row      tasks.Row
 	There    bool
-	Past     []assigning.HistoryEntry
+	Past     []tasks.HistoryEntry
 	Family   taskFamily
-	Origin   assigning.Origin
+	Origin   tasks.Origin
 	Status   agenda.Status
-	Language words.Language
+	Language i18n.Language
 }
 
 func (s *Shell) openTask(id task.ID) {
 	s.push(&taskPage{shell: s, id: id, scroll: newScroll()})
 }
 
-func (v *taskPage) name() string { return words.T("task.title") }
+func (v *taskPage) name() string { return i18n.T("task.title") }
 
 func (v *taskPage) model() any {
 	act := v.shell.actions
@@ -44,15 +44,15 @@ func (v *taskPage) model() any {
 		act.MarkTaskSeen(v.id)
 	}
 	row.New = false
-	v.data = taskModel{row, exists, act.TaskHistory(v.id), v.family(row), act.TaskOrigin(v.id), act.Meetings().Status, words.Current()}
+	v.data = taskModel{row, exists, act.TaskHistory(v.id), v.family(row), act.TaskOrigin(v.id), act.Meetings().Status, i18n.Current()}
 	return v.data
 }
 
 func (v *taskPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	banners := bannerStack(v.shell.statusBanners(v.data.Status))
 	if !v.data.There {
-		gone := widget.EmptyState(icons.Lock, words.T("task.gone"), words.T("task.gone_help"), nil)
+		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
 		return widget.Frame(top, widget.WithNotices(scrollBody(v.scroll, listWidth, gone), banners), nil)
 	}
 	r := v.data.Row
@@ -76,14 +76,14 @@ func (v *taskPage) draw() fyne.CanvasObject {
 	}
 	objects = append(objects, v.subtaskSection()...)
 	if w := v.data.Family.Whole; w.ID != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.shell.openTask(w.ID) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.shell.openTask(w.ID) }))
 	}
 	if o := v.data.Origin; o.Meeting != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
 			v.shell.openOrigin(o)
 		}))
 	}
-	objects = append(objects, widget.Inset(0, 8, widget.NewText(words.T("task.history"), widget.StyleHeading)))
+	objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleHeading)))
 	for _, p := range v.data.Past {
 		objects = append(objects, v.historyRow(p))
 	}
@@ -96,13 +96,13 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	var lines []fyne.CanvasObject
 	add := func(key, said string) {
 		if said != "" {
-			lines = append(lines, widget.Column(2, widget.NewText(words.T(key), widget.StyleSecondary), widget.NewText(said, widget.StyleStrong)))
+			lines = append(lines, widget.Column(2, widget.NewText(i18n.T(key), widget.StyleSecondary), widget.NewText(said, widget.StyleStrong)))
 		}
 	}
 	if r.Due != "" {
 		add("task.due_label", formatDueDate(r.Due))
 	} else if !r.IsFinished() {
-		add("task.due_label", words.T("task.no_due"))
+		add("task.due_label", i18n.T("task.no_due"))
 	}
 	add("task.lead", partyText(r.Assignee))
 	helpers := ""
@@ -125,13 +125,13 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 func partyText(p task.Party) string {
 	left := ""
 	if !p.RemovedAt.IsZero() {
-		left = words.T("task.left")
+		left = i18n.T("task.left")
 	}
 	return joinWithDots(p.Name, p.Position, p.Unit, left)
 }
 
 // openOrigin opens the conclusion or the meeting from which a task originated.
-func (s *Shell) openOrigin(o assigning.Origin) {
+func (s *Shell) openOrigin(o tasks.Origin) {
 	s.push(newAgendaPage(s, o.Meeting))
 	for _, i := range s.actions.Meeting(o.Meeting).Items {
 		if i.ID == o.Item && i.Readable && i.Conclusion.Number > 0 {
@@ -167,21 +167,21 @@ var historyStyles = map[string]struct {
 }
 
 // historyRow shows one history entry: who did what and when, with their comment and files.
-func (v *taskPage) historyRow(p assigning.HistoryEntry) fyne.CanvasObject {
+func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	look, known := historyStyles[p.Kind]
 	if !known { // an event kind from a newer server
 		look.icon, look.word = icons.Info, "task.did.other"
 	}
 	who := p.By
 	if p.For != "" {
-		who = words.T("task.for", p.By, p.For)
+		who = i18n.T("task.for", p.By, p.For)
 	}
-	lines := []fyne.CanvasObject{widget.NewText(joinWithDots(words.T(look.word), who), widget.StyleStrong), widget.NewText(formatDateTime(p.At), widget.StyleSecondary)}
+	lines := []fyne.CanvasObject{widget.NewText(joinWithDots(i18n.T(look.word), who), widget.StyleStrong), widget.NewText(formatDateTime(p.At), widget.StyleSecondary)}
 	about := p.To.Name
 	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
-		about = words.T("task.no_due")
+		about = i18n.T("task.no_due")
 		if p.Due != "" {
-			about = words.T("task.due", formatDueDate(p.Due))
+			about = i18n.T("task.due", formatDueDate(p.Due))
 		}
 	}
 	if about != "" {
@@ -200,7 +200,7 @@ func (v *taskPage) historyRow(p assigning.HistoryEntry) fyne.CanvasObject {
 func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	size := ""
 	if f.Pages > 0 {
-		size = words.N("task.pages", f.Pages)
+		size = i18n.N("task.pages", f.Pages)
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
 		v.shell.push(newFileViewer(v.shell, f.Name, func() (Document, string) { return v.shell.actions.TaskDocument(v.id, f.Hash) }))

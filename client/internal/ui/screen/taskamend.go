@@ -6,12 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // taskEditor is the screen on which the assigner edits the description and the helpers of a task.
@@ -32,9 +32,9 @@ func (v *taskPage) amend() {
 	v.shell.push(f)
 }
 
-func (v *taskEditor) name() string { return words.T("task.do.amend") }
+func (v *taskEditor) name() string { return i18n.T("task.do.amend") }
 
-func (v *taskEditor) model() any { return []any{words.Current(), theme.Scale(), v.helpers} }
+func (v *taskEditor) model() any { return []any{i18n.Current(), theme.Scale(), v.helpers} }
 
 func (v *taskEditor) draw() fyne.CanvasObject {
 	before := v.text
@@ -43,7 +43,7 @@ func (v *taskEditor) draw() fyne.CanvasObject {
 		if v.shell.isTinyWidth() {
 			lines = 2
 		}
-		text := widget.NewTextArea(words.T("task.what"), "", lines)
+		text := widget.NewTextArea(i18n.T("task.what"), "", lines)
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
@@ -55,12 +55,12 @@ func (v *taskEditor) draw() fyne.CanvasObject {
 		v.helpers = to
 		v.shell.redraw()
 	})
-	save := widget.NewButton(words.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
-	objects, foot := []fyne.CanvasObject{v.text, widget.NewText(words.T("task.helpers"), widget.StyleStrong), helpers}, taskFooter(widget.Flow(theme.Gap, save))
+	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+	objects, foot := []fyne.CanvasObject{v.text, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, taskFooter(widget.Flow(theme.Gap, save))
 	if v.shell.isPhoneWidth() { // a phone's keyboard leaves no space for a footer
 		objects, foot = append(objects, widget.Flow(theme.Gap, save)), nil
 	}
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), foot)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), foot)
 }
 
 // helperName returns the name of a current or newly added helper.
@@ -82,5 +82,5 @@ func (v *taskEditor) save() {
 	}
 	v.draft.Discard()
 	v.shell.pop()
-	v.shell.toast.show(words.T(v.shell.actions.Meetings().Status.ConfirmationKey("task.sent")))
+	v.shell.toast.show(i18n.T(v.shell.actions.Meetings().Status.ConfirmationKey("task.sent")))
 }

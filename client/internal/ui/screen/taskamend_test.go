@@ -6,10 +6,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
-	"phonghop/shared/workday"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
 )
 
 func (f *fakeActions) AmendTask(id task.ID, what string, helpers []meeting.PersonID) string {
@@ -45,7 +45,7 @@ func taskEditScreens() map[string]taskScreen {
 	}
 	more := func(s *harness) {
 		s.openTask("theirs")
-		s.tap(words.T("common.more"))
+		s.tap(i18n.T("common.more"))
 	}
 	return map[string]taskScreen{
 		"task-amend":        {upright, viOptions(1), fakeWithHelper, amend},
@@ -66,25 +66,25 @@ func TestEditAssignedTask(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.openTask("theirs")
 	f.commands = nil
-	s.tap(words.T("common.more"))
-	s.tap(words.T("task.do.amend"))
+	s.tap(i18n.T("common.more"))
+	s.tap(i18n.T("task.do.amend"))
 	v := s.top().(*taskEditor)
 	if v.text.Text() != "Lập danh mục dự án trọng điểm" {
 		t.Errorf("it begins with %q", v.text.Text())
 	}
 	v.text.SetText("Lập danh mục dự án")
 	s.tap("Nguyễn Hoài Nam")
-	s.tap(words.T("task.add_helper"))
+	s.tap(i18n.T("task.add_helper"))
 	s.tap("Lê Thu Hà") // the assignee cannot be a helper
-	s.tap(words.T("task.add_helper"))
+	s.tap(i18n.T("task.add_helper"))
 	s.tap("Trần Minh Khôi")
 	f.code = "bad_state"
-	s.tap(words.T("common.save"))
-	if s.top() != view(v) || !s.shows(words.Refusal("bad_state")) {
+	s.tap(i18n.T("common.save"))
+	if s.top() != view(v) || !s.shows(i18n.Refusal("bad_state")) {
 		t.Error("what was refused is gone")
 	}
 	f.code, f.commands = "", nil
-	s.tap(words.T("common.save"))
+	s.tap(i18n.T("common.save"))
 	s.expectCommands("amend theirs: Lập danh mục dự án, [khoi]")
 	if _, back := s.top().(*taskPage); !back || len(f.Texts) != 0 {
 		t.Error("one is still asked for what was changed")
@@ -96,13 +96,13 @@ func TestRemindersAreChosen(t *testing.T) {
 	s := newHarness(t, fakeWithHelper(), viOptions(1), tablet)
 	s.openTask("theirs")
 	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
-		s.tap(words.T("common.more"))
-		s.tap(words.T("task.remind"))
-		s.tap(words.T(r.labelKey))
+		s.tap(i18n.T("common.more"))
+		s.tap(i18n.T("task.remind"))
+		s.tap(i18n.T(r.labelKey))
 		if now, _ := s.fake.Task("theirs"); !now.Rules.Equal(r.rules) {
 			t.Errorf("%s: %+v", r.labelKey, now.Rules)
 		}
-		if on := s.shows(words.T(r.labelKey)); on != (r.rules != nil) {
+		if on := s.shows(i18n.T(r.labelKey)); on != (r.rules != nil) {
 			t.Errorf("%s is told in the task: %t", r.labelKey, on)
 		}
 	}

@@ -8,24 +8,24 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // newTaskButton returns the button that opens the form for a new task.
 func (s *Shell) newTaskButton() fyne.CanvasObject {
-	return widget.Flow(theme.Gap, widget.NewButton(words.T("task.give"), widget.Outlined, func() { s.openAssignForm(assigning.Draft{}) }).WithIcon(icons.Plus))
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.Outlined, func() { s.openAssignForm(tasks.Draft{}) }).WithIcon(icons.Plus))
 }
 
 // openAssignForm opens the form for assigning a task, prefilled from w. The assignee and due date are parsed from the
 // description as the user types.
-func (s *Shell) openAssignForm(w assigning.Draft) {
+func (s *Shell) openAssignForm(w tasks.Draft) {
 	v := &assignForm{shell: s, initial: w, taskDraft: w, scroll: newScroll()}
 	if g := v.loadCandidates(); w.Assigner == "" && !g.InOwnName && len(g.OnBehalfOf) > 0 {
 		v.taskDraft.Assigner = g.OnBehalfOf[0].ID
@@ -43,31 +43,31 @@ type assignForm struct {
 	baseView
 	draftField
 	shell      *Shell
-	initial    assigning.Draft // the values with which the form was opened
-	taskDraft  assigning.Draft
+	initial    tasks.Draft // the values with which the form was opened
+	taskDraft  tasks.Draft
 	manual     struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
-	candidates assigning.AssignOptions
+	candidates tasks.AssignOptions
 	scroll     *widget.Scroll
 	details    *pane.Component
 }
 
 func (v *assignForm) name() string {
 	if v.initial.Parent != "" {
-		return words.T("task.do.part")
+		return i18n.T("task.do.part")
 	}
-	return words.T("task.give")
+	return i18n.T("task.give")
 }
 
 func (v *assignForm) model() any {
 	v.candidates = v.loadCandidates()
-	if v.details != nil && v.language == words.Current() {
+	if v.details != nil && v.language == i18n.Current() {
 		v.refreshDetails()
 	}
-	return []any{words.Current(), theme.Scale(), v.candidates.CanAssign}
+	return []any{i18n.Current(), theme.Scale(), v.candidates.CanAssign}
 }
 
 // loadCandidates returns the possible assignees and assigners.
-func (v *assignForm) loadCandidates() assigning.AssignOptions {
+func (v *assignForm) loadCandidates() tasks.AssignOptions {
 	if v.initial.Parent != "" {
 		return v.shell.actions.SubtaskAssignOptions(v.initial.Parent)
 	}
@@ -83,9 +83,9 @@ func (v *assignForm) draftKey() string {
 }
 
 func (v *assignForm) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name())
 	if !v.candidates.CanAssign {
-		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, words.T("task.not_yours"), words.T("task.not_yours_help"), nil)), nil)
+		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
 	}
 	before := v.text
 	v.ensureField(v.shell, v.draftKey(), func() *widget.TextField {
@@ -93,8 +93,8 @@ func (v *assignForm) draw() fyne.CanvasObject {
 		if v.shell.isTinyWidth() {
 			lines = 2
 		}
-		text := widget.NewTextArea(words.T("task.what"), "", lines)
-		text.SetHelp(words.T("task.what_help"))
+		text := widget.NewTextArea(i18n.T("task.what"), "", lines)
+		text.SetHelp(i18n.T("task.what_help"))
 		text.OnChanged = func(string) { v.parseDescription() }
 		text.OnSubmitted = func(string) { v.submit() }
 		return text
@@ -103,7 +103,7 @@ func (v *assignForm) draw() fyne.CanvasObject {
 		v.draft.Prefill(v.initial.Description)
 	}
 	v.details = pane.NewComponent()
-	give := widget.NewButton(words.T("task.give_now"), widget.Filled, v.submit).WithHeight(widget.HeightLarge).WithIcon(icons.Send)
+	give := widget.NewButton(i18n.T("task.give_now"), widget.Filled, v.submit).WithHeight(widget.HeightLarge).WithIcon(icons.Send)
 	objects, foot := []fyne.CanvasObject{v.text, v.details.Object()}, fyne.CanvasObject(nil)
 	if whole, exists := v.shell.actions.Task(v.initial.Parent); exists {
 		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(whole.Task), widget.StyleStrong.Colored(theme.Secondary))}, objects...)
@@ -226,7 +226,7 @@ func (v *assignForm) assignerCard() fyne.CanvasObject {
 
 func (v *assignForm) submit() {
 	if v.taskDraft.Assignee == "" && strings.TrimSpace(v.text.Text()) != "" {
-		v.shell.toast.show(words.T("task.choose_lead"))
+		v.shell.toast.show(i18n.T("task.choose_lead"))
 		return
 	}
 	if !v.draftField.submitText(task.MaxText, func(text string) string {
@@ -238,9 +238,9 @@ func (v *assignForm) submit() {
 		return
 	}
 	v.draft.Discard()
-	said := words.T("task.given_to", v.person(v.taskDraft.Assignee).Name)
+	said := i18n.T("task.given_to", v.person(v.taskDraft.Assignee).Name)
 	if key := v.shell.actions.Meetings().Status.ConfirmationKey(""); key != "" {
-		said = words.T(key)
+		said = i18n.T(key)
 	}
 	v.shell.pop()
 	v.shell.toast.show(said)
@@ -248,9 +248,9 @@ func (v *assignForm) submit() {
 
 // conclusionTaskSet holds the suggested and the assigned tasks that come from the conclusion of an item.
 type conclusionTaskSet struct {
-	Begin  assigning.Draft   // template for a task that is not in the text
-	Wishes []assigning.Draft // tasks parsed from the text
-	Given  []assigning.Row
+	Begin  tasks.Draft   // template for a task that is not in the text
+	Wishes []tasks.Draft // tasks parsed from the text
+	Given  []tasks.Row
 	People []device.PersonRow
 	May    bool
 }
@@ -277,14 +277,14 @@ func (s *Shell) conclusionTaskCards(f conclusionTaskSet) (out []fyne.CanvasObjec
 	if !f.May && len(f.Given) == 0 {
 		return nil
 	}
-	out = append(out, widget.Inset(0, 8, widget.NewText(words.T("task.from_conclusion"), widget.StyleHeading)))
+	out = append(out, widget.Inset(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
 	for _, w := range f.Wishes {
-		lead, due := "", words.T("task.no_due")
+		lead, due := "", i18n.T("task.no_due")
 		if at := slices.IndexFunc(f.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
 			lead = f.People[at].Name
 		}
 		if w.Due != "" {
-			due = words.T("task.due", formatDueDate(w.Due))
+			due = i18n.T("task.due", formatDueDate(w.Due))
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: truncate(w.Description, maxTaskTitleRunes), Subtitle: joinWithDots(lead, due), Chevron: true}
 		out = append(out, widget.NewCard(data, func() { s.openAssignForm(w) }))
@@ -293,7 +293,7 @@ func (s *Shell) conclusionTaskCards(f conclusionTaskSet) (out []fyne.CanvasObjec
 		out = append(out, s.taskCard(r))
 	}
 	if f.May {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.T("task.give_other"), widget.Outlined, func() { s.openAssignForm(f.Begin) }).WithIcon(icons.Plus)))
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.Outlined, func() { s.openAssignForm(f.Begin) }).WithIcon(icons.Plus)))
 	}
 	return out
 }

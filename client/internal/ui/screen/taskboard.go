@@ -4,15 +4,15 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // assignedTasksCard returns the card that opens the tasks assigned by the user.
-func (s *Shell) assignedTasksCard(given []assigning.Row) fyne.CanvasObject {
+func (s *Shell) assignedTasksCard(given []tasks.Row) fyne.CanvasObject {
 	open, late := 0, 0
 	for _, r := range given {
 		if !r.IsFinished() {
@@ -22,9 +22,9 @@ func (s *Shell) assignedTasksCard(given []assigning.Row) fyne.CanvasObject {
 			late++
 		}
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: words.T("task.given"), Subtitle: words.N("task.given_count", open), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.given"), Subtitle: i18n.N("task.given_count", open), Chevron: true}
 	if late > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.N("task.late_count", late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
 	}
 	return widget.NewCard(data, func() { s.push(&taskBoard{shell: s, scroll: newScroll()}) })
 }
@@ -33,10 +33,10 @@ func (s *Shell) assignedTasksCard(given []assigning.Row) fyne.CanvasObject {
 type taskBoard struct {
 	baseView
 	shell           *Shell
-	query           assigning.Query
+	query           tasks.Query
 	scroll          *widget.Scroll
 	searchField     *widget.TextField
-	language        words.Language // language in which the field was built
+	language        i18n.Language // language in which the field was built
 	list            *pane.Component
 	status          agenda.Status
 	limit           int  // number of tasks listed
@@ -46,43 +46,43 @@ type taskBoard struct {
 // tasksPageSize is how many tasks are listed at first and added by each "more".
 const tasksPageSize = 50
 
-func (v *taskBoard) name() string { return words.T("task.given") }
+func (v *taskBoard) name() string { return i18n.T("task.given") }
 
 func (v *taskBoard) model() any {
 	v.status = v.shell.actions.Meetings().Status
-	if v.list != nil && v.language == words.Current() {
+	if v.list != nil && v.language == i18n.Current() {
 		v.refreshList()
 	}
-	return []any{v.status, words.Current()}
+	return []any{v.status, i18n.Current()}
 }
 
 func (v *taskBoard) draw() fyne.CanvasObject {
-	if v.searchField == nil || v.language != words.Current() {
-		v.language, v.searchField = words.Current(), widget.NewTextField("", words.T("task.find"))
+	if v.searchField == nil || v.language != i18n.Current() {
+		v.language, v.searchField = i18n.Current(), widget.NewTextField("", i18n.T("task.find"))
 		v.searchField.SetText(v.query.Search)
-		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *assigning.Query) { a.Search = typed }) }
+		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.Query) { a.Search = typed }) }
 		v.searchField.OnCancelled = v.shell.pop
 	}
 	v.list = pane.NewComponent()
 	b := scrollBody(v.scroll, listWidth, v.searchField, v.filterControls(), v.list.Object())
 	v.refreshList()
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name(), v.shell.taskReportButtons(v.query.Status == assigning.FilterFinished)...), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name(), v.shell.taskReportButtons(v.query.Status == tasks.FilterFinished)...), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
 }
 
 // filterControls builds the status filter and the sort order. On a phone they collapse into one button to save space.
 func (v *taskBoard) filterControls() fyne.CanvasObject {
-	stands := []string{words.T("task.going"), words.T("task.late"), words.T("task.waiting"), words.T("task.over")}
-	orders := []string{words.T("task.by_day"), words.T("task.by_unit"), words.T("task.by_meeting")}
+	stands := []string{i18n.T("task.going"), i18n.T("task.late"), i18n.T("task.waiting"), i18n.T("task.over")}
+	orders := []string{i18n.T("task.by_day"), i18n.T("task.by_unit"), i18n.T("task.by_meeting")}
 	if v.shell.isPhoneWidth() && !v.filtersExpanded {
 		return widget.Flow(8, widget.NewButton(joinWithDots(stands[v.query.Status], orders[v.query.GroupBy]), widget.Outlined, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
 	}
 	return widget.Column(8,
 		widget.NewChoice(stands, int(v.query.Status), func(i int) {
-			v.updateQuery(func(a *assigning.Query) { a.Status = assigning.StatusFilter(i) })
+			v.updateQuery(func(a *tasks.Query) { a.Status = tasks.StatusFilter(i) })
 			v.collapseFilters(true)
 		}),
 		widget.NewChoice(orders, int(v.query.GroupBy), func(i int) {
-			v.updateQuery(func(a *assigning.Query) { a.GroupBy = assigning.Grouping(i) })
+			v.updateQuery(func(a *tasks.Query) { a.GroupBy = tasks.Grouping(i) })
 			v.collapseFilters(true)
 		}))
 }
@@ -95,7 +95,7 @@ func (v *taskBoard) collapseFilters(away bool) {
 	}
 }
 
-func (v *taskBoard) updateQuery(change func(*assigning.Query)) {
+func (v *taskBoard) updateQuery(change func(*tasks.Query)) {
 	change(&v.query)
 	v.limit = 0
 	v.refreshList()
@@ -112,33 +112,33 @@ func (v *taskBoard) refreshList() {
 	}
 }
 
-func (v *taskBoard) groups(groups []assigning.Group) fyne.CanvasObject {
+func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	left := v.limit
 	for _, g := range groups {
-		if v.query.GroupBy != assigning.ByDeadline {
+		if v.query.GroupBy != tasks.ByDeadline {
 			name := g.Name
 			if name == "" {
-				name = words.T("task.no_meeting")
+				name = i18n.T("task.no_meeting")
 			}
 			late := ""
 			if g.Late > 0 {
-				late = words.N("task.late_count", g.Late)
+				late = i18n.N("task.late_count", g.Late)
 			}
-			out = append(out, widget.Inset(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(joinWithDots(words.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
+			out = append(out, widget.Inset(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(joinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
 		}
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
 			out = append(out, v.shell.taskCard(r))
 		}
 		if left -= len(g.Rows); left < 0 {
-			return widget.Column(12, append(out, widget.NewButton(words.T("finding.more"), widget.Outlined, func() {
+			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
 				v.limit += tasksPageSize
 				v.refreshList()
 			}))...)
 		}
 	}
 	if len(out) == 0 {
-		return widget.EmptyState(icons.Check, words.T("task.none_so"), "", nil)
+		return widget.EmptyState(icons.Check, i18n.T("task.none_so"), "", nil)
 	}
 	return widget.Column(12, out...)
 }

@@ -4,10 +4,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // taskAction is an action that the user can take on a task.
@@ -25,7 +25,7 @@ func taskButtons(filled bool, actions ...taskAction) fyne.CanvasObject {
 		if filled && i == 0 {
 			kind = widget.Filled
 		}
-		out[i] = widget.NewButton(words.T(w.labelKey), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
+		out[i] = widget.NewButton(i18n.T(w.labelKey), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
 	}
 	return widget.Flow(theme.Gap, out...)
 }
@@ -55,7 +55,7 @@ func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
 	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
-		panel(words.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
+		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
 			taskAction{"task.confirm", icons.Check, func() { v.handleResult(act.ConfirmTask(r)) }},
 			taskAction{"task.return", icons.Undo2, v.formOpener(returnStep)})
 		files = nil
@@ -68,19 +68,19 @@ func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
 	for _, w := range pendingRequests(r) {
 		switch who := v.authorName(w.By); w.kind {
 		case task.Asked{}.Kind():
-			panel(words.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.formOpener(answerStep)})
+			panel(i18n.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.formOpener(answerStep)})
 		case task.ExtensionRequested{}.Kind():
-			until := words.T("task.no_due")
+			until := i18n.T("task.no_due")
 			if w.Due != "" {
 				until = formatDueDate(w.Due)
 			}
-			panel(words.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(act.SetTaskDue(v.id, w.Due, "")) }}, no(w))
+			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(act.SetTaskDue(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
-			panel(words.T(w.messageKey, who, joinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(act.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
+			panel(i18n.T(w.messageKey, who, joinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(act.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
-		panel(words.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.formOpener(reassignStep)})
+		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.formOpener(reassignStep)})
 	}
 	return out
 }
@@ -144,14 +144,14 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 // showMoreActions shows the rarely used actions in a dialog.
 func (v *taskPage) showMoreActions(actions []taskAction) {
 	var sheet *widget.Dialog
-	objects := []fyne.CanvasObject{widget.NewText(words.T("common.more"), widget.StyleHeading)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("common.more"), widget.StyleHeading)}
 	for _, w := range actions {
-		objects = append(objects, widget.NewButton(words.T(w.labelKey), widget.Outlined, func() {
+		objects = append(objects, widget.NewButton(i18n.T(w.labelKey), widget.Outlined, func() {
 			sheet.Hide()
 			w.do()
 		}).WithIcon(w.icon))
 	}
-	objects = append(objects, widget.NewButton(words.T("common.close"), widget.Plain, func() { sheet.Hide() }))
+	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { sheet.Hide() }))
 	sheet = widget.NewDialog(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // leave space for the focus ring
 	sheet.ShowOn(v.shell.window.Canvas())
 }
@@ -160,6 +160,6 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 func (v *taskPage) handleResult(code string) {
 	v.shell.showResult(code)
 	if code == "" {
-		v.shell.toast.show(words.T(v.data.Status.ConfirmationKey("task.sent")))
+		v.shell.toast.show(i18n.T(v.data.Status.ConfirmationKey("task.sent")))
 	}
 }

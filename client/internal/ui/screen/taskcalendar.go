@@ -4,11 +4,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // taskCalendar is the screen that manages the URL of the calendar feed with the user's task due dates.
@@ -25,7 +25,7 @@ type taskCalendar struct {
 
 // calendarButton returns the button that opens the calendar feed screen.
 func (s *Shell) calendarButton() fyne.CanvasObject {
-	return widget.Flow(theme.Gap, widget.NewButton(words.T("task.calendar"), widget.Outlined, func() { s.push(newTaskCalendar(s)) }).WithIcon(icons.Calendar))
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.Outlined, func() { s.push(newTaskCalendar(s)) }).WithIcon(icons.Calendar))
 }
 
 func newTaskCalendar(s *Shell) *taskCalendar {
@@ -56,26 +56,26 @@ func (v *taskCalendar) handleResult(address, code string) {
 	if code == "" {
 		v.address, v.loaded = address, true
 	} else if v.loaded {
-		v.shell.toast.show(words.Refusal(code))
+		v.shell.toast.show(i18n.Refusal(code))
 	}
 	v.shell.Update()
 }
 
-func (v *taskCalendar) name() string { return words.T("task.calendar") }
+func (v *taskCalendar) name() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) model() any {
 	v.status = v.shell.actions.Meetings().Status
-	return []any{v.status, v.address, v.loaded, v.pending, v.code, words.Current()}
+	return []any{v.status, v.address, v.loaded, v.pending, v.code, i18n.Current()}
 }
 
 func (v *taskCalendar) draw() fyne.CanvasObject {
 	b := scrollBody(v.scroll, 640, v.objects()...)
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
 }
 
 func (v *taskCalendar) objects() []fyne.CanvasObject {
 	button := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) *widget.Button {
-		b := widget.NewButton(words.T(key), kind, do).WithIcon(icon)
+		b := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
 		b.SetEnabled(!v.pending)
 		return b
 	}
@@ -85,28 +85,28 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 	}
 	switch {
 	case !v.loaded && v.code != "":
-		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, words.Refusal(v.code), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
+		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.Refusal(v.code), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
 			v.fetchAddress(false)
 			v.shell.Update()
 		}))}
 	case !v.loaded:
-		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, words.T("common.loading"), "", nil)}
+		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)}
 	case v.address == "":
-		return []fyne.CanvasObject{widget.NewText(words.T("task.calendar_what"), widget.StyleBody),
+		return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_what"), widget.StyleBody),
 			widget.Flow(theme.Gap, button("task.calendar_make", widget.Filled, icons.Plus, renew).WithHeight(widget.HeightLarge))}
 	}
 	sure := func(key string, do func()) func() {
 		return func() {
-			v.shell.confirm(widget.Confirmation{Title: words.T(key) + "?", Help: words.T("task.calendar_old"), Yes: words.T(key), No: words.T("common.cancel"), Destructive: true}, do)
+			v.shell.confirm(widget.Confirmation{Title: i18n.T(key) + "?", Help: i18n.T("task.calendar_old"), Yes: i18n.T(key), No: i18n.T("common.cancel"), Destructive: true}, do)
 		}
 	}
-	return []fyne.CanvasObject{widget.NewText(words.T("task.calendar_how"), widget.StyleBody),
+	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(v.address, widget.StyleBody)),
 		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
 			widget.CopyText(v.address)
-			v.shell.toast.show(words.T("desk.copied"))
+			v.shell.toast.show(i18n.T("desk.copied"))
 		}).WithHeight(widget.HeightLarge)),
-		widget.NewText(words.T("task.calendar_who"), widget.StyleSecondary),
+		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
 		widget.Flow(theme.Gap, button("task.calendar_renew", widget.Outlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
 			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.revoke)))}
 }

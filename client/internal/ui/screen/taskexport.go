@@ -4,12 +4,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // TaskReportActions covers the task statistics, calendar feed and exports, which only the server can provide. done may
@@ -26,9 +26,9 @@ type TaskReportActions interface {
 
 // taskReportButtons returns the statistics and export buttons of the task board.
 func (s *Shell) taskReportButtons(over bool) (actions []fyne.CanvasObject) {
-	actions = append(actions, widget.NewIconButton(icons.ChartColumn, words.T("task.figures"), func() { s.push(newTaskStatsPage(s)) }))
+	actions = append(actions, widget.NewIconButton(icons.ChartColumn, i18n.T("task.figures"), func() { s.push(newTaskStatsPage(s)) }))
 	if s.options.Consoles.Save != nil {
-		actions = append(actions, widget.NewIconButton(icons.Download, words.T("common.save"), func() { s.push(&taskExportPage{shell: s, scroll: newScroll(), includeClosed: over}) }))
+		actions = append(actions, widget.NewIconButton(icons.Download, i18n.T("common.save"), func() { s.push(&taskExportPage{shell: s, scroll: newScroll(), includeClosed: over}) }))
 	}
 	return actions
 }
@@ -42,11 +42,11 @@ type taskExportPage struct {
 	includeClosed bool
 }
 
-func (v *taskExportPage) name() string { return words.T("task.save") }
+func (v *taskExportPage) name() string { return i18n.T("task.save") }
 
 func (v *taskExportPage) model() any {
 	v.status = v.shell.actions.Meetings().Status
-	return []any{v.status, words.Current()}
+	return []any{v.status, i18n.Current()}
 }
 
 func (v *taskExportPage) draw() fyne.CanvasObject {
@@ -54,13 +54,13 @@ func (v *taskExportPage) draw() fyne.CanvasObject {
 	if v.includeClosed {
 		at = 1
 	}
-	which := widget.NewChoice([]string{words.T("task.going"), words.T("task.with_over")}, at, func(i int) { v.includeClosed = i == 1 })
+	which := widget.NewChoice([]string{i18n.T("task.going"), i18n.T("task.with_over")}, at, func(i int) { v.includeClosed = i == 1 })
 	var forms []fyne.CanvasObject
 	for _, f := range []struct{ key, form string }{{"papers.excel", "xlsx"}, {"papers.pdf", "pdf"}, {"papers.word", "docx"}} {
-		forms = append(forms, widget.NewButton(words.T(f.key), widget.Outlined, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
+		forms = append(forms, widget.NewButton(i18n.T(f.key), widget.Outlined, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
 	}
-	b := scrollBody(v.scroll, listWidth, which, widget.Flow(theme.Gap, forms...), widget.NewText(words.T("task.save_help"), widget.StyleSecondary))
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
+	b := scrollBody(v.scroll, listWidth, which, widget.Flow(theme.Gap, forms...), widget.NewText(i18n.T("task.save_help"), widget.StyleSecondary))
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
 }
 
 func (v *taskExportPage) save(form string) {

@@ -6,15 +6,15 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // taskStep describes a task action that needs a form for a comment, a date or a person.
@@ -106,14 +106,14 @@ type taskForm struct {
 // stepFieldLines is the height of a task text field in lines.
 const stepFieldLines = 4
 
-func (f *taskForm) name() string { return words.T(f.step.labelKey) }
+func (f *taskForm) name() string { return i18n.T(f.step.labelKey) }
 
 // model omits everything that changes during typing; the upload list updates itself.
 func (f *taskForm) model() any {
-	if f.attachments != nil && f.language == words.Current() {
+	if f.attachments != nil && f.language == i18n.Current() {
 		f.showFiles()
 	}
-	return []any{words.Current(), theme.Scale(), f.person, f.due}
+	return []any{i18n.Current(), theme.Scale(), f.person, f.due}
 }
 
 // draftKey returns the storage key of the step's draft and attachments.
@@ -125,9 +125,9 @@ func (f *taskForm) comment() string { return strings.TrimSpace(f.text.Text()) }
 
 func (f *taskForm) draw() fyne.CanvasObject {
 	f.ensureField(f.shell, f.draftKey(), func() *widget.TextField {
-		label := words.T("task.words")
+		label := i18n.T("task.words")
 		if f.step.optional {
-			label = words.T("task.words_if_any")
+			label = i18n.T("task.words_if_any")
 		}
 		text := widget.NewTextArea(label, "", stepFieldLines)
 		text.OnSubmitted = func(string) { f.send() }
@@ -157,9 +157,9 @@ func (f *taskForm) draw() fyne.CanvasObject {
 		f.showFiles()
 		objects = append(objects, f.attachments.Object())
 	}
-	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.HeightLarge),
-		widget.NewButton(words.T("common.send"), widget.Filled, f.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), f.shell.pop, f.name()), scrollBody(f.scroll, 640, objects...), nil)
+	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.HeightLarge),
+		widget.NewButton(i18n.T("common.send"), widget.Filled, f.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), f.shell.pop, f.name()), scrollBody(f.scroll, 640, objects...), nil)
 }
 
 // showFiles refreshes the list of attachments and the button that adds more.
@@ -173,23 +173,23 @@ func (f *taskForm) showFiles() {
 	}
 }
 
-func (f *taskForm) files(with assigning.Attachments) fyne.CanvasObject {
+func (f *taskForm) files(with tasks.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, u := range with.Files {
 		leave := func() { f.shell.actions.DetachFromStep(f.draftKey(), u.ID) }
-		if u.Stage != preparing.UploadDone {
+		if u.Stage != admin.UploadDone {
 			objects = append(objects, f.shell.uploadRow(u, leave))
 			continue
 		}
-		remove := widget.NewIconButton(icons.X, words.T("common.remove"), func() { leave(); f.shell.Update() }).WithLabelBeside()
+		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { leave(); f.shell.Update() }).WithLabelBeside()
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Yes, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
 	}
 	if with.Waits {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, words.T("task.waits_for_files"), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
 	}
 	if len(with.Files) < task.MaxFiles {
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(words.T("task.add_file"), widget.Outlined, func() {
-			f.shell.options.Consoles.Pick(f.shell.window, func(files []preparing.File) {
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.Outlined, func() {
+			f.shell.options.Consoles.Pick(f.shell.window, func(files []admin.File) {
 				for _, file := range files {
 					f.shell.actions.AttachToStep(f.draftKey(), file)
 				}
@@ -205,15 +205,15 @@ func (f *taskForm) send() {
 	with := f.shell.actions.StepAttachments(f.draftKey())
 	switch {
 	case f.step.needsPerson && f.person.ID == "":
-		f.shell.toast.show(words.T("task.choose_person"))
+		f.shell.toast.show(i18n.T("task.choose_person"))
 		return
 	case f.step.needsDate && f.due == f.page.data.Row.Due:
-		f.shell.toast.show(words.T("task.choose_day"))
+		f.shell.toast.show(i18n.T("task.choose_day"))
 		return
 	case f.comment() == "" && !f.step.optional && len(with.Files) == 0:
-		why = words.T("desk.needed")
+		why = i18n.T("desk.needed")
 	case len([]rune(f.comment())) > task.MaxText:
-		why = words.Refusal("too_long")
+		why = i18n.Refusal("too_long")
 	case f.step.sendWithFiles != nil:
 		waits, code := f.sendWithFiles()
 		if f.waitingForUploads = waits; waits {
@@ -252,7 +252,7 @@ func refusalText(code string) string {
 	if code == "" {
 		return ""
 	}
-	return words.Refusal(code)
+	return i18n.Refusal(code)
 }
 
 // sendWithFiles sends the step once its uploads have finished. The draft stays on the device until then.

@@ -5,9 +5,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/task"
 )
 
 func (f *fakeActions) TakeOverTask(id task.ID) string { return f.recordCommand("take over %s", id) }
@@ -17,7 +17,7 @@ func fakeWithOrphanedTask() *fakeActions {
 	f := fakeWithTasks()
 	gone := khoi
 	gone.RemovedAt = monday
-	f.board.Assigned = append([]assigning.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
+	f.board.Assigned = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
 		Assigner: gone, Clerk: hoa.ID, Assignee: ha, State: task.Accepted, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}}, f.board.Assigned...)
 	f.past = f.past[3:]
 	return f
@@ -40,15 +40,15 @@ func TestATaskIsTakenOver(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	openTaskList(s)
 	f.commands = nil
-	if !s.shows(words.T("task.no_giver")) {
+	if !s.shows(i18n.T("task.no_giver")) {
 		t.Error("the list does not say what it waits for")
 	}
 	s.tap(taskTitle(f.board.Assigned[0].Task))
-	s.tap(words.T("task.do.take_over"))
+	s.tap(i18n.T("task.do.take_over"))
 	s.expectCommands("take over left")
 	f.board.Assigned[0].CanTakeOver = false
 	s.Update()
-	if s.shows(words.T("task.do.take_over")) {
+	if s.shows(i18n.T("task.do.take_over")) {
 		t.Error("it is asked for again")
 	}
 }

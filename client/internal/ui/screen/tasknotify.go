@@ -1,9 +1,9 @@
 package screen
 
 import (
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/task"
 )
 
 // notifyTaskUpdates shows a toast and a system notification for task updates and, once each morning, for due tasks. It
@@ -16,18 +16,18 @@ func (s *Shell) notifyTaskUpdates() {
 	var said string
 	switch {
 	case len(w.Due) > 0:
-		said = words.N("task.morning", len(w.Due))
+		said = i18n.N("task.morning", len(w.Due))
 	case len(w.New) > 1:
-		said = words.N("task.news", len(w.New))
+		said = i18n.N("task.news", len(w.New))
 	case len(w.New) == 1 && w.New[0].State == task.Open && w.New[0].IsAssignee:
-		said = words.T("task.arrived", taskTitle(w.New[0].Task))
+		said = i18n.T("task.arrived", taskTitle(w.New[0].Task))
 	case len(w.New) == 1:
-		said = words.T("task.moved", taskTitle(w.New[0].Task))
+		said = i18n.T("task.moved", taskTitle(w.New[0].Task))
 	default:
 		return
 	}
 	s.toast.show(said)
 	if s.options.SystemNotify != nil {
-		s.options.SystemNotify(words.T("app.title"), said)
+		s.options.SystemNotify(i18n.T("app.title"), said)
 	}
 }

@@ -9,12 +9,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/shared/domain/task"
 )
 
 func (f *fakeActions) TaskReport(form string, look session.TaskFilter, done func([]byte, string)) {
@@ -115,24 +115,24 @@ func TestExportTaskList(t *testing.T) {
 	}
 	s := newHarness(t, f, o, tablet)
 	s.push(&taskBoard{shell: s.Shell, scroll: newScroll()})
-	if !s.tapIcon(words.T("common.save")) {
+	if !s.tapIcon(i18n.T("common.save")) {
 		t.Fatal("the board cannot be saved")
 	}
 	f.commands = nil
-	s.tap(words.T("papers.excel"))
+	s.tap(i18n.T("papers.excel"))
 	s.drain()
-	s.tap(words.T("papers.word"))
+	s.tap(i18n.T("papers.word"))
 	s.drain()
 	s.expectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
-	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(kept, want) || !s.shows(words.T("vote.chair.saved")) {
+	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(kept, want) || !s.shows(i18n.T("vote.chair.saved")) {
 		t.Errorf("kept %q", kept)
 	}
 	s.top().(*taskExportPage).includeClosed = true
 	f.code = "network"
-	s.tap(words.T("papers.pdf"))
+	s.tap(i18n.T("papers.pdf"))
 	s.drain()
 	s.expectCommands("tasks as pdf, over: true")
-	if len(kept) != 2 || !s.shows(words.Refusal("network")) {
+	if len(kept) != 2 || !s.shows(i18n.Refusal("network")) {
 		t.Errorf("kept %q, and nothing says why not more", kept)
 	}
 }
@@ -143,23 +143,23 @@ func TestTaskStatistics(t *testing.T) {
 	f.code = "network"
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(&taskBoard{shell: s.Shell, scroll: newScroll()})
-	s.tapIcon(words.T("task.figures"))
+	s.tapIcon(i18n.T("task.figures"))
 	s.drain()
-	if !s.shows(words.Refusal("network")) {
+	if !s.shows(i18n.Refusal("network")) {
 		t.Fatal("nothing says why there are no figures")
 	}
 	f.code = ""
-	s.tap(words.T("common.retry"))
+	s.tap(i18n.T("common.retry"))
 	s.drain()
 	v := s.top().(*taskStatsPage)
-	for _, want := range []string{words.N("task.given_count", 82), words.T("task.in_time") + " 48", words.T("task.late") + " 7", "Sở Xây dựng", words.T("task.no_unit")} {
+	for _, want := range []string{i18n.N("task.given_count", 82), i18n.T("task.in_time") + " 48", i18n.T("task.late") + " 7", "Sở Xây dựng", i18n.T("task.no_unit")} {
 		if !s.shows(want) {
 			t.Errorf("no %q", want)
 		}
 	}
 	v.byMonth, v.year = true, "2025"
 	v.refreshChart()
-	if !s.shows(monthText("2025-12")) || s.shows(monthText("2026-10")) || !s.shows(words.N("task.given_count", 10)) {
+	if !s.shows(monthText("2025-12")) || s.shows(monthText("2026-10")) || !s.shows(i18n.N("task.given_count", 10)) {
 		t.Error("the months are not those of the year")
 	}
 }
@@ -173,7 +173,7 @@ func testCalendarFeedURL(t *testing.T) {
 	s.push(newTasksPage(s.Shell))
 	press := func(keys ...string) {
 		for _, key := range keys {
-			s.tap(words.T(key))
+			s.tap(i18n.T(key))
 			s.drain()
 		}
 	}
@@ -195,12 +195,12 @@ func testCalendarFeedURL(t *testing.T) {
 	}
 	f.code = "network"
 	press("task.calendar_end")
-	if sure("task.calendar_end"); !s.shows(f.calendar) || !s.shows(words.Refusal("network")) {
+	if sure("task.calendar_end"); !s.shows(f.calendar) || !s.shows(i18n.Refusal("network")) {
 		t.Error("what was refused looks as if it were done")
 	}
 	f.code = ""
 	press("task.calendar_end")
-	if sure("task.calendar_end"); f.calendar != "" || !s.shows(words.T("task.calendar_what")) {
+	if sure("task.calendar_end"); f.calendar != "" || !s.shows(i18n.T("task.calendar_what")) {
 		t.Errorf("there is still %q", f.calendar)
 	}
 }

@@ -6,25 +6,25 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/task"
 )
 
-func (f *fakeActions) Subtasks(id task.ID) []assigning.Row {
-	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Assigned), func(r assigning.Row) bool { return r.Parent != id })
+func (f *fakeActions) Subtasks(id task.ID) []tasks.Row {
+	return slices.DeleteFunc(slices.Concat(f.board.Mine, f.board.Assigned), func(r tasks.Row) bool { return r.Parent != id })
 }
 
 // SubtaskAssignOptions excludes the assigner and the user.
-func (f *fakeActions) SubtaskAssignOptions(task.ID) assigning.AssignOptions {
+func (f *fakeActions) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == hoa.ID || p.Screen }
-	return assigning.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(samplePeople(), no), Recent: samplePeople()[2:3]}
+	return tasks.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(samplePeople(), no), Recent: samplePeople()[2:3]}
 }
 
-func (f *fakeActions) NewSubtask(whole task.ID) assigning.Draft {
+func (f *fakeActions) NewSubtask(whole task.ID) tasks.Draft {
 	r, _ := f.Task(whole)
-	return assigning.Draft{Parent: whole, Due: r.Due}
+	return tasks.Draft{Parent: whole, Due: r.Due}
 }
 
 // fakeWithSubtasks returns a fake in which the user has split one of their tasks into subtasks.
@@ -32,8 +32,8 @@ func fakeWithSubtasks() *fakeActions {
 	f := fakeWithTasks()
 	going := &f.board.Mine[3]
 	going.CanDivide = true
-	part := func(id, what, due string, lead task.Party, state task.State) assigning.Row {
-		return assigning.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: monday, UpdatedAt: monday}}
+	part := func(id, what, due string, lead task.Party, state task.State) tasks.Row {
+		return tasks.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: monday, UpdatedAt: monday}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", ha, task.Accepted)
@@ -75,21 +75,21 @@ func TestAssignSubtask(t *testing.T) {
 	f := fakeWithSubtasks()
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.openTask("going")
-	if !s.shows(words.T("task.parts_done", "1", "4")) {
+	if !s.shows(i18n.T("task.parts_done", "1", "4")) {
 		t.Error("it is not said how far the parts are")
 	}
-	s.tap(words.T("common.more"))
-	s.tap(words.T("task.do.part"))
+	s.tap(i18n.T("common.more"))
+	s.tap(i18n.T("task.do.part"))
 	s.typeText("Sở Tài chính lập dự toán")
-	s.tap(words.T("task.give_now"))
-	if want := (assigning.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.given) != 1 || !slices.EqualFunc(f.given, []assigning.Draft{want}, sameTaskDraft) {
+	s.tap(i18n.T("task.give_now"))
+	if want := (tasks.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.given) != 1 || !slices.EqualFunc(f.given, []tasks.Draft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.given)
 	}
 	if _, back := s.top().(*taskPage); !back {
 		t.Error("after it was given one is elsewhere")
 	}
 	s.tap("Lập dự toán kinh phí chuyển đổi số")
-	s.tap(words.T("task.whole"))
+	s.tap(i18n.T("task.whole"))
 	if at := s.top().(*taskPage); at.id != "going" {
 		t.Errorf("a part leads to %s", at.id)
 	}
@@ -112,6 +112,6 @@ func TestSubtaskCannotGoToAssigner(t *testing.T) {
 	}
 }
 
-func sameTaskDraft(a, b assigning.Draft) bool {
+func sameTaskDraft(a, b tasks.Draft) bool {
 	return a.Description == b.Description && a.Assignee == b.Assignee && a.Due == b.Due && a.Assigner == b.Assigner && a.Parent == b.Parent
 }

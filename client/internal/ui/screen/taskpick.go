@@ -8,14 +8,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/text"
-	"phonghop/shared/workday"
 )
 
 // personCard shows the selected person and opens the person picker.
@@ -24,9 +24,9 @@ func (s *Shell) personCard(key string, chosen device.PersonRow, then func(device
 }
 
 func (s *Shell) selectedPersonCard(key string, chosen device.PersonRow, change func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: words.T("task.choose_person"), Subtitle: words.T(key), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: i18n.T("task.choose_person"), Subtitle: i18n.T(key), Chevron: true}
 	if chosen.ID != "" {
-		data.Title, data.Subtitle, data.Badge = chosen.Name, joinWithDots(words.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: initials(chosen.Name)}
+		data.Title, data.Subtitle, data.Badge = chosen.Name, joinWithDots(i18n.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: initials(chosen.Name)}
 	}
 	return widget.NewCard(data, change)
 }
@@ -44,7 +44,7 @@ func helperButtons(all []meeting.PersonID, lead meeting.PersonID, called func(me
 	for i, id := range all {
 		out = append(out, widget.NewButton(called(id), widget.Outlined, func() { set(slices.Delete(slices.Clone(all), i, i+1)) }).WithIcon(icons.X))
 	}
-	add := widget.NewButton(words.T("task.add_helper"), widget.Outlined, func() {
+	add := widget.NewButton(i18n.T("task.add_helper"), widget.Outlined, func() {
 		pick(func(p device.PersonRow) {
 			if p.ID != lead && !slices.Contains(all, p.ID) {
 				set(append(slices.Clip(all), p.ID))
@@ -71,29 +71,29 @@ type personPicker struct {
 	onPicked    func(device.PersonRow)
 	scroll      *widget.Scroll
 	searchField *widget.TextField
-	language    words.Language // language in which the field was built
+	language    i18n.Language // language in which the field was built
 	data        personPickerModel
 }
 
 type personPickerModel struct {
 	People, Usual []device.PersonRow
-	Language      words.Language
+	Language      i18n.Language
 }
 
 // maxPeopleListed limits the people in the picker. The others are found by searching.
 const maxPeopleListed = 60
 
-func (v *personPicker) name() string { return words.T(v.key) }
+func (v *personPicker) name() string { return i18n.T(v.key) }
 
 func (v *personPicker) model() any {
 	all, usual := v.people()
-	v.data = personPickerModel{all, usual, words.Current()}
+	v.data = personPickerModel{all, usual, i18n.Current()}
 	return v.data
 }
 
 func (v *personPicker) draw() fyne.CanvasObject {
-	if v.searchField == nil || v.language != words.Current() {
-		v.language, v.searchField = words.Current(), widget.NewTextField("", words.T("desk.find_name"))
+	if v.searchField == nil || v.language != i18n.Current() {
+		v.language, v.searchField = i18n.Current(), widget.NewTextField("", i18n.T("desk.find_name"))
 		v.searchField.OnChanged = func(string) { v.refreshList() }
 		v.searchField.OnCancelled = v.shell.pop
 		v.searchField.OnSubmitted = func(string) {
@@ -103,7 +103,7 @@ func (v *personPicker) draw() fyne.CanvasObject {
 		}
 	}
 	v.refreshList()
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), v.scroll, nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), v.scroll, nil)
 }
 
 func (v *personPicker) matches() []device.PersonRow {
@@ -119,16 +119,16 @@ func (v *personPicker) refreshList() {
 	}
 	found := v.matches()
 	if v.searchField.Text() == "" && len(v.data.Usual) > 0 {
-		objects = append(objects, widget.NewText(words.T("task.usual"), widget.StyleHeading))
+		objects = append(objects, widget.NewText(i18n.T("task.usual"), widget.StyleHeading))
 		add(v.data.Usual)
-		objects = append(objects, widget.Inset(0, 6, widget.NewText(words.T("task.everybody"), widget.StyleHeading)))
+		objects = append(objects, widget.Inset(0, 6, widget.NewText(i18n.T("task.everybody"), widget.StyleHeading)))
 	}
 	add(found[:min(len(found), maxPeopleListed)])
 	switch {
 	case len(found) == 0:
-		objects = append(objects, widget.NewText(words.T("signin.no_name"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 	case len(found) > maxPeopleListed:
-		objects = append(objects, widget.NewText(words.T("desk.more_people", words.Number(len(found)-maxPeopleListed)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-maxPeopleListed)), widget.StyleSecondary))
 	}
 	scrollBody(v.scroll, listWidth, objects...)
 }
@@ -140,7 +140,7 @@ func (v *personPicker) pick(p device.PersonRow) {
 
 // dueDateCard shows the due date and opens the date picker.
 func (s *Shell) dueDateCard(due string, then func(due string)) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: words.T("task.no_due"), Subtitle: words.T("task.due_label"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("task.no_due"), Subtitle: i18n.T("task.due_label"), Chevron: true}
 	if due != "" {
 		data.Title = formatDueDate(due)
 	}
@@ -159,9 +159,9 @@ type datePicker struct {
 }
 
 type datePickerModel struct {
-	Giving   assigning.MonthCalendar
+	Giving   tasks.MonthCalendar
 	Month    time.Time
-	Language words.Language
+	Language i18n.Language
 }
 
 func newDatePicker(s *Shell, due string, then func(string)) *datePicker {
@@ -175,10 +175,10 @@ func newDatePicker(s *Shell, due string, then func(string)) *datePicker {
 	return v
 }
 
-func (v *datePicker) name() string { return words.T("task.due_label") }
+func (v *datePicker) name() string { return i18n.T("task.due_label") }
 
 func (v *datePicker) model() any {
-	v.data = datePickerModel{v.shell.actions.TaskMonthCalendar(v.month), v.month, words.Current()}
+	v.data = datePickerModel{v.shell.actions.TaskMonthCalendar(v.month), v.month, i18n.Current()}
 	return v.data
 }
 
@@ -189,13 +189,13 @@ func (v *datePicker) draw() fyne.CanvasObject {
 		at := dayAt(i + 1)
 		days[i] = widget.Day{Off: off, Today: at == v.data.Giving.Today, Selected: at == v.due, Disabled: at < v.data.Giving.Today}
 	}
-	leaf := widget.NewMonth(strings.Fields(words.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
-	before := widget.NewIconButton(icons.ChevronLeft, words.T("task.month_before"), func() { v.changeMonth(-1) })
+	leaf := widget.NewMonth(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
+	before := widget.NewIconButton(icons.ChevronLeft, i18n.T("task.month_before"), func() { v.changeMonth(-1) })
 	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Giving.Today)
-	after := widget.NewIconButton(icons.ChevronRight, words.T("task.month_after"), func() { v.changeMonth(1) })
-	head := widget.Row(theme.Gap, 1, before, widget.NewText(words.T("finding.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
-	none := widget.NewButton(words.T("task.no_due"), widget.Outlined, func() { v.pick("") })
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 560, head, leaf, widget.Flow(theme.Gap, none)), nil)
+	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })
+	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("finding.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
+	none := widget.NewButton(i18n.T("task.no_due"), widget.Outlined, func() { v.pick("") })
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 560, head, leaf, widget.Flow(theme.Gap, none)), nil)
 }
 
 func (v *datePicker) changeMonth(months int) {

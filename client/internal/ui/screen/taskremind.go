@@ -4,9 +4,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // reminderPreset is a predefined reminder schedule for a task.
@@ -28,11 +28,11 @@ var reminderPresets = []reminderPreset{
 func (r reminderPreset) description() string {
 	switch before := task.DefaultReminderRules.Before; {
 	case r.rules == nil:
-		return words.T("task.remind.usual_help", words.Number(before[0]), words.Number(before[1]))
+		return i18n.T("task.remind.usual_help", i18n.Number(before[0]), i18n.Number(before[1]))
 	case len(r.rules.Before) > 1:
-		return words.T("task.remind.often_help", words.Number(r.rules.Before[0]))
+		return i18n.T("task.remind.often_help", i18n.Number(r.rules.Before[0]))
 	case len(r.rules.Before) == 1:
-		return words.T("task.remind.last_help")
+		return i18n.T("task.remind.last_help")
 	}
 	return ""
 }
@@ -41,7 +41,7 @@ func (r reminderPreset) description() string {
 func reminderPresetLabel(rules *task.ReminderRules) string {
 	for _, r := range reminderPresets {
 		if r.rules.Equal(rules) {
-			return words.T(r.labelKey)
+			return i18n.T(r.labelKey)
 		}
 	}
 	return ""
@@ -56,11 +56,11 @@ type reminderPage struct {
 
 func (v *taskPage) openReminders() { v.shell.push(&reminderPage{page: v, scroll: newScroll()}) }
 
-func (v *reminderPage) name() string { return words.T("task.remind") }
+func (v *reminderPage) name() string { return i18n.T("task.remind") }
 
 func (v *reminderPage) model() any {
 	r, _ := v.page.shell.actions.Task(v.page.id)
-	return []any{r.Rules, words.Current()}
+	return []any{r.Rules, i18n.Current()}
 }
 
 func (v *reminderPage) draw() fyne.CanvasObject {
@@ -68,7 +68,7 @@ func (v *reminderPage) draw() fyne.CanvasObject {
 	now, _ := s.actions.Task(v.page.id)
 	objects := []fyne.CanvasObject{widget.NewText(taskTitle(now.Task), widget.StyleLead)}
 	for _, r := range reminderPresets {
-		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: words.T(r.labelKey), Subtitle: r.description()}
+		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: i18n.T(r.labelKey), Subtitle: r.description()}
 		if r.rules.Equal(now.Rules) {
 			data.Badge, data.Selected = widget.Badge{Done: true}, true
 		}
@@ -80,6 +80,6 @@ func (v *reminderPage) draw() fyne.CanvasObject {
 			v.page.handleResult(code)
 		}))
 	}
-	objects = append(objects, widget.NewText(words.T("task.remind.when"), widget.StyleSecondary))
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), s.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), nil)
+	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), s.pop, v.name()), scrollBody(v.scroll, listWidth, objects...), nil)
 }

@@ -8,47 +8,47 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // TaskActions covers assigning and tracking tasks. *controller.Controller implements it.
 type TaskActions interface {
-	Tasks() assigning.Board
-	Task(id task.ID) (r assigning.Row, ok bool)
+	Tasks() tasks.Board
+	Task(id task.ID) (r tasks.Row, ok bool)
 	MarkTaskSeen(id task.ID)
 	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.
-	TakeTaskAlerts() assigning.Alerts
-	AssignedTasks(in assigning.Query) []assigning.Group
+	TakeTaskAlerts() tasks.Alerts
+	AssignedTasks(in tasks.Query) []tasks.Group
 	CanAssignTasks() bool
-	TaskAssignOptions() assigning.AssignOptions
-	AssignTask(w assigning.Draft) (id task.ID, code string)
+	TaskAssignOptions() tasks.AssignOptions
+	AssignTask(w tasks.Draft) (id task.ID, code string)
 	// ParseTaskSentence parses the assignee, helpers and due date from a sentence. It considers only people who may
 	// see the source of the task.
 	ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string)
 	// SuggestConclusionTasks returns the tasks that an item's conclusion suggests and that are not assigned yet.
-	SuggestConclusionTasks(id string, item meeting.ItemID) []assigning.Draft
-	NewConclusionTask(id string, item meeting.ItemID) assigning.Draft
-	TaskMonthCalendar(month time.Time) assigning.MonthCalendar
-	TaskHistory(id task.ID) []assigning.HistoryEntry
-	Subtasks(id task.ID) []assigning.Row
+	SuggestConclusionTasks(id string, item meeting.ItemID) []tasks.Draft
+	NewConclusionTask(id string, item meeting.ItemID) tasks.Draft
+	TaskMonthCalendar(month time.Time) tasks.MonthCalendar
+	TaskHistory(id task.ID) []tasks.HistoryEntry
+	Subtasks(id task.ID) []tasks.Row
 	// SubtaskAssignOptions returns the possible assignees of a subtask. PartOf returns the initial draft of a subtask.
-	SubtaskAssignOptions(whole task.ID) assigning.AssignOptions
-	NewSubtask(whole task.ID) assigning.Draft
-	TaskOrigin(id task.ID) assigning.Origin
+	SubtaskAssignOptions(whole task.ID) tasks.AssignOptions
+	NewSubtask(whole task.ID) tasks.Draft
+	TaskOrigin(id task.ID) tasks.Origin
 
 	// AttachToStep uploads a file for a step that is being written. SendStep sends the step, or queues it until its
 	// uploads finish; HoldStep cancels that queued send.
-	AttachToStep(step string, f preparing.File)
+	AttachToStep(step string, f admin.File)
 	DetachFromStep(step, upload string)
-	StepAttachments(step string) assigning.Attachments
+	StepAttachments(step string) tasks.Attachments
 	SendStep(step string, send func(files []task.File) (code string)) (waits bool, code string)
 	CancelSendStep(step string)
 	TaskDocument(id task.ID, hash string) (d Document, code string)
@@ -61,8 +61,8 @@ type TaskActions interface {
 	ReassignTask(id task.ID, to meeting.PersonID, text string) (code string)
 	DeclineTaskRequest(id task.ID, wish task.StepID, text string) (code string)
 	SubmitTaskResult(id task.ID, text string, files ...task.File) (code string)
-	ConfirmTask(r assigning.Row) (code string)
-	ReturnTask(r assigning.Row, text string) (code string)
+	ConfirmTask(r tasks.Row) (code string)
+	ReturnTask(r tasks.Row, text string) (code string)
 	WithdrawTask(id task.ID, text string) (code string)
 	TakeOverTask(id task.ID) (code string)
 	AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string)
@@ -90,15 +90,15 @@ func (s *Shell) tasksCard(l taskSummary) []fyne.CanvasObject {
 	if !l.Any && !l.Gives {
 		return nil
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: words.T("task.mine"), Chevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.mine"), Chevron: true}
 	if l.Late > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.N("task.late_count", l.Late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", l.Late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
 	}
 	if l.Waiting > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.N("task.waiting_count", l.Waiting), widget.ChipAccent))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.waiting_count", l.Waiting), widget.ChipAccent))
 	}
 	if l.New > 0 && l.Waiting == 0 {
-		data.Chips = append(data.Chips, widget.NewChip(words.N("task.new_count", l.New), widget.ChipAccent))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.new_count", l.New), widget.ChipAccent))
 	}
 	out := []fyne.CanvasObject{widget.NewCard(data, func() { s.push(newTasksPage(s)) })}
 	if l.Gives {
@@ -111,7 +111,7 @@ func (s *Shell) tasksCard(l taskSummary) []fyne.CanvasObject {
 type tasksPage struct {
 	baseView
 	shell      *Shell
-	data       assigning.Board
+	data       tasks.Board
 	status     agenda.Status
 	canAssign  bool
 	showClosed bool
@@ -121,21 +121,21 @@ type tasksPage struct {
 func newTasksPage(s *Shell) *tasksPage { return &tasksPage{shell: s, scroll: newScroll()} }
 
 type tasksModel struct {
-	Board    assigning.Board
+	Board    tasks.Board
 	Status   agenda.Status
 	Gives    bool
-	Language words.Language
+	Language i18n.Language
 }
 
 func (v *tasksPage) model() any {
 	v.data, v.status, v.canAssign = v.shell.actions.Tasks(), v.shell.actions.Meetings().Status, v.shell.actions.CanAssignTasks()
-	return tasksModel{v.data, v.status, v.canAssign, words.Current()}
+	return tasksModel{v.data, v.status, v.canAssign, i18n.Current()}
 }
 
-func (v *tasksPage) name() string { return words.T("task.mine") }
+func (v *tasksPage) name() string { return i18n.T("task.mine") }
 
 func (v *tasksPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, v.name())
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.shell.pop, v.name())
 	objects := v.groups()
 	if len(objects) == 0 {
 		objects = append(objects, v.emptyState())
@@ -152,16 +152,16 @@ func (v *tasksPage) draw() fyne.CanvasObject {
 func (v *tasksPage) emptyState() fyne.CanvasObject {
 	switch {
 	case v.data.Loaded:
-		return widget.EmptyState(icons.Check, words.T("task.none"), words.T("task.none_help"), nil)
+		return widget.EmptyState(icons.Check, i18n.T("task.none"), i18n.T("task.none_help"), nil)
 	case v.status.Link == session.Offline:
-		return widget.EmptyState(icons.CloudOff, words.T("state.offline_short"), words.T("task.offline_help"), nil)
+		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("task.offline_help"), nil)
 	}
-	return widget.EmptyState(icons.List, words.T("common.loading"), "", nil)
+	return widget.EmptyState(icons.List, i18n.T("common.loading"), "", nil)
 }
 
 // groups groups the tasks by urgency.
 func (v *tasksPage) groups() []fyne.CanvasObject {
-	var waiting, late, soon, going, over []assigning.Row
+	var waiting, late, soon, going, over []tasks.Row
 	for _, r := range slices.Concat(v.data.Mine, v.data.Assigned) {
 		switch {
 		case r.NeedsAction:
@@ -178,9 +178,9 @@ func (v *tasksPage) groups() []fyne.CanvasObject {
 		}
 	}
 	var out []fyne.CanvasObject
-	group := func(key string, rows []assigning.Row) {
+	group := func(key string, rows []tasks.Row) {
 		if len(rows) > 0 {
-			out = append(out, widget.Inset(0, 6, widget.NewText(words.T(key), widget.StyleHeading)))
+			out = append(out, widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
 		}
 		for _, r := range rows {
 			out = append(out, v.shell.taskCard(r))
@@ -196,7 +196,7 @@ func (v *tasksPage) groups() []fyne.CanvasObject {
 	if v.showClosed {
 		group("task.over", over)
 	} else if len(over) > 0 {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.N("task.show_over", len(over)), widget.Outlined, func() {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(over)), widget.Outlined, func() {
 			v.showClosed = true
 			v.shell.redraw()
 		}).WithIcon(icons.Check)))
@@ -214,16 +214,16 @@ func taskTitle(t task.Task) string {
 }
 
 // taskCard builds the list card of a task: title, person, due date and status.
-func (s *Shell) taskCard(r assigning.Row) fyne.CanvasObject {
-	who := words.T("task.from", r.Assigner.Name)
+func (s *Shell) taskCard(r tasks.Row) fyne.CanvasObject {
+	who := i18n.T("task.from", r.Assigner.Name)
 	if r.IsApprover && !r.IsAssignee {
-		who = words.T("task.by", r.Assignee.Name)
+		who = i18n.T("task.by", r.Assignee.Name)
 	}
 	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: joinWithDots(who, dueLabel(r)), Chips: taskChips(r), Chevron: true}
 	return widget.NewCard(data, func() { s.openTask(r.ID) })
 }
 
-func taskIcon(r assigning.Row) widget.Badge {
+func taskIcon(r tasks.Row) widget.Badge {
 	switch {
 	case r.State == task.Confirmed:
 		return widget.Badge{Done: true}
@@ -238,51 +238,51 @@ func taskIcon(r assigning.Row) widget.Badge {
 }
 
 // dueLabel formats the due date, or returns "" if the task has none or is closed.
-func dueLabel(r assigning.Row) string {
+func dueLabel(r tasks.Row) string {
 	if r.Due == "" || r.IsFinished() {
 		return ""
 	}
-	return words.T("task.due", formatDueDate(r.Due))
+	return i18n.T("task.due", formatDueDate(r.Due))
 }
 
 // taskChips returns the status chips of a task, most urgent first.
-func taskChips(r assigning.Row) []*widget.Chip {
+func taskChips(r tasks.Row) []*widget.Chip {
 	var out []*widget.Chip
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		out = append(out, widget.NewChip(text, kind).WithIcon(icon))
 	}
 	for _, w := range pendingRequests(r) {
-		add(words.T(w.chipKey), widget.ChipAccent, w.icon)
+		add(i18n.T(w.chipKey), widget.ChipAccent, w.icon)
 	}
 	if r.CanTakeOver {
-		add(words.T("task.no_giver"), widget.ChipAccent, icons.Users)
+		add(i18n.T("task.no_giver"), widget.ChipAccent, icons.Users)
 	}
 	switch {
 	case r.State == task.Confirmed:
-		add(words.T("task.confirmed"), widget.ChipLive, icons.Check)
+		add(i18n.T("task.confirmed"), widget.ChipLive, icons.Check)
 	case r.State == task.Withdrawn:
-		add(words.T("task.withdrawn"), widget.ChipNeutral, icons.X)
+		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
 	case r.State == task.Submitted:
-		add(words.T("task.handed_in"), widget.ChipAccent, icons.Send)
+		add(i18n.T("task.handed_in"), widget.ChipAccent, icons.Send)
 	case r.State == task.Open && r.IsAssignee:
-		add(words.T("task.open"), widget.ChipAccent, icons.Bell)
+		add(i18n.T("task.open"), widget.ChipAccent, icons.Bell)
 	case r.State == task.Open:
-		add(words.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
+		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
 	}
 	switch {
 	case r.Late:
-		add(words.N("task.days_late", r.Days), widget.ChipNotice, icons.TriangleAlert)
+		add(i18n.N("task.days_late", r.Days), widget.ChipNotice, icons.TriangleAlert)
 	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
 	case r.Days == 0:
-		add(words.T("task.today"), widget.ChipNotice, icons.Clock)
+		add(i18n.T("task.today"), widget.ChipNotice, icons.Clock)
 	case r.Days <= dueSoonDays:
-		add(words.N("task.days_left", r.Days), widget.ChipNeutral, icons.Clock)
+		add(i18n.N("task.days_left", r.Days), widget.ChipNeutral, icons.Clock)
 	}
 	if r.New && !r.NeedsAction {
-		add(words.T("toread.new"), widget.ChipNotice, icons.Bell)
+		add(i18n.T("toread.new"), widget.ChipNotice, icons.Bell)
 	}
 	if r.Unsent {
-		add(words.T("task.unsent"), widget.ChipOffline, icons.CloudOff)
+		add(i18n.T("task.unsent"), widget.ChipOffline, icons.CloudOff)
 	}
 	return out
 }
@@ -295,7 +295,7 @@ type taskRequest struct {
 	icon                icons.Name
 }
 
-func pendingRequests(r assigning.Row) (out []taskRequest) {
+func pendingRequests(r tasks.Row) (out []taskRequest) {
 	for _, w := range []taskRequest{
 		{r.Question, task.Asked{}.Kind(), "task.has_question", "task.asked", icons.Info},
 		{r.Extension, task.ExtensionRequested{}.Kind(), "task.wants_time", "task.time_asked", icons.Clock},

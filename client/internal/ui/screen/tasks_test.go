@@ -9,59 +9,59 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/assigning"
-	"phonghop/client/internal/device"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/meeting"
-	"phonghop/shared/task"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 )
 
 // fakeTasks holds the task data of a fake.
 type fakeTasks struct {
-	board        assigning.Board
+	board        tasks.Board
 	mayGive      bool
-	suggested    []assigning.Draft // parsed from the conclusion
-	given        []assigning.Draft
-	past         []assigning.HistoryEntry
-	attachments  assigning.Attachments
-	notification assigning.Alerts
-	query        assigning.Query
+	suggested    []tasks.Draft // parsed from the conclusion
+	given        []tasks.Draft
+	past         []tasks.HistoryEntry
+	attachments  tasks.Attachments
+	notification tasks.Alerts
+	query        tasks.Query
 	queuedSend   func([]task.File) string // the step that waits for its uploads
-	origin       assigning.Origin
+	origin       tasks.Origin
 	// calendar is the feed URL; renewed counts how often it was replaced.
 	calendar string
 	renewed  int
 }
 
-func (f *fakeActions) Tasks() assigning.Board { return f.board }
-func (f *fakeActions) TakeTaskAlerts() assigning.Alerts {
+func (f *fakeActions) Tasks() tasks.Board { return f.board }
+func (f *fakeActions) TakeTaskAlerts() tasks.Alerts {
 	w := f.notification
-	f.notification = assigning.Alerts{}
+	f.notification = tasks.Alerts{}
 	return w
 }
-func (f *fakeActions) AssignedTasks(in assigning.Query) []assigning.Group {
+func (f *fakeActions) AssignedTasks(in tasks.Query) []tasks.Group {
 	f.query = in
-	if in.GroupBy == assigning.ByUnit {
-		return []assigning.Group{{Name: "Sở Tài chính", Rows: f.board.Assigned, Late: 1}}
+	if in.GroupBy == tasks.ByUnit {
+		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.board.Assigned, Late: 1}}
 	}
-	return []assigning.Group{{Rows: f.board.Assigned}}
+	return []tasks.Group{{Rows: f.board.Assigned}}
 }
-func (f *fakeActions) CanAssignTasks() bool                         { return f.mayGive }
-func (f *fakeActions) TaskHistory(task.ID) []assigning.HistoryEntry { return f.past }
-func (f *fakeActions) TaskOrigin(task.ID) assigning.Origin          { return f.origin }
-func (f *fakeActions) AcceptTask(id task.ID) string                 { return f.recordCommand("accept %s", id) }
+func (f *fakeActions) CanAssignTasks() bool                     { return f.mayGive }
+func (f *fakeActions) TaskHistory(task.ID) []tasks.HistoryEntry { return f.past }
+func (f *fakeActions) TaskOrigin(task.ID) tasks.Origin          { return f.origin }
+func (f *fakeActions) AcceptTask(id task.ID) string             { return f.recordCommand("accept %s", id) }
 func (f *fakeActions) AskOnTask(id task.ID, text string) string {
 	return f.recordCommand("ask on %s: %s", id, text)
 }
-func (f *fakeActions) Task(id task.ID) (assigning.Row, bool) {
+func (f *fakeActions) Task(id task.ID) (tasks.Row, bool) {
 	all := slices.Concat(f.board.Mine, f.board.Assigned)
-	at := slices.IndexFunc(all, func(r assigning.Row) bool { return r.ID == id })
+	at := slices.IndexFunc(all, func(r tasks.Row) bool { return r.ID == id })
 	if at < 0 {
-		return assigning.Row{}, false
+		return tasks.Row{}, false
 	}
 	return all[at], true
 }
@@ -71,17 +71,17 @@ func (f *fakeActions) MarkTaskSeen(id task.ID) {
 		f.board.Mine[i].New = f.board.Mine[i].New && f.board.Mine[i].ID != id
 	}
 }
-func (f *fakeActions) TaskAssignOptions() assigning.AssignOptions {
-	return assigning.AssignOptions{CanAssign: f.mayGive, InOwnName: f.mayGive, People: samplePeople(), Recent: samplePeople()[2:3]}
+func (f *fakeActions) TaskAssignOptions() tasks.AssignOptions {
+	return tasks.AssignOptions{CanAssign: f.mayGive, InOwnName: f.mayGive, People: samplePeople(), Recent: samplePeople()[2:3]}
 }
-func (f *fakeActions) TaskMonthCalendar(month time.Time) assigning.MonthCalendar {
-	d := assigning.MonthCalendar{Today: monday.Format(time.DateOnly)}
+func (f *fakeActions) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
+	d := tasks.MonthCalendar{Today: monday.Format(time.DateOnly)}
 	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
 		d.Off = append(d.Off, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
 	}
 	return d
 }
-func (f *fakeActions) AssignTask(w assigning.Draft) (task.ID, string) {
+func (f *fakeActions) AssignTask(w tasks.Draft) (task.ID, string) {
 	f.given = append(f.given, w)
 	return "t", f.code
 }
@@ -96,24 +96,24 @@ func (f *fakeActions) ParseTaskSentence(sentence string, _ task.Source) (lead me
 	}
 	return lead, nil, due
 }
-func (f *fakeActions) SuggestConclusionTasks(string, meeting.ItemID) []assigning.Draft {
+func (f *fakeActions) SuggestConclusionTasks(string, meeting.ItemID) []tasks.Draft {
 	return f.suggested
 }
-func (f *fakeActions) NewConclusionTask(id string, item meeting.ItemID) assigning.Draft {
-	return assigning.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
+func (f *fakeActions) NewConclusionTask(id string, item meeting.ItemID) tasks.Draft {
+	return tasks.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
 }
-func (f *fakeActions) AttachToStep(_ string, x preparing.File) {
-	f.attachments.Files = append(f.attachments.Files, preparing.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: preparing.UploadSending})
+func (f *fakeActions) AttachToStep(_ string, x admin.File) {
+	f.attachments.Files = append(f.attachments.Files, admin.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: admin.UploadSending})
 }
 func (f *fakeActions) DetachFromStep(_, upload string) {
-	f.attachments.Files = slices.DeleteFunc(f.attachments.Files, func(u preparing.Upload) bool { return u.ID == upload })
+	f.attachments.Files = slices.DeleteFunc(f.attachments.Files, func(u admin.Upload) bool { return u.ID == upload })
 }
-func (f *fakeActions) StepAttachments(string) assigning.Attachments {
-	return assigning.Attachments{Files: slices.Clone(f.attachments.Files), Waits: f.attachments.Waits}
+func (f *fakeActions) StepAttachments(string) tasks.Attachments {
+	return tasks.Attachments{Files: slices.Clone(f.attachments.Files), Waits: f.attachments.Waits}
 }
 func (f *fakeActions) CancelSendStep(string) { f.attachments.Waits, f.queuedSend = false, nil }
 func (f *fakeActions) SendStep(_ string, send func([]task.File) string) (bool, string) {
-	if slices.ContainsFunc(f.attachments.Files, func(u preparing.Upload) bool { return u.Stage != preparing.UploadDone }) {
+	if slices.ContainsFunc(f.attachments.Files, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }) {
 		f.attachments.Waits, f.queuedSend = true, send
 		return true, ""
 	}
@@ -140,10 +140,10 @@ func (f *fakeActions) DeclineTaskRequest(id task.ID, wish task.StepID, text stri
 func (f *fakeActions) SubmitTaskResult(id task.ID, text string, files ...task.File) string {
 	return f.recordCommand("hand in %s: %s, %d files", id, text, len(files))
 }
-func (f *fakeActions) ConfirmTask(r assigning.Row) string {
+func (f *fakeActions) ConfirmTask(r tasks.Row) string {
 	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
-func (f *fakeActions) ReturnTask(r assigning.Row, text string) string {
+func (f *fakeActions) ReturnTask(r tasks.Row, text string) string {
 	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
 }
 func (f *fakeActions) WithdrawTask(id task.ID, text string) string {
@@ -159,13 +159,13 @@ var (
 // fakeWithTasks returns a fake of a deputy chair who has tasks from the chair and has assigned others.
 func fakeWithTasks() *fakeActions {
 	f := signedInFake()
-	mine := func(id, what, due string, state task.State, days int, late bool) assigning.Row {
-		return assigning.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: monday.AddDate(0, 0, -20), UpdatedAt: monday}}
+	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
+		return tasks.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: monday.AddDate(0, 0, -20), UpdatedAt: monday}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
 	fresh.NeedsAction, fresh.New = true, true
-	given := func(id, what, due string, state task.State) assigning.Row {
-		return assigning.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}
+	given := func(id, what, due string, state task.State) tasks.Row {
+		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: monday.AddDate(0, 0, -9), UpdatedAt: monday}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
 	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
@@ -174,19 +174,19 @@ func fakeWithTasks() *fakeActions {
 	asks.Extension = task.Request{ID: "w1", By: "ha", At: monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.Days = 19
-	f.board = assigning.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
-		Mine: []assigning.Row{fresh,
+	f.board = tasks.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
+		Mine: []tasks.Row{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
 			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
-		Assigned: []assigning.Row{judge, asks, theirs}}
-	f.past = []assigning.HistoryEntry{
+		Assigned: []tasks.Row{judge, asks, theirs}}
+	f.past = []tasks.HistoryEntry{
 		{Step: task.Step{Kind: task.Reported{}.Kind(), By: hoa.ID, At: monday, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: hoa.Name},
 		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
 		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: hoa.ID, At: monday.AddDate(0, 0, -2)}, By: hoa.Name},
 		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: monday.AddDate(0, 0, -3), To: me}, By: "Đỗ Thị Lan", For: khoi.Name}}
-	f.origin = assigning.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
+	f.origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
 
@@ -211,11 +211,11 @@ type taskScreen struct {
 
 // taskScreens returns the cases that have a golden image.
 func taskScreens() map[string]taskScreen {
-	dark := Options{Preferences: Preferences{Language: words.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
+	dark := Options{Preferences: Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, Consoles: stubConsoles}
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *fakeActions {
 		f := signedInFake()
-		f.board, f.mayGive = assigning.Board{Loaded: true}, true
+		f.board, f.mayGive = tasks.Board{Loaded: true}, true
 		return f
 	}
 	gives := func() *fakeActions {
@@ -241,24 +241,24 @@ func taskScreens() map[string]taskScreen {
 		"task-judge":           {upright, viOptions(1), fakeWithTasks, taskOpener("judge")},
 		"task-more-time-phone": {phone, viOptions(1), fakeWithTasks, taskOpener("asks")},
 		"task-200":             {phone, viOptions(2), fakeWithTasks, taskOpener("late")},
-		"task-give":            {upright, viOptions(1), gives, func(s *harness) { s.openAssignForm(assigning.Draft{}); s.window.Canvas().Unfocus() }},
+		"task-give":            {upright, viOptions(1), gives, func(s *harness) { s.openAssignForm(tasks.Draft{}); s.window.Canvas().Unfocus() }},
 		"task-give-phone": {phone, viOptions(1), gives, func(s *harness) {
-			s.openAssignForm(assigning.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+			s.openAssignForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
 		}},
 		"task-conclusion": {upright, viOptions(1), func() *fakeActions {
 			f := fakeWithConclusion(sampleConclusion)
-			f.mayGive, f.suggested = true, []assigning.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+			f.mayGive, f.suggested = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
 			return f
 		}, func(s *harness) { s.openConclusion("m", "i2") }},
 		"task-write-phone": {phone, viOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
 		"task-files": {phone, viOptions(1), func() *fakeActions {
 			f := fakeWithTasks()
-			f.attachments = assigning.Attachments{Waits: true, Files: []preparing.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: preparing.UploadDone},
-				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: preparing.UploadSending}}}
+			f.attachments = tasks.Attachments{Waits: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
+				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: admin.UploadSending}}}
 			return f
 		}, stepFormOpener("late", reportStep)},
 		"tasks-given": {upright, viOptions(1), fakeWithTasks, func(s *harness) {
-			s.push(&taskBoard{shell: s.Shell, scroll: newScroll(), query: assigning.Query{GroupBy: assigning.ByUnit}})
+			s.push(&taskBoard{shell: s.Shell, scroll: newScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
 		}},
 		"tasks-given-phone": {phone, viOptions(1), fakeWithTasks, func(s *harness) { s.push(&taskBoard{shell: s.Shell, scroll: newScroll()}) }},
 		"task-day":          {phone, viOptions(1), fakeWithTasks, func(s *harness) { s.push(newDatePicker(s.Shell, "2026-11-27", func(string) {})) }},
@@ -271,30 +271,30 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	f := fakeWithTasks()
 	f.mayGive = true
 	s := newHarness(t, f, viOptions(1), phone)
-	s.tap(words.T("task.give"))
+	s.tap(i18n.T("task.give"))
 	s.typeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
-	s.tap(words.T("task.give_now"))
+	s.tap(i18n.T("task.give_now"))
 	if len(f.given) != 1 || f.given[0].Assignee != "ha" || f.given[0].Due != "2026-12-15" || f.given[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.given)
 	}
 	if len(s.stack) != 1 || len(f.Texts) != 0 {
 		t.Error("after it was given one is elsewhere, or it is still kept")
 	}
-	s.tap(words.T("task.give"))
+	s.tap(i18n.T("task.give"))
 	s.typeText("Chuẩn bị hội nghị")
-	s.tap(words.T("task.give_now"))
+	s.tap(i18n.T("task.give_now"))
 	if len(f.given) != 1 {
 		t.Error("a task was given to nobody")
 	}
 	s.tap(samplePeople()[2].Name)
 	s.typeText(", Sở Tài chính phối hợp") // a manual choice is kept
 	f.code = "not_allowed"
-	s.tap(words.T("task.give_now"))
+	s.tap(i18n.T("task.give_now"))
 	if len(f.Texts) == 0 || len(s.stack) != 2 {
 		t.Error("what was refused is gone")
 	}
 	s = newHarness(t, f, viOptions(1), phone) // simulate a restart
-	s.tap(words.T("task.give"))
+	s.tap(i18n.T("task.give"))
 	if got := s.top().(*assignForm).text.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
 		t.Errorf("after a new start %q", got)
 	}
@@ -303,17 +303,17 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 // A task suggested by a conclusion is prefilled, and one more tap assigns it on behalf of the chair.
 func TestAConclusionBecomesATask(t *testing.T) {
 	f := fakeWithConclusion(sampleConclusion)
-	f.mayGive, f.suggested = true, []assigning.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+	f.mayGive, f.suggested = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.openConclusion("m", "i2")
 	s.tap(f.suggested[0].Description)
-	s.tap(words.T("task.give_now"))
+	s.tap(i18n.T("task.give_now"))
 	if len(f.given) != 1 || !reflect.DeepEqual(f.given[0], f.suggested[0]) {
 		t.Errorf("%+v", f.given)
 	}
 	f.mayGive = false
 	s.Update()
-	if s.shows(words.T("task.from_conclusion")) {
+	if s.shows(i18n.T("task.from_conclusion")) {
 		t.Error("a delegate is led to giving tasks")
 	}
 }
@@ -329,45 +329,45 @@ func TestTaskLifecycle(t *testing.T) {
 	f := fakeWithTasks()
 	s := newHarness(t, f, viOptions(1), tablet)
 	f.commands = nil
-	s.tap(words.T("task.mine"))
+	s.tap(i18n.T("task.mine"))
 	s.tap(taskTitle(f.board.Mine[0].Task))
-	s.tap(words.T("task.do.accept"))
+	s.tap(i18n.T("task.do.accept"))
 	s.expectCommands("saw task new", "accept new")
-	s.tap(words.T("task.do.ask"))
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("task.do.ask"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands() // a question needs text
 	s.typeComment("Có gồm trụ sở cấp xã không?")
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("ask on new: Có gồm trụ sở cấp xã không?")
 	s.pop()
 	s.openTask("late")
-	s.tap(words.T("common.more"))
-	s.tap(words.T("task.do.more_time"))
+	s.tap(i18n.T("common.more"))
+	s.tap(i18n.T("task.do.more_time"))
 	s.typeComment("Chờ số liệu")
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands() // the due date must change
 	s.top().(*taskForm).due = "2026-12-01"
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("due of late: 2026-12-01, Chờ số liệu")
-	s.tap(words.T("task.do.hand_in"))
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("task.do.hand_in"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("hand in late: , 0 files")
 	s.pop()
 	s.openTask("judge")
-	s.tap(words.T("task.return"))
+	s.tap(i18n.T("task.return"))
 	s.typeComment("Thiếu phụ lục")
-	s.tap(words.T("common.send"))
-	s.tap(words.T("task.confirm"))
+	s.tap(i18n.T("common.send"))
+	s.tap(i18n.T("task.confirm"))
 	s.expectCommands("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
 	s.openTask("asks")
-	s.tap(words.T("task.grant"))
+	s.tap(i18n.T("task.grant"))
 	s.expectCommands("due of asks: 2026-12-04, ")
-	s.tap(words.T("task.decline"))
-	s.tap(words.T("common.send"))
+	s.tap(i18n.T("task.decline"))
+	s.tap(i18n.T("common.send"))
 	s.expectCommands("decline w1 of asks: ")
 	f.board.Assigned = nil
 	s.Update()
-	if !s.shows(words.T("task.gone")) {
+	if !s.shows(i18n.T("task.gone")) {
 		t.Error("a task that is somebody else's by now is still shown")
 	}
 }
@@ -376,22 +376,22 @@ func TestTaskLifecycle(t *testing.T) {
 func TestAStepWaitsForItsFiles(t *testing.T) {
 	f := fakeWithTasks()
 	o := viOptions(1)
-	o.Consoles.Pick = func(_ fyne.Window, chosen func([]preparing.File)) { chosen([]preparing.File{{Name: "Báo cáo.docx"}}) }
+	o.Consoles.Pick = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
 	s := newHarness(t, f, o, tablet)
 	s.openTask("late")
-	s.tap(words.T("task.do.report"))
+	s.tap(i18n.T("task.do.report"))
 	s.typeComment("Đã làm việc")
-	s.tap(words.T("task.add_file"))
-	s.tap(words.T("common.send"))
-	if !s.shows(words.T("task.waits_for_files")) || len(f.Texts) == 0 || len(f.commands) > 0 {
+	s.tap(i18n.T("task.add_file"))
+	s.tap(i18n.T("common.send"))
+	if !s.shows(i18n.T("task.waits_for_files")) || len(f.Texts) == 0 || len(f.commands) > 0 {
 		t.Fatalf("done: %q, kept: %q", f.commands, f.Texts)
 	}
 	s.typeComment(" mới") // typing again cancels the automatic send
-	if f.queuedSend != nil || s.shows(words.T("task.waits_for_files")) {
+	if f.queuedSend != nil || s.shows(i18n.T("task.waits_for_files")) {
 		t.Error("it still goes by itself, with the words of before")
 	}
-	s.tap(words.T("common.send"))
-	f.attachments.Files[0].Stage = preparing.UploadDone
+	s.tap(i18n.T("common.send"))
+	f.attachments.Files[0].Stage = admin.UploadDone
 	f.queuedSend(make([]task.File, 1))
 	for s.runPending(0) {
 	}
@@ -409,12 +409,12 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f.notification.New = f.board.Mine[:1]
 	s.Update()
 	s.Update()
-	if want := words.T("task.arrived", taskTitle(f.board.Mine[0].Task)); len(told) != 1 || told[0] != want || !s.shows(want) {
+	if want := i18n.T("task.arrived", taskTitle(f.board.Mine[0].Task)); len(told) != 1 || told[0] != want || !s.shows(want) {
 		t.Errorf("told %q", told)
 	}
-	f.notification.Due = make([]assigning.Reminder, 3)
+	f.notification.Due = make([]tasks.Reminder, 3)
 	s.Update()
-	if len(told) != 2 || told[1] != words.N("task.morning", 3) {
+	if len(told) != 2 || told[1] != i18n.N("task.morning", 3) {
 		t.Errorf("in the morning %q", told)
 	}
 }
@@ -423,11 +423,11 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 func TestTaskBoardFilters(t *testing.T) {
 	s := newHarness(t, fakeWithTasks(), viOptions(1), tablet)
 	s.push(newTasksPage(s.Shell))
-	s.tap(words.T("task.given"))
+	s.tap(i18n.T("task.given"))
 	v := s.top().(*taskBoard)
 	v.searchField.SetText("ngân sách")
-	v.updateQuery(func(a *assigning.Query) { a.GroupBy, a.Status = assigning.ByUnit, assigning.FilterLate })
-	if want := (assigning.Query{Status: assigning.FilterLate, GroupBy: assigning.ByUnit, Search: "ngân sách"}); s.fake.query != want || !s.shows("Sở Tài chính") {
+	v.updateQuery(func(a *tasks.Query) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
+	if want := (tasks.Query{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.fake.query != want || !s.shows("Sở Tài chính") {
 		t.Errorf("asked for %+v", s.fake.query)
 	}
 }

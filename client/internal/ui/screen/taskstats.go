@@ -8,14 +8,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/task"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
 )
 
 // taskStatsPage shows how many tasks were done on time, done late, are open or are overdue, by unit or by month.
@@ -51,11 +51,11 @@ func (v *taskStatsPage) load() {
 	})
 }
 
-func (v *taskStatsPage) name() string { return words.T("task.figures") }
+func (v *taskStatsPage) name() string { return i18n.T("task.figures") }
 
 func (v *taskStatsPage) model() any {
 	v.status = v.shell.actions.Meetings().Status
-	return []any{v.status, v.all, v.loaded, v.code, words.Current()}
+	return []any{v.status, v.all, v.loaded, v.code, i18n.Current()}
 }
 
 func (v *taskStatsPage) draw() fyne.CanvasObject {
@@ -63,20 +63,20 @@ func (v *taskStatsPage) draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
 	case v.code != "":
-		objects = append(objects, widget.EmptyState(icons.CloudOff, words.Refusal(v.code), "", widget.NewButton(words.T("common.retry"), widget.Outlined, func() {
+		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.code), "", widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() {
 			v.load()
 			v.shell.Update()
 		})))
 	case !v.loaded:
-		objects = append(objects, widget.EmptyState(icons.ChartColumn, words.T("common.loading"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("common.loading"), "", nil))
 	case len(v.all) == 0:
-		objects = append(objects, widget.EmptyState(icons.Check, words.T("task.none"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("task.none"), "", nil))
 	default:
 		objects = append(v.filterControls(), v.list.Object())
 		v.refreshChart()
 	}
 	b := scrollBody(v.scroll, listWidth, objects...)
-	return widget.Frame(widget.NewTopBar(words.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), widget.WithNotices(b, bannerStack(v.shell.statusBanners(v.status))), nil)
 }
 
 // filterControls returns the grouping choice, and the year filter if there are several years.
@@ -85,12 +85,12 @@ func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
 	if v.byMonth {
 		at = 1
 	}
-	out := []fyne.CanvasObject{widget.NewChoice([]string{words.T("task.by_unit"), words.T("task.by_month")}, at, func(i int) {
+	out := []fyne.CanvasObject{widget.NewChoice([]string{i18n.T("task.by_unit"), i18n.T("task.by_month")}, at, func(i int) {
 		v.byMonth = i == 1
 		v.refreshChart()
 	})}
 	if years := v.years(); len(years) > 1 {
-		names := append([]string{words.T("task.all_years")}, years...)
+		names := append([]string{i18n.T("task.all_years")}, years...)
 		out = append(out, widget.NewChoice(names, slices.Index(years, v.year)+1, func(i int) {
 			v.year = append([]string{""}, years...)[i]
 			v.refreshChart()
@@ -143,9 +143,9 @@ func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 	for _, r := range rows {
 		longest = max(longest, totalTasks(r))
 	}
-	out := []fyne.CanvasObject{widget.NewPanel(statsRow(words.N("task.given_count", totalTasks(whole)), widget.StyleHeading, whole, totalTasks(whole)))}
+	out := []fyne.CanvasObject{widget.NewPanel(statsRow(i18n.N("task.given_count", totalTasks(whole)), widget.StyleHeading, whole, totalTasks(whole)))}
 	for _, r := range rows {
-		name := cmp.Or(r.Unit, words.T("task.no_unit"))
+		name := cmp.Or(r.Unit, i18n.T("task.no_unit"))
 		if v.byMonth {
 			name = monthText(r.Month)
 		}
@@ -159,7 +159,7 @@ func monthText(month string) string {
 	if len(month) != len("2006-01") {
 		return month
 	}
-	return words.T("finding.month", month[5:]+"/"+month[:4])
+	return i18n.T("finding.month", month[5:]+"/"+month[:4])
 }
 
 func addStats(a, b task.Stats) task.Stats {
@@ -183,7 +183,7 @@ func statsRow(name string, style widget.Style, f task.Stats, width int) fyne.Can
 	var figures []fyne.CanvasObject
 	for _, p := range parts {
 		if shares = append(shares, p.BarSegment); p.Count > 0 {
-			figures = append(figures, widget.Row(8, -1, widget.NewLegendKey(p.BarSegment), widget.NewText(words.T(p.word)+" "+words.Number(p.Count), widget.StyleBody)))
+			figures = append(figures, widget.Row(8, -1, widget.NewLegendKey(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.Number(p.Count), widget.StyleBody)))
 		}
 	}
 	return widget.Column(8, widget.NewText(name, style), widget.NewStackedBar(width, shares...), widget.Flow(18, figures...))

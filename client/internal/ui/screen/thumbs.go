@@ -12,9 +12,9 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
 

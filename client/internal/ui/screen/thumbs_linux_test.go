@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2/test"
 	"golang.org/x/sys/unix"
 
-	"phonghop/client/internal/ui/mainthread"
+	"phonghop/client/internal/ui/kit/mainthread"
 )
 
 // frameDuration is the time budget of one frame at 60 Hz.

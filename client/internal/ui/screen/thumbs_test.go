@@ -8,10 +8,10 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/reading"
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/shared/domain/meeting"
 )
 
 func longReader(t *testing.T, pages int) (*harness, *readerPage) {
@@ -162,7 +162,7 @@ func BenchmarkThumbs(b *testing.B) {
 func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := signedInFake()
 	f.reader.CanGoBack, f.reader.CanGoForward = true, true
-	f.marks = []reading.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
+	f.marks = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
 	s := newHarness(t, f, viOptions(1), tablet)
 	s.push(newAgendaPage(s.Shell, "m"))
 	f.last = 12

@@ -6,9 +6,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/ui/mainthread"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // toastDuration is how long a toast stays visible.

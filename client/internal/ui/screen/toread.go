@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // maxToReadPreview is how many entries of each reading list the home screen shows. A button opens the full list.
@@ -22,12 +22,12 @@ func (s *Shell) toReadSection(key string, all func(agenda.ToReadView) []agenda.T
 	if len(rows) == 0 {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(words.T(key), widget.StyleHeading))}
+	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading))}
 	for _, e := range rows[:min(len(rows), maxToReadPreview)] {
 		out = append(out, s.toReadCard(e))
 	}
 	if len(rows) > maxToReadPreview {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(words.N("toread.all", len(rows)), widget.Outlined, func() {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.Outlined, func() {
 			s.push(&toReadPage{shell: s, scroll: newScroll(), key: key, all: all})
 		})))
 	}
@@ -38,26 +38,26 @@ func (s *Shell) toReadSection(key string, all func(agenda.ToReadView) []agenda.T
 func (s *Shell) toReadCard(e agenda.ToReadEntry) fyne.CanvasObject {
 	at := ""
 	if e.Number != "" {
-		at = words.T("agenda.item", e.Number)
+		at = i18n.T("agenda.item", e.Number)
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: joinWithDots(at, e.Title, formatSchedule(e.Starts, time.Time{})), Chevron: true}
 	switch e.Kind {
 	case agenda.UpdateSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.Title
 		data.Subtitle = joinWithDots(formatSchedule(e.Starts, time.Time{}), s.venueOf(e.Meeting))
-		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.time"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.time"), widget.ChipNotice))
 	case agenda.UpdateItem:
 		data.Badge = widget.Badge{Text: e.Number}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
-			data.Title = words.T("state.restricted")
+			data.Title = i18n.T("state.restricted")
 		}
 		data.Subtitle = joinWithDots(e.Title, formatSchedule(e.Starts, time.Time{}))
-		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.item"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.item"), widget.ChipNotice))
 	case agenda.UpdateDocument:
-		data.Chips = append(data.Chips, widget.NewChip(words.T("toread.document"), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.document"), widget.ChipNotice))
 	}
 	if e.Duty != "" {
-		data.Chips = append(data.Chips, widget.NewChip(words.T("toread."+string(e.Duty)), widget.ChipAccent))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.Duty)), widget.ChipAccent))
 	}
 	if e.Kind == "" || e.Kind == agenda.UpdateVersion {
 		data.Chips = append(data.Chips, progressChips(e.Document, true)...)
@@ -93,9 +93,9 @@ func (s *Shell) openToReadEntry(e agenda.ToReadEntry) {
 func progressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
-		return []*widget.Chip{widget.NewChip(words.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
+		return []*widget.Chip{widget.NewChip(i18n.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
 	case d.ReadPage == 0 && untouched:
-		return []*widget.Chip{widget.NewChip(words.T("toread.unread"), widget.ChipNeutral)}
+		return []*widget.Chip{widget.NewChip(i18n.T("toread.unread"), widget.ChipNeutral)}
 	}
 	return nil
 }
@@ -104,9 +104,9 @@ func progressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
 func progressText(d agenda.DocumentRow) string {
 	switch {
 	case d.HasUnreadVersion():
-		return words.T("toread.read_old", d.ReadPage)
+		return i18n.T("toread.read_old", d.ReadPage)
 	case d.ReadPage > 0:
-		return words.T("toread.read_to", d.ReadPage)
+		return i18n.T("toread.read_to", d.ReadPage)
 	}
 	return ""
 }
@@ -123,12 +123,12 @@ type toReadPage struct {
 
 type toReadModel struct {
 	Rows     []agenda.ToReadEntry
-	Language words.Language
+	Language i18n.Language
 }
 
 func (v *toReadPage) model() any {
 	v.rows = quantizeToRead(v.all(v.shell.actions.ToRead()))
-	return toReadModel{v.rows, words.Current()}
+	return toReadModel{v.rows, i18n.Current()}
 }
 
 // quantizeToRead rounds the download progress of the entries, so that each loaded page does not cause a redraw.
@@ -141,16 +141,16 @@ func quantizeToRead(all []agenda.ToReadEntry) []agenda.ToReadEntry {
 	return out
 }
 
-func (v *toReadPage) name() string { return words.T(v.key) }
+func (v *toReadPage) name() string { return i18n.T(v.key) }
 
 func (v *toReadPage) draw() fyne.CanvasObject {
-	top := widget.NewTopBar(words.T("meetings.title"), v.shell.pop, words.T(v.key))
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.shell.pop, i18n.T(v.key))
 	var objects []fyne.CanvasObject
 	for _, e := range v.rows {
 		objects = append(objects, v.shell.toReadCard(e))
 	}
 	if len(v.rows) == 0 {
-		objects = append(objects, widget.EmptyState(icons.Check, words.T("toread.none"), "", nil))
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("toread.none"), "", nil))
 	}
 	return widget.Frame(top, scrollBody(v.scroll, listWidth, objects...), nil)
 }

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // sampleToRead returns the news and reading lists of two meetings.
@@ -45,7 +45,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 		t.Fatalf("a document leads to %T", s.top())
 	}
 	s.expectCommands("open m", "document i2 d1 0 1")
-	if !s.shows(words.T("toread.opened_new", 14)) && len(s.toast.layer.Objects) == 0 {
+	if !s.shows(i18n.T("toread.opened_new", 14)) && len(s.toast.layer.Objects) == 0 {
 		t.Error("a new version is opened without a word")
 	}
 	s.pop()
@@ -55,7 +55,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 	s.fake.commands = nil
 	s.pop()
 	s.expectCommands("saw m", "leave m")
-	s.tap(words.N("toread.all", 4))
+	s.tap(i18n.N("toread.all", 4))
 	s.tap("Phiên họp chuyên đề về chuyển đổi số") // the changed time
 	if v, ok := s.top().(*agendaPage); !ok || v.id != "n" {
 		t.Fatalf("a changed time leads to %T", s.top())
@@ -63,7 +63,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 	s.pop()
 	f.toRead = agenda.ToReadView{}
 	s.Update()
-	if !s.shows(words.T("toread.none")) {
+	if !s.shows(i18n.T("toread.none")) {
 		t.Error("an empty list says nothing")
 	}
 }

@@ -4,16 +4,16 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // unitButton returns the button that shows the unit filter and opens the unit picker.
 func (f *meetingSearch) unitButton() fyne.CanvasObject {
 	said := f.filter.Unit
 	if said == "" {
-		said = words.T("finding.any_unit")
+		said = i18n.T("finding.any_unit")
 	}
 	return widget.Flow(theme.Gap, widget.NewButton(said, widget.Outlined, func() {
 		f.shell.push(&unitPicker{finder: f, scroll: newScroll()})
@@ -33,14 +33,14 @@ func (v *unitPicker) model() any {
 	return v.units
 }
 
-func (v *unitPicker) name() string { return words.T("finding.unit") }
+func (v *unitPicker) name() string { return i18n.T("finding.unit") }
 
 func (v *unitPicker) draw() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{v.row(words.T("finding.any_unit"), "")}
+	objects := []fyne.CanvasObject{v.row(i18n.T("finding.any_unit"), "")}
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
-	return widget.Frame(widget.NewTopBar(words.T("meetings.title"), v.finder.shell.pop, words.T("finding.unit")), scrollBody(v.scroll, listWidth, objects...), nil)
+	return widget.Frame(widget.NewTopBar(i18n.T("meetings.title"), v.finder.shell.pop, i18n.T("finding.unit")), scrollBody(v.scroll, listWidth, objects...), nil)
 }
 
 func (v *unitPicker) row(said, unit string) fyne.CanvasObject {

@@ -7,11 +7,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
 )
 
 // dialogShows reports whether the open dialog contains the text.
@@ -38,15 +38,15 @@ func (s *harness) tapDialogButton(label string) {
 
 func TestSignOutWarnsOfUnsentData(t *testing.T) {
 	for name, c := range map[string]struct {
-		unsent voting.UnsentCounts
+		unsent votes.UnsentCounts
 		draft  bool
 		says   []string
 		ask    string
 	}{
-		"nothing": {voting.UnsentCounts{}, false, []string{words.T("signin.sign_out_help")}, "signin.sign_out"},
-		"a ballot and notes": {voting.UnsentCounts{Ballots: 1, Commands: 2}, false,
-			[]string{words.N("signin.unsent_ballots", 1), words.N("signin.unsent_wishes", 2), words.T("signin.unsent_help")}, "signin.unsent_out"},
-		"a ballot half filled in": {voting.UnsentCounts{}, true, []string{words.T("signin.unsent_draft")}, "signin.unsent_out"},
+		"nothing": {votes.UnsentCounts{}, false, []string{i18n.T("signin.sign_out_help")}, "signin.sign_out"},
+		"a ballot and notes": {votes.UnsentCounts{Ballots: 1, Commands: 2}, false,
+			[]string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")}, "signin.unsent_out"},
+		"a ballot half filled in": {votes.UnsentCounts{}, true, []string{i18n.T("signin.unsent_draft")}, "signin.unsent_out"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := signedInFake()
@@ -56,7 +56,7 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 			o.Consoles.Ballot = over.make
 			s := newHarness(t, f, o, tablet)
 			s.push(newSettingsPage(s.Shell))
-			s.tap(words.T("signin.sign_out"))
+			s.tap(i18n.T("signin.sign_out"))
 			for _, text := range c.says {
 				if !s.dialogShows(text) {
 					t.Errorf("%q is not said", text)
@@ -65,7 +65,7 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 			if s.hasCommand("sign out") {
 				t.Fatal("signed out before the answer")
 			}
-			s.tapDialogButton(words.T(c.ask))
+			s.tapDialogButton(i18n.T(c.ask))
 			if !s.hasCommand("sign out") {
 				t.Error("it does not sign out at all")
 			}
@@ -82,14 +82,14 @@ func TestUnsentWarningScreenshots(t *testing.T) {
 		size    fyne.Size
 	}{
 		{"settings-unsent-vi", signedInFake, viOptions(1), tablet},
-		{"settings-unsent-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: words.English, Mode: theme.Dark, Scale: 2}}, phone},
+		{"settings-unsent-en-200-phone", signedInFake, Options{Preferences: Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, phone},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := p.fake()
-			f.unsent = voting.UnsentCounts{Ballots: 1, Commands: 3}
+			f.unsent = votes.UnsentCounts{Ballots: 1, Commands: 3}
 			s := newHarness(t, f, p.options, p.size)
 			s.push(newSettingsPage(s.Shell))
-			s.tap(words.T("signin.sign_out"))
+			s.tap(i18n.T("signin.sign_out"))
 			s.assertScreenshot(p.name)
 		})
 	}

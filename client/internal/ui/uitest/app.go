@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/ui/kit/theme"
 )
 
 // App returns a Fyne test app with the given theme and no windows from other tests. The app is reused because Fyne

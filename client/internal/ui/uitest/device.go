@@ -6,12 +6,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // Device is a language and scale setting, and the window sizes to check with it.
 type Device struct {
-	Language words.Language
+	Language i18n.Language
 	Scale    float32
 	Sizes    []fyne.Size
 }
@@ -26,9 +26,9 @@ var (
 
 // Devices lists the configurations with the least space, and the widest one. At 100 % scale one language is enough.
 var Devices = []Device{
-	{words.Vietnamese, 1, []fyne.Size{smallPhone, wideDesktop}},
-	{words.Vietnamese, 2, []fyne.Size{smallPhone, phone, portraitTablet, tablet}},
-	{words.English, 2, []fyne.Size{phone, portraitTablet, tablet}},
+	{i18n.Vietnamese, 1, []fyne.Size{smallPhone, wideDesktop}},
+	{i18n.Vietnamese, 2, []fyne.Size{smallPhone, phone, portraitTablet, tablet}},
+	{i18n.English, 2, []fyne.Size{phone, portraitTablet, tablet}},
 }
 
 // String returns a subtest name for the device.

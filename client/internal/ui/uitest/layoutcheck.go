@@ -11,7 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 	fynewidget "fyne.io/fyne/v2/widget"
 
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Minimum usable sizes, independent of the text scale.

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // HorizontalOverflows lists the texts, buttons and fields that cross the left or right edge of c, and reports content

@@ -6,18 +6,18 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 )
 
 // AssertScreenshot compares a screen with the reviewed golden image of that name in testdata, and then checks its
 // layout on all Devices. show builds the screen on a new canvas. The checks are skipped if screenshots are not
 // compared in this run.
-func AssertScreenshot(t *testing.T, name string, language words.Language, o theme.Options, size fyne.Size, show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas) {
+func AssertScreenshot(t *testing.T, name string, language i18n.Language, o theme.Options, size fyne.Size, show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas) {
 	t.Run(name, func(t *testing.T) {
 		RequireScreenshots(t)
-		words.SetLanguage(language)
-		defer words.SetLanguage(words.Vietnamese)
+		i18n.SetLanguage(language)
+		defer i18n.SetLanguage(i18n.Vietnamese)
 		c := show(t, o, size)
 		c.Unfocus() // hide the blinking cursor
 		test.AssertRendersToImage(t, name+".png", c)
@@ -26,8 +26,8 @@ func AssertScreenshot(t *testing.T, name string, language words.Language, o them
 	for _, d := range Devices {
 		t.Run(name+" "+d.String(), func(t *testing.T) {
 			RequireScreenshots(t)
-			words.SetLanguage(d.Language)
-			defer words.SetLanguage(words.Vietnamese)
+			i18n.SetLanguage(d.Language)
+			defer i18n.SetLanguage(i18n.Vietnamese)
 			o.Scale = d.Scale
 			d.CheckLayout(t, show(t, o, d.Sizes[0]), nil)
 		})

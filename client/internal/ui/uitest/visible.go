@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Element is a visible line of text, or a widget with all its text. Coordinates are canvas pixels of the part not

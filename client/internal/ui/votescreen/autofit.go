@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	fynewidget "fyne.io/fyne/v2/widget"
 
-	"phonghop/client/internal/ui/widget"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // autoFit centres a column vertically, in the largest of several sizes that fits. Content that is still too tall is

@@ -9,22 +9,22 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // BallotActions is the part of the controller that Ballot uses.
 type BallotActions interface {
 	// ActiveBallots returns the votes that currently need this user's attention.
-	ActiveBallots() []voting.BallotView
+	ActiveBallots() []votes.BallotView
 	// Ballot returns the view of one current or earlier vote.
-	Ballot(at agenda.VoteRef) (voting.BallotView, bool)
+	Ballot(at agenda.VoteRef) (votes.BallotView, bool)
 	// CastBallot casts a ballot and returns a refusal code, or "" if it was accepted.
 	CastBallot(at agenda.VoteRef, b poll.Ballot) string
 	pane.DraftStore
@@ -46,13 +46,13 @@ const (
 type Ballot struct {
 	actions BallotActions
 	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
-	OnViewDocument func(at voting.BallotView)
+	OnViewDocument func(at votes.BallotView)
 	// Save lets the user save the form of their written opinion. It is nil if saving is not supported.
 	Save Saver
 
 	lifecycle *pane.Lifecycle
 	overlay   *overlay
-	view      voting.BallotView
+	view      votes.BallotView
 	active    bool // a vote is shown
 	minimized bool // shown only as a banner at the bottom
 	step      ballotStep
@@ -190,11 +190,11 @@ func (b *Ballot) showNextVote() {
 }
 
 // setView applies the latest view of the vote.
-func (b *Ballot) setView(v voting.BallotView) {
+func (b *Ballot) setView(v votes.BallotView) {
 	before := b.view
 	b.view = v
 	b.updates.track(v)
-	if v.Ballot != voting.BallotNone && b.step != stepSent && before.Ballot != v.Ballot {
+	if v.Ballot != votes.BallotNone && b.step != stepSent && before.Ballot != v.Ballot {
 		b.step = stepSent
 	}
 	if v.Reminded > b.reminded && v.MayVote {
@@ -211,7 +211,7 @@ func (b *Ballot) model() any {
 	if v.Status.Link != session.Offline {
 		v.Status.Link = session.Live
 	}
-	return []any{v, b.step, b.minimized, b.refusalCode, b.formSaved, b.isOpen(), words.Current(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isShort()}
+	return []any{v, b.step, b.minimized, b.refusalCode, b.formSaved, b.isOpen(), i18n.Current(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isShort()}
 }
 
 // updateCounters updates the remaining time and the turnout.
@@ -220,7 +220,7 @@ func (b *Ballot) updateCounters() {
 		b.timeLeftChip.Set(timeLeftText(b.view.Remaining), widget.ChipNeutral)
 	}
 	if b.turnout != nil {
-		b.turnout.SetText(words.T("vote.turnout", b.view.Turnout, b.view.Voters))
+		b.turnout.SetText(i18n.T("vote.turnout", b.view.Turnout, b.view.Voters))
 	}
 }
 
@@ -242,9 +242,9 @@ func (b *Ballot) cast() {
 	wrong := ""
 	switch {
 	case b.lacksReason():
-		wrong = words.T("vote.ahead.words_needed")
+		wrong = i18n.T("vote.ahead.words_needed")
 	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemark:
-		wrong = words.T("vote.remark_long", poll.MaxRemark, utf8.RuneCountInString(ballot.Remark))
+		wrong = i18n.T("vote.remark_long", poll.MaxRemark, utf8.RuneCountInString(ballot.Remark))
 	}
 	if wrong != "" {
 		b.remark.SetError(wrong)

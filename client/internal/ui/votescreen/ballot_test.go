@@ -5,31 +5,31 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 func TestOfflineBallotShowsWaiting(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{openBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	switchToView(votedBallot(voting.BallotWaiting, poll.NamedLive))(b)
-	if !showsText(canvas, words.T("vote.waiting")) {
+	switchToView(votedBallot(votes.BallotWaiting, poll.NamedLive))(b)
+	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
-	switchToView(modified(votedBallot(voting.BallotLate, poll.NamedLive), func(v *voting.BallotView) { v.State = meeting.PollClosed }))(b)
-	if !showsText(canvas, words.T("vote.late")) {
+	switchToView(modified(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
+	if !showsText(canvas, i18n.T("vote.late")) {
 		t.Error("not told that it came too late")
 	}
 }
 
 func TestLocalRefusalKeepsChoice(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{openBallot()}, code: "bad_state"}
+	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}, code: "bad_state"}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.choose([]int{0})
 	b.cast()
-	if !showsText(canvas, words.T("vote.your_choice")) || b.refusalCode == "" {
+	if !showsText(canvas, i18n.T("vote.your_choice")) || b.refusalCode == "" {
 		t.Error("the choice is gone, or nothing says why")
 	}
 }
@@ -38,10 +38,10 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	v := electionBallot()
 	v.Choices = nil
 	for i := range 500 {
-		v.Choices = append(v.Choices, voting.Choice{Label: poll.Literal(fmt.Sprint("Phương án ", i))})
+		v.Choices = append(v.Choices, votes.Choice{Label: poll.Literal(fmt.Sprint("Phương án ", i))})
 	}
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
-	d := &fakeBallotActions{views: []voting.BallotView{v}}
+	d := &fakeBallotActions{views: []votes.BallotView{v}}
 	b, _ := showBallot(t, d, light, phone)
 	b.toggle(499)
 	if !b.choiceButtons[499].Selected() {

@@ -7,12 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // Maximum page widths at 100 % scale.
@@ -29,7 +29,7 @@ func phraseText(p poll.Phrase) string {
 	if p.Empty() {
 		return ""
 	}
-	return p.Render(words.T)
+	return p.Render(i18n.T)
 }
 
 func toneOf(s poll.Side) widget.Tone {
@@ -56,7 +56,7 @@ func (b *Ballot) build() *overlayPage {
 	case v.State == meeting.Announced:
 		return b.resultPage()
 	case v.State == meeting.Cancelled:
-		return b.messagePage(icons.X, theme.Secondary, words.T("vote.cancelled"), v.Reason)
+		return b.messagePage(icons.X, theme.Secondary, i18n.T("vote.cancelled"), v.Reason)
 	case b.step != stepSent && (v.MayVote || v.MayChange):
 		if b.step == stepConfirming {
 			return b.confirmPage()
@@ -73,13 +73,13 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	if v.IsWrittenOpinion {
 		kind = "vote.ahead.answer"
 	}
-	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(words.T(kind)), widget.StyleStrong.Colored(theme.Accent)), modeChip(v.Mode)}
+	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.Accent)), modeChip(v.Mode)}
 	if v.Timed && b.isOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		chips = append(chips, b.timeLeftChip)
 	}
 	if v.Reminded > 0 && v.MayVote {
-		chips = append(chips, widget.NewChip(words.T("vote.reminded"), widget.ChipNotice).WithIcon(icons.Bell))
+		chips = append(chips, widget.NewChip(i18n.T("vote.reminded"), widget.ChipNotice).WithIcon(icons.Bell))
 	}
 	style := widget.StyleTitle
 	switch {
@@ -104,7 +104,7 @@ func (b *Ballot) isShort() bool {
 }
 
 func modeChip(m poll.Mode) fyne.CanvasObject {
-	chip := widget.NewChip(words.T("vote.mode."+string(m)), widget.ChipNotice)
+	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNotice)
 	if m == poll.Secret {
 		return chip.WithIcon(icons.Lock)
 	}
@@ -118,12 +118,12 @@ func (b *Ballot) details() []fyne.CanvasObject {
 	if v.Subject.Item == "" {
 		return out
 	}
-	label := words.T("vote.see_document")
+	label := i18n.T("vote.see_document")
 	if v.Subject.Place.Page > 0 {
-		label = words.T("vote.see_page", v.Subject.Place.Page)
+		label = i18n.T("vote.see_page", v.Subject.Place.Page)
 	}
 	if v.SubjectOutdated {
-		label += " (" + words.T("vote.of_version", v.Subject.Place.Version) + ")"
+		label += " (" + i18n.T("vote.of_version", v.Subject.Place.Version) + ")"
 	}
 	return append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, b.viewDocument).WithIcon(icons.FileText)))
 }
@@ -146,9 +146,9 @@ func (b *Ballot) choosePage() *overlayPage {
 		objects = append(objects, b.singleChoiceButtons())
 	}
 	objects = append(objects, facts...)
-	help := words.T("vote.will_confirm")
+	help := i18n.T("vote.will_confirm")
 	if b.view.Mode == poll.Secret {
-		help += " " + words.T("vote.secret_promise") + "."
+		help += " " + i18n.T("vote.secret_promise") + "."
 	}
 	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
 	return &overlayPage{widget.Column(16, objects...), footer, widePageWidth}
@@ -158,7 +158,7 @@ func (b *Ballot) refusalBanner() []fyne.CanvasObject {
 	if b.refusalCode == "" {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, words.Refusal(b.refusalCode), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(b.refusalCode), "", nil)}
 }
 
 // singleChoiceButtons returns one button per choice. Many or long choices are laid out as a list.
@@ -196,9 +196,9 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
 	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
 	b.updateSelectionCount()
-	return []fyne.CanvasObject{widget.NewText(words.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
 }
 
 func (b *Ballot) toggle(i int) {
@@ -217,7 +217,7 @@ func (b *Ballot) toggle(i int) {
 }
 
 func (b *Ballot) updateSelectionCount() {
-	b.countLabel.SetText(words.T("vote.picked", len(b.marks), b.view.MaxMarks))
+	b.countLabel.SetText(i18n.T("vote.picked", len(b.marks), b.view.MaxMarks))
 }
 
 func hasMark(marks []int, i int) bool {
@@ -239,7 +239,7 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 		}
 	}
 	b.countLabel = widget.NewText("", widget.StyleStrong)
-	b.continueButton = widget.NewButton(words.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
+	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.marks) }).WithHeight(widget.HeightLarge)
 	var out []fyne.CanvasObject
 	for i, c := range v.Choices {
 		name := []fyne.CanvasObject{widget.NewText(phraseText(c.Label), widget.StyleLead)}
@@ -275,7 +275,7 @@ func (b *Ballot) updateMissingGrades() {
 	}
 	text := ""
 	if missing > 0 {
-		text = words.T("vote.grade_all", missing)
+		text = i18n.T("vote.grade_all", missing)
 	}
 	b.countLabel.SetText(text)
 	b.continueButton.SetEnabled(missing == 0)
@@ -299,7 +299,7 @@ func (b *Ballot) selectionPanels(marks []int) []fyne.CanvasObject {
 		}
 	}
 	if len(out) == 0 {
-		line(widget.ToneNeutral, words.T("vote.option.blank"))
+		line(widget.ToneNeutral, i18n.T("vote.option.blank"))
 	}
 	return out
 }
@@ -307,7 +307,7 @@ func (b *Ballot) selectionPanels(marks []int) []fyne.CanvasObject {
 // confirmPage asks for confirmation before the ballot is sent.
 func (b *Ballot) confirmPage() *overlayPage {
 	v := b.view
-	objects := append(b.header(), widget.NewText(words.T("vote.your_choice"), widget.StyleStrong.Colored(theme.Secondary)))
+	objects := append(b.header(), widget.NewText(i18n.T("vote.your_choice"), widget.StyleStrong.Colored(theme.Secondary)))
 	objects = append(objects, widget.Column(8, b.selectionPanels(b.marks)...))
 	if b.acceptsRemark() {
 		if b.remark == nil {
@@ -316,18 +316,18 @@ func (b *Ballot) confirmPage() *overlayPage {
 		b.remark.SetLabel(b.remarkLabel()) // the text is kept when another answer is chosen
 		objects = append(objects, b.remark)
 	}
-	help := words.T("vote.may_change")
+	help := i18n.T("vote.may_change")
 	switch {
 	case v.Mode == poll.Secret:
-		help = words.T("vote.no_change_later")
+		help = i18n.T("vote.no_change_later")
 	case !v.AllowsChanges:
-		help = words.T("vote.final")
+		help = i18n.T("vote.final")
 	}
 	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.Secondary)))
 	objects = append(objects, b.refusalBanner()...)
 	send := widget.NewButton("", widget.Filled, b.cast).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithPressGuard()
-	send.SetLabel(words.T("vote.send"))
-	again := widget.NewButton(words.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.HeightExtraLarge)
+	send.SetLabel(i18n.T("vote.send"))
+	again := widget.NewButton(i18n.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.HeightExtraLarge)
 	return &overlayPage{widget.Column(16, objects...), widget.EqualOrStacked(12, 130, again, send), narrowPageWidth}
 }
 
@@ -344,26 +344,26 @@ func (b *Ballot) acceptsRemark() bool {
 func (b *Ballot) statusPage() *overlayPage {
 	v := b.view
 	switch v.Ballot {
-	case voting.BallotSending:
-		return b.messagePage(icons.Send, theme.Accent, words.T("vote.sending"), words.T("vote.sending_help"))
-	case voting.BallotWaiting:
-		return b.messagePage(icons.CloudOff, theme.Notice, words.T("vote.waiting"), words.T("vote.waiting_help"))
-	case voting.BallotCounted:
-		title := words.T("vote.counted")
+	case votes.BallotSending:
+		return b.messagePage(icons.Send, theme.Accent, i18n.T("vote.sending"), i18n.T("vote.sending_help"))
+	case votes.BallotWaiting:
+		return b.messagePage(icons.CloudOff, theme.Notice, i18n.T("vote.waiting"), i18n.T("vote.waiting_help"))
+	case votes.BallotCounted:
+		title := i18n.T("vote.counted")
 		help := ""
 		if !v.At.IsZero() {
-			help = words.T("vote.counted_at", words.Clock(v.At.Local()))
+			help = i18n.T("vote.counted_at", i18n.Clock(v.At.Local()))
 		}
 		return b.messagePage(icons.Check, theme.Yes, title, help)
-	case voting.BallotLate:
-		return b.messagePage(icons.Clock, theme.No, words.T("vote.late"), words.T("vote.late_help"))
-	case voting.BallotRefused:
-		return b.messagePage(icons.TriangleAlert, theme.No, words.T("vote.refused"), words.Refusal(v.Code))
-	case voting.BallotOnOtherDevice:
-		return b.messagePage(icons.Info, theme.Notice, words.T("vote.away"), words.T("vote.away_help"))
-	case voting.BallotNone:
+	case votes.BallotLate:
+		return b.messagePage(icons.Clock, theme.No, i18n.T("vote.late"), i18n.T("vote.late_help"))
+	case votes.BallotRefused:
+		return b.messagePage(icons.TriangleAlert, theme.No, i18n.T("vote.refused"), i18n.Refusal(v.Code))
+	case votes.BallotOnOtherDevice:
+		return b.messagePage(icons.Info, theme.Notice, i18n.T("vote.away"), i18n.T("vote.away_help"))
+	case votes.BallotNone:
 	}
-	return b.messagePage(icons.Clock, theme.Secondary, words.T("vote.ended"), words.T("vote.ended_none"))
+	return b.messagePage(icons.Clock, theme.Secondary, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
 }
 
 var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Yes: theme.YesSoft, theme.No: theme.NoSoft, theme.Accent: theme.AccentSoft, theme.Notice: theme.NoticeSoft,
@@ -377,18 +377,18 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
 	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
-	if v.Mine != nil && v.Ballot != voting.BallotOnOtherDevice && (v.Mode != poll.Secret || v.Ballot != voting.BallotCounted) {
-		objects = append(objects, widget.NewText(words.T("vote.yours", b.selectionText(v.Mine.Marks)), widget.StyleStrong.Centered()))
+	if v.Mine != nil && v.Ballot != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.Ballot != votes.BallotCounted) {
+		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.Mine.Marks)), widget.StyleStrong.Centered()))
 	}
-	if v.State == meeting.Polling && v.Voters > 0 && v.Ballot != voting.BallotWaiting { // while offline, the turnout is only this device's prediction
-		b.turnout = widget.NewText(words.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
+	if v.State == meeting.Polling && v.Voters > 0 && v.Ballot != votes.BallotWaiting { // while offline, the turnout is only this device's prediction
+		b.turnout = widget.NewText(i18n.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
 		objects = append(objects, b.turnout)
 	}
 	objects = append(objects, b.ownFormButton()...)
-	back := widget.NewButton(words.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
+	back := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChange {
-		buttons = []fyne.CanvasObject{widget.NewButton(words.T("vote.change"), widget.Outlined, b.changeBallot).WithHeight(widget.HeightLarge), back}
+		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.Outlined, b.changeBallot).WithHeight(widget.HeightLarge), back}
 	}
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualOrStacked(12, 130, buttons...)), narrowPageWidth}
 }
@@ -406,7 +406,7 @@ func (b *Ballot) selectionText(marks []int) string {
 		}
 	}
 	if len(parts) == 0 {
-		return words.T("vote.option.blank")
+		return i18n.T("vote.option.blank")
 	}
 	return strings.Join(parts, "; ")
 }
@@ -419,18 +419,18 @@ func statusIcon(icon icons.Name, color fyne.ThemeColorName) fyne.CanvasObject {
 // resultPage shows the announced result and whether the user's secret ballot is in the published list.
 func (b *Ballot) resultPage() *overlayPage {
 	v := b.view
-	objects := []fyne.CanvasObject{widget.NewText(words.T("vote.result"), widget.StyleStrong.Colored(theme.Accent)), widget.NewText(v.Question, widget.StyleLead)}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.Accent)), widget.NewText(v.Question, widget.StyleLead)}
 	objects = append(objects, resultObjects(*v.Result, false, false)...)
 	objects = append(objects, namedBallots(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.ownFormButton()...)
 	switch v.Check {
-	case voting.ListFound:
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Yes, 24), widget.NewText(words.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Yes))))
-	case voting.ListMissing, voting.ListInvalid:
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.T("vote.check."+string(v.Check)), "", nil))
-	case voting.ListUnchecked:
+	case votes.ListFound:
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Yes, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Yes))))
+	case votes.ListMissing, votes.ListInvalid:
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.Check)), "", nil))
+	case votes.ListUnchecked:
 	}
-	footer := widget.NewButton(words.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
+	footer := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, footer), widePageWidth}
 }
 
@@ -442,20 +442,20 @@ func (b *Ballot) bannerPage() *overlayPage {
 	icon, color := icons.Vote, theme.Accent
 	switch {
 	case v.State == meeting.Announced:
-		text, action = phraseText(v.Result.Sentence), words.T("vote.result")
+		text, action = phraseText(v.Result.Sentence), i18n.T("vote.result")
 	case v.MayVote && v.IsWrittenOpinion:
-		text, action = words.T("vote.ahead.asked")+": "+v.Question, words.T("vote.ahead.answer")
+		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
 	case v.MayVote:
-		text, action = words.T("vote.pending_banner")+": "+v.Question, words.T("vote.return")
+		text, action = i18n.T("vote.pending_banner")+": "+v.Question, i18n.T("vote.return")
 	default:
-		text, action = v.Question, words.T("common.open")
+		text, action = v.Question, i18n.T("common.open")
 	}
 	limit := 160
 	if b.isNarrowerThan(420) {
 		limit = 60
 	}
 	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
-		text = words.T("vote.pending_banner")
+		text = i18n.T("vote.pending_banner")
 	}
 	if r := []rune(text); len(r) > limit {
 		text = string(r[:limit-1]) + "…"
@@ -466,10 +466,10 @@ func (b *Ballot) bannerPage() *overlayPage {
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
 	if v.MayVote && v.IsWrittenOpinion {
-		buttons = append(buttons, widget.NewButton(words.T("vote.ahead.later"), widget.Outlined, b.snooze))
+		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.Outlined, b.snooze))
 	}
 	if !v.MayVote {
-		buttons = append(buttons, widget.NewButton(words.T("common.close"), widget.Outlined, b.dismiss))
+		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.Outlined, b.dismiss))
 	}
 	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), widget.NewText(text, widget.StyleStrong))
 	return &overlayPage{widget.Column(8, line, widget.Flow(10, buttons...)), nil, widePageWidth}

@@ -8,21 +8,21 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // ChairActions is the part of the controller needed to run votes. A string result is a refusal code, "" if the command
 // was accepted.
 type ChairActions interface {
 	pane.DraftStore
-	Votes(meeting string) voting.VotesView
+	Votes(meeting string) votes.VotesView
 	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
 	RefreshVoteStatus(at agenda.VoteRef)
 	MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent bool)
@@ -36,7 +36,7 @@ type ChairActions interface {
 	RepeatVote(at agenda.VoteRef, asOpenVote bool) (again agenda.VoteRef, code string)
 	AnnounceVote(at agenda.VoteRef) string
 	// ManualTally returns the manual tally form. ok is false if this user has none.
-	ManualTally(at agenda.VoteRef) (f voting.ManualTallyView, ok bool)
+	ManualTally(at agenda.VoteRef) (f votes.ManualTallyView, ok bool)
 	EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string
 	CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
@@ -59,7 +59,7 @@ type Chair struct {
 	lifecycle   *pane.Lifecycle
 	stack       *pane.Stack
 	part        *pane.Component
-	view        voting.VotesView
+	view        votes.VotesView
 	refusalCode string
 	noticeKey   string // i18n key of the last success message
 	// The lists on the open vote page: ballots cast, eligible voters, and voters who have not voted yet.
@@ -87,8 +87,8 @@ func (c *Chair) Object() fyne.CanvasObject { return c.part.Object() }
 func (c *Chair) Close() { c.lifecycle.End() }
 
 // currentVotes returns the votes of the current item.
-func (c *Chair) currentVotes() []voting.VoteRow {
-	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r voting.VoteRow) bool { return r.Item != c.view.Current })
+func (c *Chair) currentVotes() []votes.VoteRow {
+	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r votes.VoteRow) bool { return r.Item != c.view.Current })
 }
 
 // Refresh shows the controller's current state and reports whether anything was rebuilt.
@@ -100,7 +100,7 @@ func (c *Chair) Refresh() bool {
 			c.actions.RefreshVoteStatus(r.VoteRef)
 		}
 	}
-	still := make([]voting.VoteRow, len(rows))
+	still := make([]votes.VoteRow, len(rows))
 	for i, r := range rows {
 		still[i] = truncateTimeLeft(r)
 	}
@@ -108,7 +108,7 @@ func (c *Chair) Refresh() bool {
 }
 
 // truncateTimeLeft reduces the remaining time to the precision that a list row shows.
-func truncateTimeLeft(r voting.VoteRow) voting.VoteRow {
+func truncateTimeLeft(r votes.VoteRow) votes.VoteRow {
 	if r.Remaining = r.Remaining.Truncate(time.Second); r.IsWrittenOpinion {
 		r.Remaining = 0 // the row shows the deadline instead
 	}
@@ -127,11 +127,11 @@ func (c *Chair) confirm(q widget.Confirmation, yes func()) {
 	}
 }
 
-func (c *Chair) build(rows []voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.votes"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, r := range rows {
 		objects = append(objects, voteCard(r, func() { c.openVotePage(r.VoteRef) }))
 	}
@@ -144,27 +144,27 @@ func (c *Chair) build(rows []voting.VoteRow) fyne.CanvasObject {
 // statusBanners returns the result of the last command. It is placed where it does not shift any button.
 func (c *Chair) statusBanners() (out []fyne.CanvasObject) {
 	if c.refusalCode != "" {
-		out = append(out, widget.NewBanner(widget.BannerError, words.Refusal(c.refusalCode), words.T("common.close"), func() { c.showResult("") }))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(c.refusalCode), i18n.T("common.close"), func() { c.showResult("") }))
 	}
 	if c.noticeKey != "" {
-		out = append(out, widget.Flow(8, widget.NewChip(words.T(c.noticeKey), widget.ChipLive).WithIcon(icons.Check)))
+		out = append(out, widget.Flow(8, widget.NewChip(i18n.T(c.noticeKey), widget.ChipLive).WithIcon(icons.Check)))
 	}
 	return out
 }
 
 // voteSummary returns the status of a vote in one line.
-func voteSummary(r voting.VoteRow) string {
-	parts := []string{words.T("vote.mode." + string(r.Mode))}
+func voteSummary(r votes.VoteRow) string {
+	parts := []string{i18n.T("vote.mode." + string(r.Mode))}
 	switch {
 	case r.State == meeting.Prepared || r.State == meeting.Posed:
 		if n, known := countReady(r); known && !r.IsWrittenOpinion {
-			parts = append(parts, words.T("vote.chair.ready", n, len(r.Electors)))
+			parts = append(parts, i18n.T("vote.chair.ready", n, len(r.Electors)))
 		}
 	case r.State == meeting.Polling:
-		parts = append(parts, words.T("vote.turnout", r.Turnout, r.Voters))
+		parts = append(parts, i18n.T("vote.turnout", r.Turnout, r.Voters))
 		switch {
 		case r.IsWrittenOpinion && !r.Until.IsZero():
-			parts = append(parts, words.T("vote.ahead.until", formatDeadline(r.Until)))
+			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(r.Until)))
 		case r.Timed:
 			parts = append(parts, timeLeftText(r.Remaining))
 		}
@@ -176,7 +176,7 @@ func voteSummary(r voting.VoteRow) string {
 	return strings.Join(parts, " · ")
 }
 
-func rowChips(r voting.VoteRow) []*widget.Chip {
+func rowChips(r votes.VoteRow) []*widget.Chip {
 	kind := widget.ChipNeutral
 	switch r.State {
 	case meeting.Polling:
@@ -184,11 +184,11 @@ func rowChips(r voting.VoteRow) []*widget.Chip {
 	case meeting.Posed, meeting.PollClosed, meeting.Tallied:
 		kind = widget.ChipNotice
 	}
-	return []*widget.Chip{widget.NewChip(words.T("vote.state."+string(r.State)), kind)}
+	return []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(r.State)), kind)}
 }
 
 // countReady counts the voters with a connected device. known reports whether that information is available.
-func countReady(r voting.VoteRow) (n int, known bool) {
+func countReady(r votes.VoteRow) (n int, known bool) {
 	for _, e := range r.Electors {
 		known = known || e.ConnectionKnown
 		if e.Connected {
@@ -198,10 +198,10 @@ func countReady(r voting.VoteRow) (n int, known bool) {
 	return n, known
 }
 
-func (c *Chair) findVote(at agenda.VoteRef) (voting.VoteRow, bool) {
-	i := slices.IndexFunc(c.view.Votes, func(r voting.VoteRow) bool { return r.VoteRef == at })
+func (c *Chair) findVote(at agenda.VoteRef) (votes.VoteRow, bool) {
+	i := slices.IndexFunc(c.view.Votes, func(r votes.VoteRow) bool { return r.VoteRef == at })
 	if i < 0 {
-		return voting.VoteRow{}, false
+		return votes.VoteRow{}, false
 	}
 	return c.view.Votes[i], true
 }
@@ -228,18 +228,18 @@ func (c *Chair) openVotePage(at agenda.VoteRef) {
 	}
 }
 
-func (c *Chair) buildVotePage(r voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) buildVotePage(r votes.VoteRow) fyne.CanvasObject {
 	chips := []fyne.CanvasObject{rowChips(r)[0], modeChip(r.Mode)}
 	if r.Timed && !r.IsWrittenOpinion {
 		chips = append(chips, c.timeLeftChip)
 	}
 	if r.Corrections > 0 {
-		chips = append(chips, widget.NewChip(upperFirst(words.T("vote.corrected")), widget.ChipNotice))
+		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(r.Question, widget.StyleHeading), widget.NewText(phraseText(r.Threshold), widget.StyleSecondary)}
 	objects = append(objects, deadlineLine(r.IsWrittenOpinion, r.Until)...)
 	if r.DeadlineUncertain {
-		objects = append(objects, widget.NewText(words.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
 	if r.State == meeting.Polling || r.State == meeting.Prepared || r.State == meeting.Posed {
 		objects = append(objects, c.secondaryButtons(r)) // above the list, which may be long
@@ -248,56 +248,56 @@ func (c *Chair) buildVotePage(r voting.VoteRow) fyne.CanvasObject {
 		objects = append(objects, c.buildStateSection(r)...)
 		objects = append(objects, c.secondaryButtons(r))
 	}
-	return pane.FormLayout(words.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.nextStepButton(r), c.statusBanners()...), objects...)
+	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.Footer(c.nextStepButton(r), c.statusBanners()...), objects...)
 }
 
 // buildStateSection shows what matters in the vote's state: readiness, turnout or the result.
-func (c *Chair) buildStateSection(r voting.VoteRow) []fyne.CanvasObject {
+func (c *Chair) buildStateSection(r votes.VoteRow) []fyne.CanvasObject {
 	switch r.State {
 	case meeting.Prepared, meeting.Posed:
 		return c.buildReadiness(r)
 	case meeting.Polling:
 		return c.buildTurnout(r)
 	case meeting.PollClosed:
-		out := []fyne.CanvasObject{widget.NewText(words.T("vote.chair.counting"), widget.StyleLead)}
+		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleLead)}
 		if n := r.Turnout - r.InBox; r.Mode == poll.Secret && n > 0 {
-			out = append(out, widget.NewText(words.T("vote.chair.on_their_way", n), widget.StyleBody))
+			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
 		return out
 	case meeting.Cancelled:
-		return []fyne.CanvasObject{widget.NewText(words.T("chair.reason")+": "+r.Reason, widget.StyleBody)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T("chair.reason")+": "+r.Reason, widget.StyleBody)}
 	}
 	if r.Result == nil {
 		key := "vote.chair.wait_result"
 		if !r.IsRunByUser {
 			key = "vote.wait_announce"
 		}
-		return []fyne.CanvasObject{widget.NewText(words.T(key), widget.StyleLead)}
+		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleLead)}
 	}
 	var out []fyne.CanvasObject
 	if !r.Public {
-		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("vote.chair.only_you"), "", nil))
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
 	}
 	out = append(out, resultObjects(*r.Result, false, false)...)
 	return append(out, namedBallots(c.voterList, *r.Result, c.formDownloader(r))...)
 }
 
 // buildReadiness lists the voters and their devices. A tap toggles a voter between present and absent.
-func (c *Chair) buildReadiness(r voting.VoteRow) []fyne.CanvasObject {
+func (c *Chair) buildReadiness(r votes.VoteRow) []fyne.CanvasObject {
 	if r.IsWrittenOpinion {
 		return addressees(c.electorList, r)
 	}
 	n, known := countReady(r)
-	title := words.T("vote.chair.ready_title")
+	title := i18n.T("vote.chair.ready_title")
 	if known {
-		title = words.T("vote.chair.ready", n, len(r.Electors))
+		title = i18n.T("vote.chair.ready", n, len(r.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
 	if !r.Shortfall.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, words.T("vote.chair.hopeless", phraseText(r.Shortfall)), "", nil)}, out...)
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", phraseText(r.Shortfall)), "", nil)}, out...)
 	}
 	if r.CanOpen || r.CanPose {
-		out = append(out, widget.NewText(words.T("vote.chair.tap_absent"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
 	}
 	rows := make([]nameRow, len(r.Electors))
 	for i, e := range r.Electors {
@@ -315,17 +315,17 @@ func (c *Chair) buildReadiness(r voting.VoteRow) []fyne.CanvasObject {
 	return out
 }
 
-func (c *Chair) electorCardData(e voting.VoterRow) widget.CardData {
+func (c *Chair) electorCardData(e votes.VoterRow) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !e.Absent}, Title: e.Name, Subtitle: e.Position, Compact: true}
-	presence := widget.NewChip(words.T("vote.chair.present"), widget.ChipLive)
+	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipLive)
 	if e.Absent {
-		presence = widget.NewChip(words.T("vote.chair.absent"), widget.ChipNeutral)
+		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
 	}
 	data.Chips = []*widget.Chip{presence}
 	if e.ConnectionKnown {
-		device := widget.NewChip(words.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
+		device := widget.NewChip(i18n.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
 		if !e.Connected {
-			device = widget.NewChip(words.T("vote.chair.not_here"), widget.ChipOffline)
+			device = widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)
 		}
 		data.Chips = append(data.Chips, device)
 	}
@@ -333,28 +333,28 @@ func (c *Chair) electorCardData(e voting.VoterRow) widget.CardData {
 }
 
 // buildTurnout shows how many have voted and who has not, but never their choices.
-func (c *Chair) buildTurnout(r voting.VoteRow) []fyne.CanvasObject {
+func (c *Chair) buildTurnout(r votes.VoteRow) []fyne.CanvasObject {
 	bar := widget.NewResultBar(44, widget.Segment{Count: r.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
-	out := []fyne.CanvasObject{widget.NewText(words.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
 	if r.Mode == poll.Secret {
-		out = append(out, widget.NewText(words.T("vote.chair.in_box", r.InBox), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", r.InBox), widget.StyleSecondary))
 	}
 	if len(r.Disconnected) > 0 {
-		out = append(out, widget.NewBanner(widget.BannerNotice, words.T("vote.chair.held", strings.Join(r.Disconnected, ", ")), words.T("vote.chair.extend"), func() { c.extend(r) }))
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(r.Disconnected, ", ")), i18n.T("vote.chair.extend"), func() { c.extend(r) }))
 	}
 	if len(r.Waiting) == 0 {
-		return append(out, widget.Flow(8, widget.NewChip(words.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
+		return append(out, widget.Flow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
 	}
-	out = append(out, widget.NewText(words.T("vote.chair.not_yet", len(r.Waiting)), widget.StyleLead))
+	out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(r.Waiting)), widget.StyleLead))
 	if r.CanVoteFor {
-		out = append(out, widget.NewText(words.T("vote.for.tap"), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
 	rows := make([]nameRow, len(r.Waiting))
 	for i, e := range r.Waiting {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true}
 			if e.ConnectionKnown && !e.Connected {
-				data.Chips = []*widget.Chip{widget.NewChip(words.T("vote.chair.not_here"), widget.ChipOffline)}
+				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.chair.not_here"), widget.ChipOffline)}
 			}
 			if r.CanVoteFor {
 				data.Chevron = true
@@ -366,7 +366,7 @@ func (c *Chair) buildTurnout(r voting.VoteRow) []fyne.CanvasObject {
 	return append(out, c.waitingList.object(rows))
 }
 
-func (c *Chair) extend(r voting.VoteRow) {
+func (c *Chair) extend(r votes.VoteRow) {
 	by := voteExtension
 	if r.IsWrittenOpinion {
 		by = opinionExtension
@@ -376,14 +376,14 @@ func (c *Chair) extend(r voting.VoteRow) {
 
 // nextStepButton returns the large button for the vote's next step, or nil. The button is reused: a new guarded button
 // ignores presses for a moment, so recreating it for every incoming ballot would block it while people vote.
-func (c *Chair) nextStepButton(r voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) nextStepButton(r votes.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		c.nextButton.OnTapped = do
 		c.nextButton.SetIcon(icon)
 		if r.Pending { // waiting for the server's response
 			key = "chair.under_way"
 		}
-		c.nextButton.SetLabel(words.T(key))
+		c.nextButton.SetLabel(i18n.T(key))
 		c.nextButton.SetEnabled(!r.Pending)
 		return c.nextButton
 	}
@@ -403,7 +403,7 @@ func (c *Chair) nextStepButton(r voting.VoteRow) fyne.CanvasObject {
 }
 
 // confirmOpen opens the vote. It asks the chair first if the vote could not reach a decision.
-func (c *Chair) confirmOpen(r voting.VoteRow) {
+func (c *Chair) confirmOpen(r votes.VoteRow) {
 	open := func() { c.showResult(c.actions.OpenVote(r.VoteRef)) }
 	if r.Shortfall.Empty() {
 		open()
@@ -412,16 +412,16 @@ func (c *Chair) confirmOpen(r voting.VoteRow) {
 	c.confirm(openQuestion(r), open)
 }
 
-func (c *Chair) confirmClose(r voting.VoteRow) {
+func (c *Chair) confirmClose(r votes.VoteRow) {
 	c.confirm(closeQuestion(r), func() { c.showResult(c.actions.CloseVote(r.VoteRef)) })
 }
 
 // secondaryButtons returns the buttons for the other actions on a vote.
-func (c *Chair) secondaryButtons(r voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) secondaryButtons(r votes.VoteRow) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		if can {
-			out = append(out, widget.NewButton(words.T(key), kind, do).WithIcon(icon))
+			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
 	add(r.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showResult(c.actions.RemindVoters(r.VoteRef)) })
@@ -451,18 +451,18 @@ func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
 }
 
 // openCancelForm asks for the required reason and cancels the vote.
-func (c *Chair) openCancelForm(r voting.VoteRow) {
-	field := widget.NewTextArea(words.T("vote.chair.cancel_reason"), words.T("chair.reason_hint"), 3)
+func (c *Chair) openCancelForm(r votes.VoteRow) {
+	field := widget.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
 	typed := pane.NewDraft(c.actions, "reason/cancel/"+draftKey(r.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
-			field.SetError(words.T("chair.reason_needed"))
+			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
 		if code := c.actions.CancelVote(r.VoteRef, reason); code != "" {
-			field.SetError(words.Refusal(code))
+			field.SetError(i18n.Refusal(code))
 			return
 		}
 		typed.Discard()
@@ -471,7 +471,7 @@ func (c *Chair) openCancelForm(r voting.VoteRow) {
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }), widget.NewButton(words.T("vote.chair.cancel"), widget.Danger, submit))
-	sheet := pane.FormLayout(words.T("vote.chair.cancel"), leave, buttons, widget.NewText(r.Question, widget.StyleLead), field)
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }), widget.NewButton(i18n.T("vote.chair.cancel"), widget.Danger, submit))
+	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(r.Question, widget.StyleLead), field)
 	c.stack.Push(pane.Page{Object: sheet, Focus: field.Focusable()})
 }

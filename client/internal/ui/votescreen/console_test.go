@@ -11,29 +11,29 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
 	"phonghop/client/internal/controller"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // fakeDeskActions is a fake controller for Chair and Desk.
 type fakeDeskActions struct {
 	uitest.FakeDraftStore
-	view  voting.VotesView
-	form  voting.VoteForm
-	rules preparing.RulesView
+	view  votes.VotesView
+	form  votes.VoteForm
+	rules admin.RulesView
 	// figures is the manual tally form. It is unavailable if nobody is present.
-	figures voting.ManualTallyView
+	figures votes.ManualTallyView
 	until   time.Time // deadline of the last saved form
-	forms   []voting.VoteForm
+	forms   []votes.VoteForm
 	calls   []string
 	code    string
 }
@@ -49,7 +49,7 @@ func (o *fakeDeskActions) record(format string, args ...any) string {
 	return o.code
 }
 
-func (o *fakeDeskActions) Votes(string) voting.VotesView    { return o.view }
+func (o *fakeDeskActions) Votes(string) votes.VotesView     { return o.view }
 func (o *fakeDeskActions) RefreshVoteStatus(agenda.VoteRef) {}
 func (o *fakeDeskActions) MarkAbsent(_ agenda.VoteRef, who meeting.PersonID, absent bool) {
 	o.record("absent %s %t", who, absent)
@@ -94,38 +94,38 @@ func (o *fakeDeskActions) OpinionForm(_ agenda.VoteRef, who meeting.PersonID, do
 	o.record("form %s", who)
 	done([]byte("data"), o.code)
 }
-func (o *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f voting.VoteForm) string {
+func (o *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) string {
 	o.until, o.forms = f.Until, append(o.forms, f)
 	return o.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
 }
-func (o *fakeDeskActions) Rules() preparing.RulesView                      { return o.rules }
-func (o *fakeDeskActions) VoteForm(agenda.VoteRef) (voting.VoteForm, bool) { return o.form, true }
-func (o *fakeDeskActions) EligibleVoters(string, meeting.ItemID) voting.EligibleVoters {
+func (o *fakeDeskActions) Rules() admin.RulesView                         { return o.rules }
+func (o *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return o.form, true }
+func (o *fakeDeskActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
 	return electablePeople()
 }
 func (o *fakeDeskActions) RemoveVote(at agenda.VoteRef) string { return o.record("remove %s", at.Vote) }
 
-func testElectors(voted, away int) (out []voting.VoterRow) {
+func testElectors(voted, away int) (out []votes.VoterRow) {
 	for i, n := range append(slices.Clone(names), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
-		out = append(out, voting.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= away, Absent: i < away, Voted: i < voted})
+		out = append(out, votes.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= away, Absent: i < away, Voted: i < voted})
 	}
 	return out
 }
 
-func preparedRow() voting.VoteRow {
-	return voting.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.NamedLive, State: meeting.Prepared,
+func preparedRow() votes.VoteRow {
+	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: question, Mode: poll.NamedLive, State: meeting.Prepared,
 		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), Electors: testElectors(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
-func voteRow(f func(*voting.VoteRow)) voting.VoteRow {
+func voteRow(f func(*votes.VoteRow)) votes.VoteRow {
 	r := preparedRow()
 	r.CanPose, r.CanEdit, r.CanRemove = false, false, false
 	f(&r)
 	return r
 }
 
-func pollingRow() voting.VoteRow {
-	return voteRow(func(r *voting.VoteRow) {
+func pollingRow() votes.VoteRow {
+	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Timed, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
 		r.Waiting = testElectors(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
@@ -133,29 +133,29 @@ func pollingRow() voting.VoteRow {
 }
 
 // countingRow returns a secret vote that was closed with two ballots still in transit.
-func countingRow() voting.VoteRow {
-	return voteRow(func(r *voting.VoteRow) { r.State, r.Mode, r.Turnout, r.InBox = meeting.PollClosed, poll.Secret, 8, 6 })
+func countingRow() votes.VoteRow {
+	return voteRow(func(r *votes.VoteRow) { r.State, r.Mode, r.Turnout, r.InBox = meeting.PollClosed, poll.Secret, 8, 6 })
 }
 
-func talliedRow() voting.VoteRow {
-	return voteRow(func(r *voting.VoteRow) {
+func talliedRow() votes.VoteRow {
+	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Mode, r.Result = meeting.Tallied, poll.Secret, approvalResult(8, 8, 1)
 		r.CanAnnounce, r.CanRepeat = true, true
 	})
 }
 
-func announcedRow() voting.VoteRow {
-	return voteRow(func(r *voting.VoteRow) {
+func announcedRow() votes.VoteRow {
+	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Result, r.Public, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
 		for i, n := range names {
-			r.Result.Voted = append(r.Result.Voted, voting.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
+			r.Result.Voted = append(r.Result.Voted, votes.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
 		}
 		r.Result.Voted[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})
 }
 
-func votesView(rows ...voting.VoteRow) voting.VotesView {
-	return voting.VotesView{Current: "i2", Votes: rows, CanPrepare: true}
+func votesView(rows ...votes.VoteRow) votes.VotesView {
+	return votes.VotesView{Current: "i2", Votes: rows, CanPrepare: true}
 }
 
 func showChair(t *testing.T, o *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
@@ -198,24 +198,24 @@ func TestConsoleScreenshots(t *testing.T) {
 	open := func(c *Chair) { c.openVotePage(at) }
 	for _, p := range []struct {
 		name     string
-		rows     []voting.VoteRow
+		rows     []votes.VoteRow
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Chair)
 	}{
-		{"chair-list", []voting.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, portrait, words.Vietnamese, light, nil},
-		{"chair-list-phone-en", []voting.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, phone, words.English, light, nil},
-		{"chair-ready", []voting.VoteRow{preparedRow()}, tablet, words.Vietnamese, light, open},
-		{"chair-ready-phone-200", []voting.VoteRow{preparedRow()}, phone, words.Vietnamese, large, open},
-		{"chair-polling", []voting.VoteRow{pollingRow()}, tablet, words.Vietnamese, light, open},
-		{"chair-polling-en-dark", []voting.VoteRow{pollingRow()}, tablet, words.English, dark, open},
-		{"chair-counting", []voting.VoteRow{countingRow()}, tablet, words.Vietnamese, light, open},
-		{"chair-counting-phone-en", []voting.VoteRow{countingRow()}, phone, words.English, light, open},
-		{"chair-tallied", []voting.VoteRow{talliedRow()}, tablet, words.Vietnamese, light, open},
-		{"chair-tallied-phone", []voting.VoteRow{talliedRow()}, phone, words.Vietnamese, light, open},
-		{"chair-public", []voting.VoteRow{announcedRow()}, portrait, words.Vietnamese, light, open},
-		{"chair-cancel", []voting.VoteRow{pollingRow()}, tablet, words.Vietnamese, light, func(c *Chair) { c.openCancelForm(pollingRow()) }},
+		{"chair-list", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, portrait, i18n.Vietnamese, light, nil},
+		{"chair-list-phone-en", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, phone, i18n.English, light, nil},
+		{"chair-ready", []votes.VoteRow{preparedRow()}, tablet, i18n.Vietnamese, light, open},
+		{"chair-ready-phone-200", []votes.VoteRow{preparedRow()}, phone, i18n.Vietnamese, large, open},
+		{"chair-polling", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, light, open},
+		{"chair-polling-en-dark", []votes.VoteRow{pollingRow()}, tablet, i18n.English, dark, open},
+		{"chair-counting", []votes.VoteRow{countingRow()}, tablet, i18n.Vietnamese, light, open},
+		{"chair-counting-phone-en", []votes.VoteRow{countingRow()}, phone, i18n.English, light, open},
+		{"chair-tallied", []votes.VoteRow{talliedRow()}, tablet, i18n.Vietnamese, light, open},
+		{"chair-tallied-phone", []votes.VoteRow{talliedRow()}, phone, i18n.Vietnamese, light, open},
+		{"chair-public", []votes.VoteRow{announcedRow()}, portrait, i18n.Vietnamese, light, open},
+		{"chair-cancel", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, light, func(c *Chair) { c.openCancelForm(pollingRow()) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(string)) {})
@@ -225,21 +225,21 @@ func TestConsoleScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
-	election := voting.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: names[:3], Seats: 2, Seconds: 180}
+	election := votes.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: names[:3], Seats: 2, Seconds: 180}
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Desk)
 	}{
-		{"desk", fyne.NewSize(420, 800), words.Vietnamese, light, nil},
-		{"desk-form", tablet, words.Vietnamese, light, func(d *Desk) {
-			d.openForm("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+		{"desk", fyne.NewSize(420, 800), i18n.Vietnamese, light, nil},
+		{"desk-form", tablet, i18n.Vietnamese, light, func(d *Desk) {
+			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 		}},
-		{"desk-form-election", portrait, words.Vietnamese, light, func(d *Desk) { d.openForm("v1", election) }},
-		{"desk-form-phone-en", phone, words.English, light, func(d *Desk) { d.openForm("v1", election) }},
-		{"desk-form-200", tablet, words.Vietnamese, large, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-election", portrait, i18n.Vietnamese, light, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-phone-en", phone, i18n.English, light, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-200", tablet, i18n.Vietnamese, large, func(d *Desk) { d.openForm("v1", election) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showDesk(t, &fakeDeskActions{view: votesView(preparedRow(), announcedRow())}, o, size)
@@ -285,18 +285,18 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 func tap(t *testing.T, c fyne.Canvas, key string) {
 	t.Helper()
 	for _, b := range findAll[*widget.Button](c) {
-		if b.Label() == words.T(key) {
+		if b.Label() == i18n.T(key) {
 			b.Tapped(nil)
 			return
 		}
 	}
 	for _, b := range findAll[*widget.BallotButton](c) {
-		if b.Word() == words.T(key) {
+		if b.Word() == i18n.T(key) {
 			b.Tapped(nil)
 			return
 		}
 	}
-	t.Fatalf("no button %q", words.T(key))
+	t.Fatalf("no button %q", i18n.T(key))
 }
 
 func showsText(c fyne.Canvas, text string) bool {
@@ -315,7 +315,7 @@ func TestChairRunsAVote(t *testing.T) {
 		o := &fakeDeskActions{view: votesView(preparedRow())}
 		c, canvas := showChair(t, o, light, tablet, nil)
 		c.openVotePage(preparedRow().VoteRef)
-		step := func(key string, next voting.VoteRow) {
+		step := func(key string, next votes.VoteRow) {
 			t.Helper()
 			time.Sleep(widget.PressGuardDelay)
 			tap(t, canvas, key)
@@ -327,10 +327,10 @@ func TestChairRunsAVote(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
-		step("vote.chair.pose", voteRow(func(r *voting.VoteRow) { r.State, r.CanOpen = meeting.Posed, true }))
+		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.Posed, true }))
 		findAll[*widget.Card](canvas)[2].OnTapped()
 		step("vote.chair.open", pollingRow())
-		if showsText(canvas, words.T("vote.option.approve")) {
+		if showsText(canvas, i18n.T("vote.option.approve")) {
 			t.Error("what was voted is told while it runs")
 		}
 		if !showsText(canvas, names[0]) {
@@ -339,7 +339,7 @@ func TestChairRunsAVote(t *testing.T) {
 		tap(t, canvas, "vote.chair.remind")
 		tap(t, canvas, "vote.chair.extend")
 		step("vote.chair.close", talliedRow())
-		if !showsText(canvas, words.T("vote.chair.only_you")) {
+		if !showsText(canvas, i18n.T("vote.chair.only_you")) {
 			t.Error("nothing says that only the chair sees the result")
 		}
 		step("vote.chair.announce", announcedRow())
@@ -402,7 +402,7 @@ func TestDeskPreparesAVote(t *testing.T) {
 
 func TestBallotIsConfirmedAndCounted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &fakeBallotActions{views: []voting.BallotView{openBallot()}}
+		d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
 		b, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.option.disapprove")
 		wantCalls(t, d.calls)
@@ -411,12 +411,12 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast v1 [1] ""`)
-		switchToView(votedBallot(voting.BallotSending, poll.NamedLive))(b)
-		if !showsText(canvas, words.T("vote.sending")) {
+		switchToView(votedBallot(votes.BallotSending, poll.NamedLive))(b)
+		if !showsText(canvas, i18n.T("vote.sending")) {
 			t.Error("nothing says that it is on its way")
 		}
-		switchToView(votedBallot(voting.BallotCounted, poll.NamedLive))(b)
-		if !showsText(canvas, words.T("vote.counted")) {
+		switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))(b)
+		if !showsText(canvas, i18n.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}
 		tap(t, canvas, "vote.to_document")
@@ -427,7 +427,7 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		if b.active {
 			t.Error("it comes back by itself")
 		}
-		switchToView(announcedBallot(approvalResult(12, 3, 2), voting.ListFound))(b)
+		switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))(b)
 		if !b.active || b.IsModal() {
 			t.Error("the result is not told in a line")
 		}
@@ -440,11 +440,11 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 }
 
 func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{electionBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{electionBallot()}}
 	b, _ := showBallot(t, d, light, tablet)
 	b.toggle(1)
 	shown := b.overlay.content
-	other := modified(openBallot(), func(v *voting.BallotView) { v.Vote = "other" })
+	other := modified(openBallot(), func(v *votes.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
 	d.views[0].Remaining -= time.Second
 	d.views[0].Turnout++
@@ -462,10 +462,10 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 }
 
 func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{openBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
 	seen := ""
-	b.OnViewDocument = func(v voting.BallotView) { seen = string(v.Subject.Place.Document) }
+	b.OnViewDocument = func(v votes.BallotView) { seen = string(v.Subject.Place.Document) }
 	b.viewDocument()
 	if seen != "d1" || b.IsModal() {
 		t.Errorf("read %q, in the way %t", seen, b.IsModal())
@@ -492,7 +492,7 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 		c.openVotePage(pollingRow().VoteRef)
 		for range 10 {
 			time.Sleep(widget.PressGuardDelay / 4)
-			o.view = votesView(voteRow(func(r *voting.VoteRow) {
+			o.view = votesView(voteRow(func(r *votes.VoteRow) {
 				*r = o.view.Votes[0]
 				r.Remaining -= time.Second
 				r.Turnout++
@@ -500,7 +500,7 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
-		if !showsText(canvas, timeLeftText(75*time.Second)) || !showsText(canvas, words.T("vote.turnout", 15, 8)) {
+		if !showsText(canvas, timeLeftText(75*time.Second)) || !showsText(canvas, i18n.T("vote.turnout", 15, 8)) {
 			t.Error("time and turnout are not brought up to date")
 		}
 		tap(t, canvas, "vote.chair.close")

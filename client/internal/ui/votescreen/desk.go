@@ -6,27 +6,27 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 // DeskActions is the part of the controller that Desk uses.
 type DeskActions interface {
 	ChairActions
-	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f voting.VoteForm) string
-	VoteForm(at agenda.VoteRef) (voting.VoteForm, bool)
+	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) string
+	VoteForm(at agenda.VoteRef) (votes.VoteForm, bool)
 	RemoveVote(at agenda.VoteRef) string
 	// Rules returns the committee's voting rules.
-	Rules() preparing.RulesView
+	Rules() admin.RulesView
 	// EligibleVoters lists the people who can be given a vote on an item.
-	EligibleVoters(meeting string, item meeting.ItemID) voting.EligibleVoters
+	EligibleVoters(meeting string, item meeting.ItemID) votes.EligibleVoters
 }
 
 // Desk is the panel with an item's votes on the secretary's desk. All methods must be called on the main goroutine.
@@ -37,7 +37,7 @@ type Desk struct {
 	stack       *pane.Stack
 	meetingID   string
 	item        agenda.ItemRow
-	view        voting.VotesView
+	view        votes.VotesView
 	refusalCode string
 }
 
@@ -64,7 +64,7 @@ func (d *Desk) Refresh(id string, item agenda.ItemRow) bool {
 	d.chair.meetingID = id
 	d.view = d.actions.Votes(id)
 	d.chair.view = d.view
-	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r voting.VoteRow) bool { return r.Item != item.ID })
+	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
@@ -77,23 +77,23 @@ func (d *Desk) showResult(code string) {
 	d.Refresh(d.meetingID, d.item)
 }
 
-func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
+func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if d.item.ID == "" || !d.item.Readable || !d.view.CanPrepare && len(rows) == 0 {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("vote.chair.votes"), widget.StyleLead)}
+	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleLead)}
 	if len(rows) == 0 {
-		objects = append(objects, widget.NewText(words.T("vote.desk.none"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
 	for _, r := range rows {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: rowChips(r), Chevron: true},
 			func() { d.open(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
-			buttons = append(buttons, widget.NewIconButton(icons.Pencil, words.T("common.edit"), func() { d.edit(r.VoteRef) }).WithLabelBeside())
+			buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { d.edit(r.VoteRef) }).WithLabelBeside())
 		}
 		if r.CanRemove {
-			buttons = append(buttons, widget.NewIconButton(icons.Trash2, words.T("common.delete"), func() { d.confirmRemove(r) }).WithLabelBeside())
+			buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() { d.confirmRemove(r) }).WithLabelBeside())
 		}
 		if len(buttons) > 0 {
 			objects = append(objects, widget.Flow(8, buttons...))
@@ -103,20 +103,20 @@ func (d *Desk) build(rows []voting.VoteRow) fyne.CanvasObject {
 		objects = append(objects, d.chair.allVotesButton())
 	}
 	if d.view.CanPrepare {
-		objects = append(objects, widget.NewButton(words.T("vote.desk.add"), widget.Outlined, func() {
-			d.openForm("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.defaultRule()})
+		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.Outlined, func() {
+			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.defaultRule()})
 		}).WithIcon(icons.Plus))
 	}
 	if d.refusalCode != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, words.Refusal(d.refusalCode), words.T("common.close"), func() { d.showResult("") }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(d.refusalCode), i18n.T("common.close"), func() { d.showResult("") }))
 	}
 	return widget.Column(10, objects...)
 }
 
-func (d *Desk) open(r voting.VoteRow) { d.chair.openVotePage(r.VoteRef) }
+func (d *Desk) open(r votes.VoteRow) { d.chair.openVotePage(r.VoteRef) }
 
-func (d *Desk) confirmRemove(r voting.VoteRow) {
-	d.chair.confirm(widget.Confirmation{Title: words.T("vote.desk.remove_ask"), Help: r.Question, Yes: words.T("common.delete"), No: words.T("common.cancel"), Destructive: true},
+func (d *Desk) confirmRemove(r votes.VoteRow) {
+	d.chair.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), Help: r.Question, Yes: i18n.T("common.delete"), No: i18n.T("common.cancel"), Destructive: true},
 		func() { d.showResult(d.actions.RemoveVote(r.VoteRef)) })
 }
 

@@ -6,11 +6,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // Saver saves a file where the user chooses. done receives a refusal code, or "" on success. It may not be called if
@@ -40,7 +40,7 @@ func (c *Chair) download(name string, fetch fetchFunc) {
 }
 
 // addDownloadButtons adds the buttons that download the documents of a result.
-func (c *Chair) addDownloadButtons(r voting.VoteRow, add func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func())) {
+func (c *Chair) addDownloadButtons(r votes.VoteRow, add func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func())) {
 	saves := r.Result != nil && c.save != nil
 	get := func(name string, fetch fetchFunc) func() { return func() { c.download(name, fetch) } }
 	protocolOf := func(form string) fetchFunc {
@@ -65,13 +65,13 @@ func sanitizeFileName(text string) string {
 	}, text)
 }
 
-func fileName(r voting.VoteRow, form string) string {
+func fileName(r votes.VoteRow, form string) string {
 	return "bieu-quyet-" + sanitizeFileName(r.ItemNumber) + "." + form
 }
 
 // namedBallots lists the ballots of an open vote by name. If form is not nil, a tap calls it to download that person's
 // opinion form.
-func namedBallots(list *nameList, r voting.VoteResult, form func(voting.Voter)) []fyne.CanvasObject {
+func namedBallots(list *nameList, r votes.VoteResult, form func(votes.Voter)) []fyne.CanvasObject {
 	if len(r.Voted) == 0 {
 		return nil
 	}
@@ -79,15 +79,15 @@ func namedBallots(list *nameList, r voting.VoteResult, form func(voting.Voter)) 
 	for i, v := range r.Voted {
 		rows[i] = nameRow{v.Name, func() []fyne.CanvasObject { return voterLines(v, form) }}
 	}
-	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(words.T("vote.names"), widget.StyleStrong.Colored(theme.Secondary))}
+	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.Secondary))}
 	if form != nil {
-		head = append(head, widget.NewText(words.T("vote.ahead.tap_form"), widget.StyleSecondary))
+		head = append(head, widget.NewText(i18n.T("vote.ahead.tap_form"), widget.StyleSecondary))
 	}
 	return append(head, list.object(rows))
 }
 
 // voterLines shows one person's ballot, as a line or as a card that downloads their form.
-func voterLines(v voting.Voter, form func(voting.Voter)) []fyne.CanvasObject {
+func voterLines(v votes.Voter, form func(votes.Voter)) []fyne.CanvasObject {
 	parts := make([]string, len(v.Choice))
 	for i, p := range v.Choice {
 		parts[i] = phraseText(p)
@@ -108,11 +108,11 @@ func voterLines(v voting.Voter, form func(voting.Voter)) []fyne.CanvasObject {
 }
 
 // formDownloader returns a function that downloads one person's opinion form, or nil if this user may not do that.
-func (c *Chair) formDownloader(r voting.VoteRow) func(voting.Voter) {
+func (c *Chair) formDownloader(r votes.VoteRow) func(votes.Voter) {
 	if !r.IsWrittenOpinion || !r.IsRunByUser || c.save == nil {
 		return nil
 	}
-	return func(v voting.Voter) {
+	return func(v votes.Voter) {
 		c.download("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, string)) { c.actions.OpinionForm(r.VoteRef, v.ID, done) })
 	}
 }
@@ -120,12 +120,12 @@ func (c *Chair) formDownloader(r voting.VoteRow) func(voting.Voter) {
 // ownFormButton returns the button that downloads the user's own submitted opinion form.
 func (b *Ballot) ownFormButton() []fyne.CanvasObject {
 	v := b.view
-	if !v.IsWrittenOpinion || b.Save == nil || v.Ballot != voting.BallotCounted || v.State == meeting.Cancelled {
+	if !v.IsWrittenOpinion || b.Save == nil || v.Ballot != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewButton(words.T("vote.ahead.form"), widget.Outlined, b.fetchForm).WithIcon(icons.Download)}
+	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.Outlined, b.fetchForm).WithIcon(icons.Download)}
 	if b.formSaved {
-		out = append(out, widget.NewChip(words.T("vote.chair.saved"), widget.ChipLive).WithIcon(icons.Check))
+		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipLive).WithIcon(icons.Check))
 	}
 	return append(b.refusalBanner(), widget.MaxWidth(520, widget.Flow(10, out...)))
 }

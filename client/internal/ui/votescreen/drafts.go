@@ -3,10 +3,10 @@ package votescreen
 import (
 	"encoding/json"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
 )
 
 // draft is a partly filled ballot that is not currently shown.
@@ -27,7 +27,7 @@ func (b *Ballot) stashDraft() {
 }
 
 // resumeDraft restores the input of a vote, or starts with an empty ballot.
-func (b *Ballot) resumeDraft(v voting.BallotView) {
+func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
 	b.step, b.marks, b.remark, b.storedDraft = d.step, d.marks, d.remark, ""
 	if !here && isStorable(v) {
@@ -42,7 +42,7 @@ type storedOpinion struct {
 	Remark string `json:"remark,omitempty"`
 }
 
-func isStorable(v voting.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
+func isStorable(v votes.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
 
 // draftKey returns the key under which an opinion's draft is stored.
 func draftKey(at agenda.VoteRef) string {
@@ -78,7 +78,7 @@ func (b *Ballot) storeDraft() {
 }
 
 // restoreDraft loads the draft stored before the app restarted.
-func (b *Ballot) restoreDraft(v voting.BallotView) {
+func (b *Ballot) restoreDraft(v votes.BallotView) {
 	var o storedOpinion
 	b.storedDraft = b.actions.LoadDraft(draftKey(v.VoteRef))
 	if b.storedDraft == "" || json.Unmarshal([]byte(b.storedDraft), &o) != nil || !v.MayVote {

@@ -8,36 +8,36 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // simulateMeetingEvents causes all kinds of meeting events while a ballot is being filled in.
 func simulateMeetingEvents(b *Ballot, d *fakeBallotActions) {
-	other := modified(openBallot(), func(v *voting.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
-	change := func(f func(v *voting.BallotView)) {
+	other := modified(openBallot(), func(v *votes.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
+	change := func(f func(v *votes.BallotView)) {
 		f(&d.views[0])
 		b.Refresh()
 	}
-	change(func(v *voting.BallotView) { v.Turnout++; v.Remaining -= time.Second })
-	change(func(v *voting.BallotView) { v.Status = agenda.Status{Link: session.Offline} })
-	change(func(v *voting.BallotView) { v.Status = agenda.Status{Link: session.Live, Pending: 3} })
-	change(func(v *voting.BallotView) { v.Reminded++ })
-	change(func(v *voting.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
+	change(func(v *votes.BallotView) { v.Turnout++; v.Remaining -= time.Second })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{Link: session.Offline} })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{Link: session.Live, Pending: 3} })
+	change(func(v *votes.BallotView) { v.Reminded++ })
+	change(func(v *votes.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
 	d.views = slices.Insert(d.views, 0, other)
 	b.Refresh()
 	d.views[0].State, d.views[0].MayVote = meeting.PollClosed, false
 	b.Refresh()
 	d.views[0].State, d.views[0].Result = meeting.Announced, approvalResult(12, 3, 2)
 	b.Refresh()
-	words.SetLanguage(words.English)
+	i18n.SetLanguage(i18n.English)
 	b.Refresh()
-	words.SetLanguage(words.Vietnamese)
+	i18n.SetLanguage(i18n.Vietnamese)
 	b.Refresh()
 	d.views = d.views[1:]
 	b.Refresh()
@@ -45,7 +45,7 @@ func simulateMeetingEvents(b *Ballot, d *fakeBallotActions) {
 
 func TestBallotInputSurvivesEvents(t *testing.T) {
 	for name, c := range map[string]struct {
-		view voting.BallotView
+		view votes.BallotView
 		fill func(b *Ballot)
 		want string
 	}{
@@ -56,13 +56,13 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 			}
 		}, `cast v1 [2 1 0] ""`},
 		"an answer before it is confirmed": {openBallot(), func(b *Ballot) { b.choose([]int{1}) }, `cast v1 [1] ""`},
-		"words": {modified(openBallot(), func(v *voting.BallotView) { v.Remarks = true }), func(b *Ballot) {
+		"words": {modified(openBallot(), func(v *votes.BallotView) { v.Remarks = true }), func(b *Ballot) {
 			b.choose([]int{2})
 			b.remark.SetText("Đề nghị làm rõ\nnguồn vốn")
 		}, `cast v1 [2] "Đề nghị làm rõ\nnguồn vốn"`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := &fakeBallotActions{views: []voting.BallotView{c.view}}
+			d := &fakeBallotActions{views: []votes.BallotView{c.view}}
 			b, _ := showBallot(t, d, light, tablet)
 			c.fill(b)
 			simulateMeetingEvents(b, d)
@@ -80,7 +80,7 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 }
 
 func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
@@ -93,7 +93,7 @@ func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 	}
 	b.choose([]int{0})
 	b.cast()
-	d.views[1] = votedBallot(voting.BallotCounted, poll.NamedLive)
+	d.views[1] = votedBallot(votes.BallotCounted, poll.NamedLive)
 	b.Refresh()
 	b.dismiss()
 	tap(t, canvas, "vote.ahead.answer")
@@ -114,20 +114,20 @@ func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 }
 
 func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
 	b.remark.SetText("Chưa rõ nguồn vốn")
 	b.Back()
 	b.choose([]int{2})
-	if b.remark.Label() != words.T("vote.remark_of") || b.remark.Text() != "Chưa rõ nguồn vốn" {
+	if b.remark.Label() != i18n.T("vote.remark_of") || b.remark.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("%q has %q", b.remark.Label(), b.remark.Text())
 	}
 	b.remark.SetText(strings.Repeat("dài ", poll.MaxRemark))
 	b.cast()
 	wantCalls(t, d.calls)
-	if !showsText(canvas, words.T("vote.remark_long", poll.MaxRemark, 4*poll.MaxRemark-1)) {
+	if !showsText(canvas, i18n.T("vote.remark_long", poll.MaxRemark, 4*poll.MaxRemark-1)) {
 		t.Error("nothing says that it is too long")
 	}
 	b.Back()
@@ -138,7 +138,7 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 
 // Enter starts a new line and does not send the ballot.
 func TestRemarkIsMultiline(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
@@ -162,8 +162,8 @@ func TestRemarkIsMultiline(t *testing.T) {
 
 // Only the newest result is shown, once. Older ones do not return after it or after a vote that replaced them.
 func TestOlderResultsDoNotReappear(t *testing.T) {
-	vote := func(id meeting.VoteID) voting.BallotView {
-		return modified(openBallot(), func(v *voting.BallotView) { v.Vote = id })
+	vote := func(id meeting.VoteID) votes.BallotView {
+		return modified(openBallot(), func(v *votes.BallotView) { v.Vote = id })
 	}
 	d := &fakeBallotActions{}
 	b, _ := showBallot(t, d, light, tablet)
@@ -179,7 +179,7 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 		}
 		b.choose([]int{0})
 		b.cast()
-		d.views[i].Ballot, d.views[i].MayVote = voting.BallotCounted, false
+		d.views[i].Ballot, d.views[i].MayVote = votes.BallotCounted, false
 		b.Refresh()
 		if b.dismiss(); b.active {
 			t.Fatalf("after %s there is %s", id, b.view.Vote)

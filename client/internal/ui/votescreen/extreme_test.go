@@ -6,11 +6,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/poll"
 )
 
 var (
@@ -28,16 +28,16 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		}
 		return out
 	}
-	elect := modified(electionBallot(), func(v *voting.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
-	grade := modified(confidenceBallot(), func(v *voting.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
-	asked := modified(openBallot(), func(v *voting.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
-	over := voteRow(func(r *voting.VoteRow) { *r = announcedRow(); r.Question = longWord })
+	elect := modified(electionBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
+	grade := modified(confidenceBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
+	asked := modified(openBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.Remarks = longQuestion, poll.Secret, true })
+	over := voteRow(func(r *votes.VoteRow) { *r = announcedRow(); r.Question = longWord })
 	for i := range over.Result.Voted {
 		over.Result.Voted[i].Name, over.Result.Voted[i].Remark = longName, longWord
 	}
-	ballot := func(v voting.BallotView, then func(*Ballot)) func(*testing.T, theme.Options, fyne.Size) fyne.Canvas {
+	ballot := func(v votes.BallotView, then func(*Ballot)) func(*testing.T, theme.Options, fyne.Size) fyne.Canvas {
 		return func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			b, c := showBallot(t, &fakeBallotActions{views: []voting.BallotView{v}}, o, size)
+			b, c := showBallot(t, &fakeBallotActions{views: []votes.BallotView{v}}, o, size)
 			then(b)
 			return c
 		}
@@ -48,7 +48,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		"line":      ballot(asked, (*Ballot).minimize),
 		"election":  ballot(elect, func(b *Ballot) { b.toggle(1) }),
 		"grades":    ballot(grade, func(*Ballot) {}),
-		"result":    ballot(openBallot(), switchToView(modified(announcedBallot(approvalResult(12, 3, 2), voting.ListMissing), func(v *voting.BallotView) { v.Question = longWord }))),
+		"result":    ballot(openBallot(), switchToView(modified(announcedBallot(approvalResult(12, 3, 2), votes.ListMissing), func(v *votes.BallotView) { v.Question = longWord }))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(over)}, o, size, nil)
 			c.openVotePage(over.VoteRef)
@@ -61,8 +61,8 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(name+" "+d.String(), func(t *testing.T) {
-				words.SetLanguage(d.Language)
-				defer words.SetLanguage(words.Vietnamese)
+				i18n.SetLanguage(d.Language)
+				defer i18n.SetLanguage(i18n.Vietnamese)
 				d.CheckLayout(t, show(t, theme.Options{Mode: theme.Light, Scale: d.Scale}, d.Sizes[0]), nil)
 			})
 		}

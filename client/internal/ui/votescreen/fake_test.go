@@ -6,32 +6,32 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/session"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // fakeBallotActions is a fake controller for Ballot. It returns fixed views and records calls.
 type fakeBallotActions struct {
-	views []voting.BallotView
+	views []votes.BallotView
 	calls []string
 	code  string
 	uitest.FakeDraftStore
 }
 
-func (d *fakeBallotActions) ActiveBallots() []voting.BallotView {
-	return slices.DeleteFunc(slices.Clone(d.views), func(v voting.BallotView) bool {
-		return !v.MayVote && v.Ballot != voting.BallotWaiting && v.Ballot != voting.BallotSending
+func (d *fakeBallotActions) ActiveBallots() []votes.BallotView {
+	return slices.DeleteFunc(slices.Clone(d.views), func(v votes.BallotView) bool {
+		return !v.MayVote && v.Ballot != votes.BallotWaiting && v.Ballot != votes.BallotSending
 	})
 }
 
-func (d *fakeBallotActions) Ballot(at agenda.VoteRef) (voting.BallotView, bool) {
-	i := slices.IndexFunc(d.views, func(v voting.BallotView) bool { return v.VoteRef == at })
+func (d *fakeBallotActions) Ballot(at agenda.VoteRef) (votes.BallotView, bool) {
+	i := slices.IndexFunc(d.views, func(v votes.BallotView) bool { return v.VoteRef == at })
 	if i < 0 {
-		return voting.BallotView{}, false
+		return votes.BallotView{}, false
 	}
 	return d.views[i], true
 }
@@ -50,10 +50,10 @@ var countedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
 
 const question = "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027"
 
-func statutoryChoices() []voting.Choice {
-	var out []voting.Choice
+func statutoryChoices() []votes.Choice {
+	var out []votes.Choice
 	for _, o := range poll.Answers(poll.AnswersLaw, false) {
-		out = append(out, voting.Choice{Label: o.Phrase(), Side: o.Side})
+		out = append(out, votes.Choice{Label: o.Phrase(), Side: o.Side})
 	}
 	return out
 }
@@ -77,39 +77,39 @@ func committeePoll(mode poll.Mode) poll.Poll {
 }
 
 // openBallot returns a vote that has just been opened.
-func openBallot() voting.BallotView {
-	return voting.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
+func openBallot() votes.BallotView {
+	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
 		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(),
 		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
-func modified(v voting.BallotView, change func(*voting.BallotView)) voting.BallotView {
+func modified(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
 	change(&v)
 	return v
 }
 
-func votedBallot(state voting.BallotState, mode poll.Mode) voting.BallotView {
-	return modified(openBallot(), func(v *voting.BallotView) {
+func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
+	return modified(openBallot(), func(v *votes.BallotView) {
 		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
 		v.MayChange = mode != poll.Secret
 		v.Mine = &poll.Ballot{Marks: []int{0}}
-		if state == voting.BallotCounted {
+		if state == votes.BallotCounted {
 			v.At = countedAt
 		}
 	})
 }
 
 // tallyResult runs a real tally and converts it to a view.
-func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *voting.VoteResult {
+func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
-	out := &voting.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
 		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.Silent, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
-		out.Outcomes = append(out.Outcomes, voting.Outcome{Choice: voting.Choice{Label: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
+		out.Outcomes = append(out.Outcomes, votes.Outcome{Choice: votes.Choice{Label: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
 			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, Mark: t.Options[i].Mark})
 	}
 	for _, g := range p.Grades {
-		out.Grades = append(out.Grades, voting.Choice{Label: g.Phrase()})
+		out.Grades = append(out.Grades, votes.Choice{Label: g.Phrase()})
 	}
 	return out
 }
@@ -124,7 +124,7 @@ func secretBallots(counts ...int) (out []poll.Ballot) {
 	return out
 }
 
-func approvalResult(yes, no, abstain int) *voting.VoteResult {
+func approvalResult(yes, no, abstain int) *votes.VoteResult {
 	all := secretBallots(yes, no, abstain)
 	r := tallyResult(committeePoll(poll.Secret), testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
 	r.Digest = strings.Repeat("7f3a90c2", 8)
@@ -140,34 +140,34 @@ func candidateOptions() (out []poll.Option) {
 	return out
 }
 
-func choicesOf(options []poll.Option) (out []voting.Choice) {
+func choicesOf(options []poll.Option) (out []votes.Choice) {
 	for _, o := range options {
-		out = append(out, voting.Choice{Label: o.Phrase(), Position: "Phó Giám đốc Sở Tài chính"})
+		out = append(out, votes.Choice{Label: o.Phrase(), Position: "Phó Giám đốc Sở Tài chính"})
 	}
 	return out
 }
 
-func electionBallot() voting.BallotView {
-	return modified(openBallot(), func(v *voting.BallotView) {
+func electionBallot() votes.BallotView {
+	return modified(openBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
 		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
 	})
 }
 
-func confidenceBallot() voting.BallotView {
-	return modified(openBallot(), func(v *voting.BallotView) {
+func confidenceBallot() votes.BallotView {
+	return modified(openBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choicesOf(candidateOptions())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {
-			v.Grades = append(v.Grades, voting.Choice{Label: g.Phrase()})
+			v.Grades = append(v.Grades, votes.Choice{Label: g.Phrase()})
 		}
 		v.Question = "Lấy phiếu tín nhiệm đối với các chức danh do Ủy ban nhân dân bổ nhiệm"
 		v.Threshold = poll.Poll{Method: poll.Grade}.Requirement(poll.Roll{})
 	})
 }
 
-func gradedResult() *voting.VoteResult {
+func gradedResult() *votes.VoteResult {
 	rule, _ := poll.BuiltinRule(poll.SetConfidence)
 	p := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: candidateOptions()[:3], Grades: poll.ConfidenceGrades(), Rule: rule}
 	var all []poll.Ballot
@@ -177,7 +177,7 @@ func gradedResult() *voting.VoteResult {
 	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, Taken: len(all)})
 }
 
-func electionResult() *voting.VoteResult {
+func electionResult() *votes.VoteResult {
 	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: candidateOptions(), MaxChoices: 3,
 		Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
 	var all []poll.Ballot

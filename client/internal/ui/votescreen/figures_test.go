@@ -5,17 +5,17 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
-func (o *fakeDeskActions) ManualTally(agenda.VoteRef) (voting.ManualTallyView, bool) {
+func (o *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
 	return o.figures, o.figures.Present > 0
 }
 
@@ -39,38 +39,38 @@ func countsOrGrades(f poll.ManualTally) any {
 }
 
 // showOfHandsTally returns the form for a show of hands by 17 people.
-func showOfHandsTally() voting.ManualTallyView {
-	return voting.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), Present: 17, MaxMarks: 1, AsksChairman: true}
+func showOfHandsTally() votes.ManualTallyView {
+	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), Present: 17, MaxMarks: 1, AsksChairman: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
-func paperElectionTally() voting.ManualTallyView {
+func paperElectionTally() votes.ManualTallyView {
 	f := showOfHandsTally()
 	f.Method, f.Mode, f.Choices, f.MaxMarks, f.AsksChairman = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
 	return f
 }
 
 // paperConfidenceTally returns the form for a vote of confidence with paper ballots.
-func paperConfidenceTally() voting.ManualTallyView {
+func paperConfidenceTally() votes.ManualTallyView {
 	f := paperElectionTally()
 	f.Method, f.Choices, f.Grades, f.MaxMarks = poll.Grade, f.Choices[:3], confidenceBallot().Grades, 1
 	return f
 }
 
 // paperSecretTally returns the form for one question with secret paper ballots.
-func paperSecretTally() voting.ManualTallyView {
+func paperSecretTally() votes.ManualTallyView {
 	f := showOfHandsTally()
 	f.Mode, f.AsksChairman = poll.Secret, false
 	return f
 }
 
-func manualTallyRow() voting.VoteRow {
+func manualTallyRow() votes.VoteRow {
 	r := preparedRow()
 	r.CanEnter = true
 	return r
 }
 
-func correctedTallyRow() voting.VoteRow {
+func correctedTallyRow() votes.VoteRow {
 	r := announcedRow()
 	r.Cause, r.CanCorrect, r.Corrections = meeting.ClosedByManualTally, true, 1
 	return r
@@ -86,28 +86,28 @@ func fillFields(c fyne.Canvas, texts ...string) {
 func TestManualTallyValidation(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		view  voting.ManualTallyView
+		view  votes.ManualTallyView
 		texts []string
 		want  string // the error message or the recorded call
 	}{
 		{"fit", showOfHandsTally(), []string{"12", "3", " 2 "}, "figures v1 [12 3 2] of 17, chairman -1"},
 		{"fewer than are there", showOfHandsTally(), []string{"9", "0", "0"}, "figures v1 [9 0 0] of 9, chairman -1"},
-		{"one is empty", showOfHandsTally(), []string{"12", "", "2"}, words.T("vote.figures.range", 17)},
-		{"no number", showOfHandsTally(), []string{"mười hai", "3", "2"}, words.T("vote.figures.range", 17)},
-		{"below nothing", showOfHandsTally(), []string{"-1", "3", "2"}, words.T("vote.figures.range", 17)},
-		{"a sign", showOfHandsTally(), []string{"+1", "3", "2"}, words.T("vote.figures.range", 17)},
-		{"beyond all numbers", showOfHandsTally(), []string{"99999999999999999999", "3", "2"}, words.T("vote.figures.range", 17)},
-		{"more than are there", showOfHandsTally(), []string{"12", "3", "3"}, words.T("vote.figures.more_than_there", 18, 17)},
+		{"one is empty", showOfHandsTally(), []string{"12", "", "2"}, i18n.T("vote.figures.range", 17)},
+		{"no number", showOfHandsTally(), []string{"mười hai", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"below nothing", showOfHandsTally(), []string{"-1", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"a sign", showOfHandsTally(), []string{"+1", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"beyond all numbers", showOfHandsTally(), []string{"99999999999999999999", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"more than are there", showOfHandsTally(), []string{"12", "3", "3"}, i18n.T("vote.figures.more_than_there", 18, 17)},
 		{"paper", paperElectionTally(), []string{"15", "10", "9", "4", "0", "16"}, "figures v1 [15 10 9 4 0] of 16, chairman -1"},
-		{"more for one than ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "14"}, words.T("vote.figures.more_than_cast", 14)},
-		{"more choices than ballots have", paperElectionTally(), []string{"15", "15", "15", "15", "0", "15"}, words.T("vote.figures.too_many_marks", 60, 45)},
+		{"more for one than ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "14"}, i18n.T("vote.figures.more_than_cast", 14)},
+		{"more choices than ballots have", paperElectionTally(), []string{"15", "15", "15", "15", "0", "15"}, i18n.T("vote.figures.too_many_marks", 60, 45)},
 		{"confidence", paperConfidenceTally(), []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, "figures v1 [[10 5 1] [0 0 16] [9 4 2]] of 16, chairman -1"},
-		{"more grades than ballots", paperConfidenceTally(), []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, words.T("vote.figures.too_many_marks", 17, 16)},
-		{"a grade beyond the ballots", paperConfidenceTally(), []string{"16", "17", "0", "0", "0", "0", "16", "9", "4", "2"}, words.T("vote.figures.range", 16)},
-		{"a grade is empty", paperConfidenceTally(), []string{"16", "10", "", "1", "0", "0", "16", "9", "4", "2"}, words.T("vote.figures.range", 16)},
+		{"more grades than ballots", paperConfidenceTally(), []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.too_many_marks", 17, 16)},
+		{"a grade beyond the ballots", paperConfidenceTally(), []string{"16", "17", "0", "0", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{"a grade is empty", paperConfidenceTally(), []string{"16", "10", "", "1", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
 		{"paper of one question", paperSecretTally(), []string{"10", "3", "2", "16"}, "figures v1 [10 3 2] of 16, chairman -1"},
-		{"more answers than paper", paperSecretTally(), []string{"10", "3", "2", "14"}, words.T("vote.figures.too_many_marks", 15, 14)},
-		{"more ballots than people", paperElectionTally(), []string{"1", "1", "1", "1", "0", "18"}, words.T("vote.figures.range", 17)},
+		{"more answers than paper", paperSecretTally(), []string{"10", "3", "2", "14"}, i18n.T("vote.figures.too_many_marks", 15, 14)},
+		{"more ballots than people", paperElectionTally(), []string{"1", "1", "1", "1", "0", "18"}, i18n.T("vote.figures.range", 17)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: c.view}
@@ -132,7 +132,7 @@ func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
 	chair.openVotePage(manualTallyRow().VoteRef)
 	tap(t, canvas, "vote.figures.enter")
 	fillFields(canvas, "9", "8", "0")
-	if showsText(canvas, words.T("vote.figures.chairman")) {
+	if showsText(canvas, i18n.T("vote.figures.chairman")) {
 		t.Error("it asks for what decides nothing")
 	}
 	fillFields(canvas, "8", "8", "1")
@@ -191,7 +191,7 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 	if findAll[*widget.TextField](canvas)[0].Text() != "12" {
 		t.Error("what was filled in is gone")
 	}
-	o.figures = voting.ManualTallyView{} // somebody opened the vote meanwhile
+	o.figures = votes.ManualTallyView{} // somebody opened the vote meanwhile
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	if chair.refusalCode == "" {
 		t.Error("nothing says why there is no form")
@@ -204,23 +204,23 @@ func TestManualTallyScreenshots(t *testing.T) {
 	again.Correcting, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
 		name     string
-		view     voting.ManualTallyView
+		view     votes.ManualTallyView
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		texts    []string
 		then     string
 	}{
-		{"figures", showOfHandsTally(), tablet, words.Vietnamese, light, []string{"12", "3", "2"}, ""},
-		{"figures-wrong", showOfHandsTally(), tablet, words.Vietnamese, light, []string{"12", "3", "5"}, "common.save"},
-		{"figures-equal-upright", showOfHandsTally(), portrait, words.Vietnamese, light, []string{"8", "8", "1"}, ""},
-		{"figures-paper-en-dark", paperElectionTally(), tablet, words.English, dark, []string{"15", "10", "9", "4", "0", "16"}, ""},
-		{"figures-confidence", paperConfidenceTally(), tablet, words.Vietnamese, light, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
-		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), words.Vietnamese, light, []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
-		{"figures-confidence-200-en-dark", paperConfidenceTally(), tablet, words.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
-		{"figures-correct", again, tablet, words.Vietnamese, light, nil, "vote.figures.correct"},
-		{"figures-phone", showOfHandsTally(), phone, words.Vietnamese, light, []string{"12", "3", "2"}, ""},
-		{"figures-phone-200-en", showOfHandsTally(), phone, words.English, large, nil, ""},
+		{"figures", showOfHandsTally(), tablet, i18n.Vietnamese, light, []string{"12", "3", "2"}, ""},
+		{"figures-wrong", showOfHandsTally(), tablet, i18n.Vietnamese, light, []string{"12", "3", "5"}, "common.save"},
+		{"figures-equal-upright", showOfHandsTally(), portrait, i18n.Vietnamese, light, []string{"8", "8", "1"}, ""},
+		{"figures-paper-en-dark", paperElectionTally(), tablet, i18n.English, dark, []string{"15", "10", "9", "4", "0", "16"}, ""},
+		{"figures-confidence", paperConfidenceTally(), tablet, i18n.Vietnamese, light, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
+		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, light, []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
+		{"figures-confidence-200-en-dark", paperConfidenceTally(), tablet, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
+		{"figures-correct", again, tablet, i18n.Vietnamese, light, nil, "vote.figures.correct"},
+		{"figures-phone", showOfHandsTally(), phone, i18n.Vietnamese, light, []string{"12", "3", "2"}, ""},
+		{"figures-phone-200-en", showOfHandsTally(), phone, i18n.English, large, nil, ""},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			chair, canvas := showChair(t, &fakeDeskActions{view: votesView(manualTallyRow()), figures: p.view}, o, size, nil)

@@ -8,13 +8,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // document returns the document that the vote is about. ok is false if there is none or it was removed.
@@ -33,14 +33,14 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	if len(v.desk.item.Documents) == 0 {
 		return nil
 	}
-	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: words.T("vote.desk.no_document"), Chevron: true}
+	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("vote.desk.no_document"), Chevron: true}
 	d, ok := v.document()
 	if ok {
-		card.Title, card.Subtitle = d.Title, words.N("agenda.pages", d.Pages)
+		card.Title, card.Subtitle = d.Title, i18n.N("agenda.pages", d.Pages)
 	}
-	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(words.T("vote.desk.about"), widget.StyleStrong), widget.NewCard(card, v.pickDocument))}
+	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.about"), widget.StyleStrong), widget.NewCard(card, v.pickDocument))}
 	if ok {
-		v.pageNumber.SetHelp(words.T("vote.desk.page_help", d.Pages))
+		v.pageNumber.SetHelp(i18n.T("vote.desk.page_help", d.Pages))
 		out = append(out, v.pageNumber)
 	}
 	return out
@@ -59,18 +59,18 @@ func (v *voteForm) pickDocument() {
 			v.rebuild()
 		}
 	}
-	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: words.T("vote.desk.no_document")}, take(""))}
+	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: i18n.T("vote.desk.no_document")}, take(""))}
 	for _, d := range v.desk.item.Documents {
 		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: d.ID == v.form.Document}, Title: d.Title,
-			Subtitle: words.N("agenda.pages", d.Pages)}, take(d.ID)))
+			Subtitle: i18n.N("agenda.pages", d.Pages)}, take(d.ID)))
 	}
-	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
+	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
 // advancedSection shows the advanced settings: a one-line summary, or all controls once expanded.
 func (v *voteForm) advancedSection() []fyne.CanvasObject {
 	if !v.expanded {
-		open := widget.NewButton(words.T("vote.desk.more"), widget.Outlined, func() { v.expanded = true; v.rebuild() }).WithIcon(icons.ChevronDown)
+		open := widget.NewButton(i18n.T("vote.desk.more"), widget.Outlined, func() { v.expanded = true; v.rebuild() }).WithIcon(icons.ChevronDown)
 		return []fyne.CanvasObject{widget.NewText(v.summary(), widget.StyleSecondary), widget.Flow(8, open)}
 	}
 	out := []fyne.CanvasObject{widget.Divider()}
@@ -84,22 +84,22 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 // summary describes the voters and the enabled settings in one line.
 func (v *voteForm) summary() string {
 	c := v.form.Choices
-	parts := []string{words.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.electable().Count(*c)) + ")"}
+	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.electable().Count(*c)) + ")"}
 	for _, s := range v.allSwitches() {
 		if *s.on && s.applies {
-			parts = append(parts, words.T(s.key))
+			parts = append(parts, i18n.T(s.key))
 		}
 	}
 	return strings.Join(parts, " · ")
 }
 
-func (v *voteForm) electable() voting.EligibleVoters {
+func (v *voteForm) electable() votes.EligibleVoters {
 	return v.desk.actions.EligibleVoters(v.desk.meetingID, v.desk.item.ID)
 }
 
 // answerSetChoice offers the standard answer sets, labelled with their answers.
 func (v *voteForm) answerSetChoice() fyne.CanvasObject {
-	sets := voting.AnswerSets()
+	sets := votes.AnswerSets()
 	labels := make([]string, len(sets))
 	for i, set := range sets {
 		var parts []string
@@ -108,7 +108,7 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
-	return radioGroup(words.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Choices.Answers), func(i int) {
+	return radioGroup(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Choices.Answers), func(i int) {
 		v.form.Choices.Answers = sets[i]
 		v.rebuild()
 	})
@@ -120,9 +120,9 @@ func (v *voteForm) electorSection() []fyne.CanvasObject {
 	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.Named}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
-		labels[i] = words.T("vote.electors." + string(k))
+		labels[i] = i18n.T("vote.electors." + string(k))
 	}
-	out := []fyne.CanvasObject{radioGroup(words.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
+	out := []fyne.CanvasObject{radioGroup(i18n.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
 		c.Electors = kinds[i]
 		v.rebuild()
 	})}
@@ -133,11 +133,11 @@ func (v *voteForm) electorSection() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
-	return append(out, widget.NewText(words.T("vote.desk.electors_count", people.Count(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
+	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.Count(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
 }
 
 // electorCard returns the card of a possible voter. A tap adds or removes them.
-func (v *voteForm) electorCard(p voting.EligibleVoter) fyne.CanvasObject {
+func (v *voteForm) electorCard(p votes.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Choices
 	has := slices.Contains(c.Named, p.ID)
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
@@ -151,15 +151,15 @@ func (v *voteForm) electorCard(p voting.EligibleVoter) fyne.CanvasObject {
 }
 
 // standInsText lists the stand-ins who have no vote.
-func standInsText(all []voting.StandIn) fyne.CanvasObject {
+func standInsText(all []votes.StandIn) fyne.CanvasObject {
 	if len(all) == 0 {
-		return widget.NewText(words.T("vote.no_stand_ins"), widget.StyleSecondary)
+		return widget.NewText(i18n.T("vote.no_stand_ins"), widget.StyleSecondary)
 	}
 	names := make([]string, len(all))
 	for i, s := range all {
-		names[i] = words.T("vote.stand_in", s.Name, s.For)
+		names[i] = i18n.T("vote.stand_in", s.Name, s.For)
 	}
-	return widget.NewText(words.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
+	return widget.NewText(i18n.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
 }
 
 // formSwitch is an on/off setting. applies is set if this kind of vote supports it.
@@ -190,24 +190,24 @@ func (v *voteForm) switches() fyne.CanvasObject {
 		if *s.on {
 			icon = icons.Check
 		}
-		buttons = append(buttons, widget.NewButton(words.T(s.key), widget.Outlined, func() {
+		buttons = append(buttons, widget.NewButton(i18n.T(s.key), widget.Outlined, func() {
 			*s.on = !*s.on
 			v.rebuild()
 		}).WithIcon(icon))
 	}
-	return widget.Column(4, widget.NewText(words.T("vote.desk.switches"), widget.StyleStrong), widget.Flow(8, buttons...))
+	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleStrong), widget.Flow(8, buttons...))
 }
 
 // readAdvanced validates the page number and the voters and copies the page into f. On error it shows a message and
 // returns false.
-func (v *voteForm) readAdvanced(f *voting.VoteForm) bool {
+func (v *voteForm) readAdvanced(f *votes.VoteForm) bool {
 	d, ok := v.document()
 	if !ok {
 		f.Document, f.Page = "", 0
 	} else if page, fits := parsePageNumber(v.pageNumber.Text(), d.Pages); fits {
 		f.Page = page
 	} else {
-		v.pageNumber.SetError(words.T("vote.desk.page_range", d.Pages))
+		v.pageNumber.SetError(i18n.T("vote.desk.page_range", d.Pages))
 		pane.Focus(v.pageNumber, v.pageNumber.Focusable())
 		v.page.Refresh()
 		return false
@@ -215,7 +215,7 @@ func (v *voteForm) readAdvanced(f *voting.VoteForm) bool {
 	if c := f.Choices; c.Electors == meeting.Named && v.electable().Count(*c) == 0 {
 		v.expanded = true
 		v.rebuild()
-		v.showError(words.T("vote.desk.need_elector"))
+		v.showError(i18n.T("vote.desk.need_elector"))
 		return false
 	}
 	return true

@@ -7,12 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/preparing"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/roster"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
 )
 
 // ruleSection shows the vote's decision rule and opens the rule picker. It returns nil for votes that decide nothing.
@@ -22,7 +22,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	}
 	card := v.ruleCard(v.form.Rule)
 	card.Chevron = true
-	return []fyne.CanvasObject{widget.Column(4, widget.NewText(words.T("vote.desk.rule"), widget.StyleStrong), widget.NewCard(card, v.pickRule))}
+	return []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.rule"), widget.StyleStrong), widget.NewCard(card, v.pickRule))}
 }
 
 // ruleCard describes a rule: one of the committee's own with its source or, for "", the default of the vote's
@@ -30,11 +30,11 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
-		card.Title, card.Subtitle = words.T("vote.desk.rule_of_kind"), joinLines(phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
+		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), joinLines(phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
 		return card
 	}
 	own := v.desk.actions.Rules().Custom
-	if i := slices.IndexFunc(own, func(r preparing.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
+	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
 		parts := make([]string, len(r.Examples))
 		for i, e := range r.Examples {
@@ -45,12 +45,12 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	}
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.Frozen
-	card.Title, card.Subtitle = f.Source, joinLines(upperFirst(phraseText(f.Need.Phrase(f.Base))), words.T("vote.desk.rule_gone"))
+	card.Title, card.Subtitle = f.Source, joinLines(upperFirst(phraseText(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
 	return card
 }
 
 // standInsNote explains whether stand-ins vote, which depends on the rule.
-func (v *voteForm) standInsNote(all []voting.StandIn) fyne.CanvasObject {
+func (v *voteForm) standInsNote(all []votes.StandIn) fyne.CanvasObject {
 	voteData := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
 	for _, r := range v.desk.actions.Rules().Custom {
 		if r.Rule.ID == v.form.Rule {
@@ -58,7 +58,7 @@ func (v *voteForm) standInsNote(all []voting.StandIn) fyne.CanvasObject {
 		}
 	}
 	if voteData && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
-		return widget.NewText(words.T("rules.stand_ins"), widget.StyleSecondary)
+		return widget.NewText(i18n.T("rules.stand_ins"), widget.StyleSecondary)
 	}
 	return standInsText(all)
 }
@@ -88,7 +88,7 @@ func (v *voteForm) pickRule() {
 	}
 	objects := []fyne.CanvasObject{widget.Column(8, cards...)}
 	if len(ids) == 1 {
-		objects = append(objects, widget.NewText(words.T("vote.desk.no_rules"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("vote.desk.no_rules"), widget.StyleSecondary))
 	}
-	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.rule"), leave, nil, objects...), OnBack: leave})
+	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.rule"), leave, nil, objects...), OnBack: leave})
 }

@@ -5,27 +5,27 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/preparing"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/roster"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
-func committeeRules() preparing.RulesView {
-	return preparing.RulesView{Custom: []preparing.RuleRow{preparing.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
+func committeeRules() admin.RulesView {
+	return admin.RulesView{Custom: []admin.RuleRow{admin.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
 		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Quorum: roster.Share{Num: 2, Den: 3}})}}
 }
 
 func TestSelectVoteRule(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(), rules: committeeRules()}
 	d, canvas := showDesk(t, o, light, tablet)
-	d.openForm("", voting.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	findAll[*widget.TextField](canvas)[0].SetText("Thông qua?")
-	tapCard(t, canvas, words.T("vote.desk.rule_of_kind"))
+	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 	tap(t, canvas, "common.save")
 	if len(o.forms) != 1 || o.forms[0].Rule != "r-1" {
@@ -35,8 +35,8 @@ func TestSelectVoteRule(t *testing.T) {
 
 func TestAVoteWithoutDecisionAsksForNoRule(t *testing.T) {
 	d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, light, tablet)
-	d.openForm("", voting.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
-	if showsText(canvas, words.T("vote.desk.rule")) {
+	d.openForm("", votes.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
+	if showsText(canvas, i18n.T("vote.desk.rule")) {
 		t.Error("it asks")
 	}
 }
@@ -44,7 +44,7 @@ func TestAVoteWithoutDecisionAsksForNoRule(t *testing.T) {
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().Custom[0].Rule)
 	d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, light, tablet)
-	d.openForm("v1", voting.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
+	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", Frozen: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tap(t, canvas, "common.save")
@@ -55,7 +55,7 @@ func TestVoteKeepsRemovedRule(t *testing.T) {
 
 func TestVoteRuleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	form := voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
+	form := votes.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
 		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, light, portrait)
 		d.openForm("", form)
@@ -63,8 +63,8 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		test.AssertRendersToImage(t, "form-rule.png", canvas)
 	})
 	t.Run("form-rules-phone-en", func(t *testing.T) {
-		words.SetLanguage(words.English)
-		defer words.SetLanguage(words.Vietnamese)
+		i18n.SetLanguage(i18n.English)
+		defer i18n.SetLanguage(i18n.Vietnamese)
 		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, dark, phone)
 		d.openForm("", form)
 		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)

@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/feature/votes"
 )
 
 // Fyne forgets the canvas of a hidden object, so the overlay is emptied instead. An empty overlay is not repainted.
@@ -24,7 +24,7 @@ func TestEmptyOverlayIsNotHidden(t *testing.T) {
 	}
 	test.NewTempApp(t)
 	empty("before the first vote")
-	d.views = []voting.BallotView{openBallot()}
+	d.views = []votes.BallotView{openBallot()}
 	b.Refresh()
 	if !b.IsModal() || len(test.WidgetRenderer(b.overlay).Objects()) == 0 {
 		t.Error("the vote does not show")

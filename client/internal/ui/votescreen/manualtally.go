@@ -7,20 +7,20 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
 )
 
 // tallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the attendance
 // before sending them.
 type tallyForm struct {
 	chair        *Chair
-	view         voting.ManualTallyView
+	view         votes.ManualTallyView
 	counts       []*widget.TextField
 	grades       []gradeRow        // replaces counts for the method Grade
 	cast         *widget.TextField // nil if every hand counts for one of the options
@@ -50,7 +50,7 @@ func (c *Chair) openTallyForm(at agenda.VoteRef) {
 	if view.Correcting {
 		title, yes = "vote.figures.correct", "vote.figures.correct"
 	}
-	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(words.T("vote.figures.there", view.Present), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleLead), widget.NewText(i18n.T("vote.figures.there", view.Present), widget.StyleSecondary)}
 	if view.Method == poll.Grade {
 		objects = append(append(objects, f.cast), f.gradeObjects()...)
 	} else {
@@ -69,8 +69,8 @@ func (c *Chair) openTallyForm(at agenda.VoteRef) {
 	if f.reason != nil {
 		objects = append(objects, f.reason)
 	}
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.leave() }), widget.NewButton(words.T(yes), widget.Filled, f.save))
-	f.page = pane.FormLayout(words.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.leave() }), widget.NewButton(i18n.T(yes), widget.Filled, f.save))
+	f.page = pane.FormLayout(i18n.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
 	f.draft = pane.NewDraft(c.actions, "figures/"+draftKey(at), f.allFields()...)
 	f.onChanged()
 	page := pane.Page{Object: f.page, OnBack: f.leave}
@@ -128,11 +128,11 @@ func (f *tallyForm) createFields() {
 		}
 	}
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
-		f.cast = f.newCountField(words.T("vote.paper.cast"), before.Cast)
-		f.cast.SetHelp(words.T("vote.figures.cast_help"))
+		f.cast = f.newCountField(i18n.T("vote.paper.cast"), before.Cast)
+		f.cast.SetHelp(i18n.T("vote.figures.cast_help"))
 	}
 	if f.view.Correcting {
-		f.reason = widget.NewTextArea(words.T("vote.figures.reason"), words.T("vote.figures.reason_hint"), 2)
+		f.reason = widget.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
 		f.reason.OnSubmitted = func(string) { f.save() }
 		f.reason.OnCancelled = f.leave
 	}
@@ -159,7 +159,7 @@ func (f *tallyForm) onChanged() {
 			sides[f.view.Choices[i].Side] += n
 		}
 	}
-	f.sum.SetText(words.T("vote.figures.sum", sum, f.view.Present))
+	f.sum.SetText(i18n.T("vote.figures.sum", sum, f.view.Present))
 	asks := f.view.AsksChairman && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
 	f.asksChairman = asks
 	f.tieBreak.Show([]any{asks, f.chairman}, func() fyne.CanvasObject {
@@ -179,12 +179,12 @@ func (f *tallyForm) chairmanChoice() fyne.CanvasObject {
 	for _, choice := range f.view.Choices {
 		labels = append(labels, phraseText(choice.Label))
 	}
-	labels = append(labels, words.T("vote.figures.chairman_unknown"))
+	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
 	chosen := f.chairman
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
-	return radioGroup(words.T("vote.figures.chairman"), labels, chosen, func(i int) {
+	return radioGroup(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
 		f.chairman = i
 		if i == len(f.view.Choices) {
 			f.chairman = -1
@@ -200,7 +200,7 @@ func (f *tallyForm) read() (out poll.ManualTally, wrong *widget.TextField) {
 		out.Chairman = f.chairman
 	}
 	refuse := func(field *widget.TextField, key string, values ...any) (poll.ManualTally, *widget.TextField) {
-		field.SetError(words.T(key, values...))
+		field.SetError(i18n.T(key, values...))
 		return out, field
 	}
 	sum, there := 0, f.view.Present
@@ -247,7 +247,7 @@ func (f *tallyForm) save() {
 	reason := ""
 	if wrong == nil && f.reason != nil {
 		if reason = strings.TrimSpace(f.reason.Text()); reason == "" {
-			f.reason.SetError(words.T("chair.reason_needed"))
+			f.reason.SetError(i18n.T("chair.reason_needed"))
 			wrong = f.reason
 		}
 	}
@@ -263,7 +263,7 @@ func (f *tallyForm) save() {
 		code = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
 	}
 	if code != "" {
-		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, words.Refusal(code), "", nil) })
+		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
 		f.page.Refresh()
 		return
 	}

@@ -3,10 +3,10 @@ package votescreen
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
 )
 
 // gradeRow holds the count of each grade for one person or proposal, and their sum.
@@ -59,7 +59,7 @@ func (f *tallyForm) updateGradeSums() {
 				sum += n
 			}
 		}
-		row.sum.SetText(words.T("vote.figures.grade_sum", sum, cast))
+		row.sum.SetText(i18n.T("vote.figures.grade_sum", sum, cast))
 	}
 }
 
@@ -70,14 +70,14 @@ func (f *tallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *widget.
 		for g, field := range row.fields {
 			n, ok := parseCount(field)
 			if !ok || n > out.Cast {
-				field.SetError(words.T("vote.figures.range", out.Cast))
+				field.SetError(i18n.T("vote.figures.range", out.Cast))
 				return out, field
 			}
 			counts[g], sum = n, sum+n
 		}
 		if sum > out.Cast {
 			last := row.fields[len(row.fields)-1]
-			last.SetError(words.T("vote.figures.too_many_marks", sum, out.Cast))
+			last.SetError(i18n.T("vote.figures.too_many_marks", sum, out.Cast))
 			return out, last
 		}
 		out.Grades = append(out.Grades, counts)

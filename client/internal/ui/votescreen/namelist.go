@@ -4,10 +4,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/text"
 )
 
@@ -42,7 +42,7 @@ func (p *nameList) object(rows []nameRow) fyne.CanvasObject {
 	}
 	p.rows = rows
 	if p.searchField == nil {
-		p.searchField, p.part = widget.NewTextField("", words.T("desk.find_name")), pane.NewComponent()
+		p.searchField, p.part = widget.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
 		p.searchField.OnChanged = func(string) { p.offset = 0; p.show() }
 	}
 	p.show()
@@ -70,7 +70,7 @@ func (p *nameList) show() {
 	p.buildSeq++
 	p.part.Show(p.buildSeq, func() fyne.CanvasObject {
 		if len(found) == 0 {
-			return widget.NewText(words.T("signin.no_name"), widget.StyleSecondary)
+			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
 		}
 		to := min(p.offset+namesPerPage, len(found))
 		objects := []fyne.CanvasObject{widget.Column(p.gap, rowObjects(found[p.offset:to])...)}
@@ -87,9 +87,9 @@ func (p *nameList) show() {
 // pager returns the page indicator and the previous and next buttons.
 func (p *nameList) pager(to, all int) fyne.CanvasObject {
 	turn := func(from int) func() { return func() { p.offset = from; p.show() } }
-	before := widget.NewButton(words.T("list.before"), widget.Outlined, turn(max(0, p.offset-namesPerPage))).WithIcon(icons.ChevronLeft)
+	before := widget.NewButton(i18n.T("list.before"), widget.Outlined, turn(max(0, p.offset-namesPerPage))).WithIcon(icons.ChevronLeft)
 	before.SetEnabled(p.offset > 0)
-	next := widget.NewButton(words.T("list.next"), widget.Outlined, turn(to)).WithIcon(icons.ChevronRight)
+	next := widget.NewButton(i18n.T("list.next"), widget.Outlined, turn(to)).WithIcon(icons.ChevronRight)
 	next.SetEnabled(to < all)
-	return widget.Flow(8, widget.NewText(words.T("list.part", words.Number(p.offset+1), words.Number(to), words.Number(all)), widget.StyleStrong), before, next)
+	return widget.Flow(8, widget.NewText(i18n.T("list.part", i18n.Number(p.offset+1), i18n.Number(to), i18n.Number(all)), widget.StyleStrong), before, next)
 }

@@ -7,14 +7,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/workday"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/workday"
 )
 
 // deadlineDays lists the deadlines offered for a written opinion, in working days from now. Each ends with that
@@ -44,7 +44,7 @@ func deadlineOptions(off workday.Calendar, now, set time.Time) []time.Time {
 // formatDeadline formats a deadline in Vietnam's time zone, in which it was computed.
 func formatDeadline(t time.Time) string {
 	t = t.In(workday.Zone)
-	return words.Clock(t) + ", " + words.Date(t)
+	return i18n.Clock(t) + ", " + i18n.Date(t)
 }
 
 // deadlineSection lets the secretary choose when the opinions are due.
@@ -58,7 +58,7 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	for i, t := range all {
 		labels[i] = formatDeadline(t)
 	}
-	choice := radioGroup(words.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Until.Equal), func(i int) {
+	choice := radioGroup(i18n.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Until.Equal), func(i int) {
 		v.form.Until = all[i]
 		v.rebuild()
 	})
@@ -66,18 +66,18 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	if !off.HasSchedule(all[len(all)-1]) {
 		help = "vote.ahead.deadline_lunar"
 	}
-	return widget.Column(4, choice, widget.NewText(words.T(help), widget.StyleSecondary))
+	return widget.Column(4, choice, widget.NewText(i18n.T(help), widget.StyleSecondary))
 }
 
 // addressees lists the people who are asked for a written opinion. They need not be present.
-func addressees(list *nameList, r voting.VoteRow) []fyne.CanvasObject {
+func addressees(list *nameList, r votes.VoteRow) []fyne.CanvasObject {
 	rows := make([]nameRow, len(r.Electors))
 	for i, e := range r.Electors {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
-	return []fyne.CanvasObject{widget.NewText(words.T("vote.ahead.to", len(r.Electors)), widget.StyleLead), list.object(rows)}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(r.Electors)), widget.StyleLead), list.object(rows)}
 }
 
 // deadlineLine shows the deadline of a written opinion. It returns nil for other votes or without a deadline.
@@ -85,7 +85,7 @@ func deadlineLine(ahead bool, end time.Time) []fyne.CanvasObject {
 	if !ahead || end.IsZero() {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(words.T("vote.ahead.until", formatDeadline(end)), widget.StyleStrong.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.until", formatDeadline(end)), widget.StyleStrong.Colored(theme.Accent))}
 }
 
 // Open shows a vote at the user's request: a written opinion to give or change, or a result.
@@ -110,7 +110,7 @@ func (b *Ballot) Open(at agenda.VoteRef) {
 
 // isSnoozed reports whether the user postponed a written opinion after its last reminder. It is then reachable only
 // from the agenda.
-func (b *Ballot) isSnoozed(v voting.BallotView) bool {
+func (b *Ballot) isSnoozed(v votes.BallotView) bool {
 	seen, ok := b.snoozed[v.VoteRef]
 	return v.IsWrittenOpinion && ok && v.Reminded <= seen
 }
@@ -140,18 +140,18 @@ func (b *Ballot) lacksReason() bool {
 func (b *Ballot) remarkLabel() string {
 	v := b.view
 	if !v.IsWrittenOpinion || len(b.marks) != 1 || b.marks[0] >= len(v.Choices) {
-		return words.T("vote.remark")
+		return i18n.T("vote.remark")
 	}
 	if v.Choices[b.marks[0]].Side == poll.Against {
-		return words.T("vote.ahead.reason")
+		return i18n.T("vote.ahead.reason")
 	}
-	return words.T("vote.remark_of")
+	return i18n.T("vote.remark_of")
 }
 
 // ballotsByPriority returns the votes that need the user's attention, with live votes before written opinions.
-func (b *Ballot) ballotsByPriority() []voting.BallotView {
+func (b *Ballot) ballotsByPriority() []votes.BallotView {
 	all := slices.Clone(b.actions.ActiveBallots())
-	slices.SortStableFunc(all, func(x, y voting.BallotView) int {
+	slices.SortStableFunc(all, func(x, y votes.BallotView) int {
 		switch {
 		case x.IsWrittenOpinion == y.IsWrittenOpinion:
 			return 0
@@ -173,5 +173,5 @@ func (b *Ballot) shouldYield() bool {
 	if !over && !(b.view.IsWrittenOpinion && b.minimized) {
 		return false
 	}
-	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v voting.BallotView) bool { return v.MayVote && !v.IsWrittenOpinion && v.VoteRef != b.view.VoteRef })
+	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool { return v.MayVote && !v.IsWrittenOpinion && v.VoteRef != b.view.VoteRef })
 }

@@ -9,40 +9,40 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
-	"phonghop/shared/workday"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/workday"
 )
 
 var due = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 
 // opinionBallot returns a request for a written opinion.
-func opinionBallot() voting.BallotView {
-	return modified(openBallot(), func(v *voting.BallotView) {
+func opinionBallot() votes.BallotView {
+	return modified(openBallot(), func(v *votes.BallotView) {
 		v.Vote, v.IsWrittenOpinion, v.Until, v.Timed, v.Remaining, v.Mode = "o1", true, due, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
-			v.Choices = append(v.Choices, voting.Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark})
+			v.Choices = append(v.Choices, votes.Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark})
 		}
 	})
 }
 
-func sentOpinionRow() voting.VoteRow {
+func sentOpinionRow() votes.VoteRow {
 	r := pollingRow()
 	r.IsWrittenOpinion, r.Until, r.Mode, r.CanCancel = true, due, poll.NamedAfterResult, true
 	return r
 }
 
 func TestOpinionStartsMinimized(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, canvas := showBallot(t, d, light, tablet)
-	if b.IsModal() || !showsText(canvas, words.T("vote.ahead.asked")) {
+	if b.IsModal() || !showsText(canvas, i18n.T("vote.ahead.asked")) {
 		t.Error("it is in the way, or not told at all")
 	}
 	tap(t, canvas, "vote.ahead.later")
@@ -65,7 +65,7 @@ func TestOpinionStartsMinimized(t *testing.T) {
 // The draft is restored after a restart until the opinion is sent.
 func TestOpinionDraftSurvivesRestart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 		_, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
@@ -88,8 +88,8 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 		if len(d.Texts) != 0 {
 			t.Errorf("it was sent, and the device keeps %v", d.Texts)
 		}
-		secret := modified(opinionBallot(), func(v *voting.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
-		d.views = []voting.BallotView{secret}
+		secret := modified(opinionBallot(), func(v *votes.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
+		d.views = []votes.BallotView{secret}
 		b, _ = showBallot(t, d, light, tablet)
 		b.choose([]int{1})
 		if len(d.Texts) != 0 {
@@ -100,14 +100,14 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 
 func TestDisagreeingRequiresReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 		b, canvas := showBallot(t, d, light, tablet)
 		tap(t, canvas, "vote.ahead.answer")
 		tap(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.send")
 		wantCalls(t, d.calls)
-		if !showsText(canvas, words.T("vote.ahead.words_needed")) {
+		if !showsText(canvas, i18n.T("vote.ahead.words_needed")) {
 			t.Error("nothing says what lacks")
 		}
 		b.remark.SetText(" Chưa rõ nguồn vốn ")
@@ -117,7 +117,7 @@ func TestDisagreeingRequiresReason(t *testing.T) {
 }
 
 func TestAgreeingNeedsNoRemark(t *testing.T) {
-	d := &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}
+	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
 	b, _ := showBallot(t, d, light, tablet)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{0})
@@ -126,9 +126,9 @@ func TestAgreeingNeedsNoRemark(t *testing.T) {
 }
 
 func TestOpenedResultYieldsToLiveVote(t *testing.T) {
-	past := announcedBallot(approvalResult(12, 3, 2), voting.ListUnchecked)
-	past.Vote, past.Result.Voted = "past", []voting.Voter{{Name: names[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
-	d := &fakeBallotActions{views: []voting.BallotView{past}}
+	past := announcedBallot(approvalResult(12, 3, 2), votes.ListUnchecked)
+	past.Vote, past.Result.Voted = "past", []votes.Voter{{Name: names[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
+	d := &fakeBallotActions{views: []votes.BallotView{past}}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.Open(agenda.VoteRef{Vote: "none"})
 	if b.active {
@@ -151,11 +151,11 @@ func TestOpenedResultYieldsToLiveVote(t *testing.T) {
 
 func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		before := voteRow(func(r *voting.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, due, true })
+		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Until, r.CanOpen = true, due, true })
 		o := &fakeDeskActions{view: votesView(before)}
 		c, canvas := showChair(t, o, light, tablet, nil)
 		c.openVotePage(before.VoteRef)
-		if showsText(canvas, words.T("vote.chair.tap_absent")) {
+		if showsText(canvas, i18n.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
 		time.Sleep(widget.PressGuardDelay)
@@ -195,7 +195,7 @@ func TestDeskPreparesAnOpinion(t *testing.T) {
 	tap(t, canvas, "vote.desk.add")
 	findAll[*widget.TextField](canvas)[0].SetText("Cho ý kiến")
 	pick(t, canvas, "vote.template.resolution", "vote.template.opinion")
-	if showsText(canvas, words.T("vote.desk.mode")) || showsText(canvas, words.T("vote.desk.limit")) {
+	if showsText(canvas, i18n.T("vote.desk.mode")) || showsText(canvas, i18n.T("vote.desk.limit")) {
 		t.Error("it asks for what an opinion does not have")
 	}
 	tap(t, canvas, "common.save")
@@ -210,17 +210,17 @@ func TestOpinionScreenshots(t *testing.T) {
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(*Ballot)
 	}{
-		{"opinion-line", tablet, words.Vietnamese, light, nil},
-		{"opinion-phone", phone, words.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
-		{"opinion-reason", tablet, words.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
-		{"opinion-other-en-dark", tablet, words.English, dark, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
+		{"opinion-line", tablet, i18n.Vietnamese, light, nil},
+		{"opinion-phone", phone, i18n.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
+		{"opinion-reason", tablet, i18n.Vietnamese, light, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
+		{"opinion-other-en-dark", tablet, i18n.English, dark, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			b, canvas := showBallot(t, &fakeBallotActions{views: []voting.BallotView{opinionBallot()}}, o, size)
+			b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}, o, size)
 			if p.then != nil {
 				p.then(b)
 			}
@@ -236,7 +236,7 @@ func TestOpinionScreenshots(t *testing.T) {
 		o := &fakeDeskActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
 		d, canvas := showDesk(t, o, light, tablet)
-		d.openForm("", voting.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
+		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()
 		test.AssertRendersToImage(t, "opinion-form.png", canvas)
 	})

@@ -7,14 +7,14 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 func currentScale() float32 { return theme.Scale() }
 
-func timeLeftText(d time.Duration) string { return words.T("vote.left", words.Duration(d)) }
+func timeLeftText(d time.Duration) string { return i18n.T("vote.left", i18n.Duration(d)) }
 
 // overlay covers a window with a scrim and a centred panel, or shows only a banner at the bottom. When idle it is
 // empty but never hidden: Fyne forgets a hidden object's canvas within a minute, and an idle window would then not

@@ -9,17 +9,17 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // talliedOpinionRow returns a written opinion whose tally the secretary can see.
-func talliedOpinionRow() voting.VoteRow {
+func talliedOpinionRow() votes.VoteRow {
 	r := sentOpinionRow()
 	r.State, r.IsRunByUser, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
 	r.CanAnnounce, r.ItemNumber = true, "7a"
@@ -33,7 +33,7 @@ func talliedOpinionRow() voting.VoteRow {
 	r.Result.IsWrittenOpinion = true
 	for i, name := range names {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
-		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
+		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
 	}
 	return r
 }
@@ -67,7 +67,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 	}
 	o.code = "not_found"
 	tap(t, canvas, "vote.ahead.forms")
-	if !showsText(canvas, words.Refusal("not_found")) || len(*stored) != 3 {
+	if !showsText(canvas, i18n.Refusal("not_found")) || len(*stored) != 3 {
 		t.Error("the refusal is not told")
 	}
 }
@@ -77,21 +77,21 @@ func TestOthersFormsRequireRunningTheVote(t *testing.T) {
 	r.IsRunByUser, r.Public, r.State = false, true, meeting.Announced
 	c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, light, tablet, (&fakeSaver{}).save)
 	c.openVotePage(r.VoteRef)
-	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, words.T("vote.ahead.tap_form")) {
+	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
 		t.Error("forms of others are offered")
 	}
 }
 
 // answeredOpinion returns a written opinion that was submitted.
-func answeredOpinion() voting.BallotView {
-	return modified(opinionBallot(), func(v *voting.BallotView) {
-		v.Ballot, v.MayVote, v.MayChange, v.Mine, v.At = voting.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, countedAt
+func answeredOpinion() votes.BallotView {
+	return modified(opinionBallot(), func(v *votes.BallotView) {
+		v.Ballot, v.MayVote, v.MayChange, v.Mine, v.At = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, countedAt
 		v.Item.Number = "3"
 	})
 }
 
 func TestDownloadOwnOpinionForm(t *testing.T) {
-	d, stored := &fakeBallotActions{views: []voting.BallotView{answeredOpinion()}}, &fakeSaver{}
+	d, stored := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, &fakeSaver{}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.Open(answeredOpinion().VoteRef)
 	if hasButton(canvas, "vote.ahead.form") {
@@ -103,18 +103,18 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 	b.Refresh()
 	tap(t, canvas, "vote.ahead.form")
 	wantCalls(t, d.calls, `form o1 ""`)
-	if len(*stored) != 1 || (*stored)[0] != "phieu-lay-y-kien-3.pdf (4)" || !showsText(canvas, words.T("vote.chair.saved")) {
+	if len(*stored) != 1 || (*stored)[0] != "phieu-lay-y-kien-3.pdf (4)" || !showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Errorf("kept %q", *stored)
 	}
 	d.code = "bad_state"
 	tap(t, canvas, "vote.ahead.form")
-	if !showsText(canvas, words.Refusal("bad_state")) || showsText(canvas, words.T("vote.chair.saved")) {
+	if !showsText(canvas, i18n.Refusal("bad_state")) || showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Error("the refusal is not told")
 	}
 }
 
 // largeResultRow returns the result of an open vote with n voters.
-func largeResultRow(n int) voting.VoteRow {
+func largeResultRow(n int) votes.VoteRow {
 	r := pollingRow()
 	r.State, r.IsRunByUser, r.Public, r.Turnout, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
@@ -129,7 +129,7 @@ func largeResultRow(n int) voting.VoteRow {
 	}
 	r.Result = tallyResult(p, roll, poll.Votes{Named: all})
 	for i := range n {
-		r.Result.Voted = append(r.Result.Voted, voting.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", names[i%len(names)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
+		r.Result.Voted = append(r.Result.Voted, votes.Voter{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", names[i%len(names)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
 	}
 	return r
 }
@@ -156,28 +156,28 @@ func TestLongNameListIsPaged(t *testing.T) {
 	c.stack.Refresh()
 	shows(last, first)
 	findAll[*widget.TextField](canvas)[0].SetText("không có ai")
-	shows(words.T("signin.no_name"), last)
+	shows(i18n.T("signin.no_name"), last)
 }
 
 // hasButton reports whether a button has the label with the given i18n key.
 func hasButton(canvas fyne.Canvas, key string) bool {
-	return slices.ContainsFunc(findAll[*widget.Button](canvas), func(b *widget.Button) bool { return b.Label() == words.T(key) })
+	return slices.ContainsFunc(findAll[*widget.Button](canvas), func(b *widget.Button) bool { return b.Label() == i18n.T(key) })
 }
 
 func TestDownloadScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	for _, p := range []struct {
 		name     string
-		row      voting.VoteRow
+		row      votes.VoteRow
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		down     float32
 	}{
-		{"opinions-in", talliedOpinionRow(), portrait, words.Vietnamese, light, 420},
-		{"opinions-in-phone-en", talliedOpinionRow(), phone, words.English, dark, 420},
-		{"names-thousand", largeResultRow(1000), tablet, words.Vietnamese, light, 480},
-		{"names-thousand-phone-200", largeResultRow(1000), phone, words.Vietnamese, large, 2350},
+		{"opinions-in", talliedOpinionRow(), portrait, i18n.Vietnamese, light, 420},
+		{"opinions-in-phone-en", talliedOpinionRow(), phone, i18n.English, dark, 420},
+		{"names-thousand", largeResultRow(1000), tablet, i18n.Vietnamese, light, 480},
+		{"names-thousand-phone-200", largeResultRow(1000), phone, i18n.Vietnamese, large, 2350},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.row)}, o, size, (&fakeSaver{}).save)
@@ -187,7 +187,7 @@ func TestDownloadScreenshots(t *testing.T) {
 		})
 	}
 	t.Run("opinion-own-form", func(t *testing.T) {
-		b, canvas := showBallot(t, &fakeBallotActions{views: []voting.BallotView{answeredOpinion()}}, light, phone)
+		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, light, phone)
 		b.Save = (&fakeSaver{}).save
 		b.Open(answeredOpinion().VoteRef)
 		test.AssertRendersToImage(t, "opinion-own-form.png", canvas)

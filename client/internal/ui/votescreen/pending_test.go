@@ -5,13 +5,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/voting"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Until the server responds, the button shows that it is waiting and is disabled.
 func TestPendingStepIgnoresSecondPress(t *testing.T) {
-	for name, r := range map[string]voting.VoteRow{"open": voteRow(func(r *voting.VoteRow) { r.CanOpen = true }), "close": pollingRow(), "announce": talliedRow()} {
+	for name, r := range map[string]votes.VoteRow{"open": voteRow(func(r *votes.VoteRow) { r.CanOpen = true }), "close": pollingRow(), "announce": talliedRow()} {
 		synctest.Test(t, func(t *testing.T) {
 			r.Pending = true
 			o := &fakeDeskActions{view: votesView(r)}

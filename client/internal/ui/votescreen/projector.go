@@ -7,17 +7,17 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
 // is announced. The content is as large as fits; what still overflows is paged as turn increases.
-func ProjectorView(v voting.ProjectedVote, turn int) fyne.CanvasObject {
+func ProjectorView(v votes.ProjectedVote, turn int) fyne.CanvasObject {
 	return FitToProjector(turn, projectorSizes, func(size int) fyne.CanvasObject {
 		return widget.Inset(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, turn)...))
 	})
@@ -37,7 +37,7 @@ func PageIndicator(from, shown, all int) []fyne.CanvasObject {
 	if shown == all {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(words.T("vote.wall_part", from+1, from+shown, all), widget.StyleLead.Colored(theme.Accent))}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", from+1, from+shown, all), widget.StyleLead.Colored(theme.Accent))}
 }
 
 // projectorSizes is the number of content sizes; size 0 is the largest.
@@ -52,13 +52,13 @@ func questionStyle(question string, size int) widget.Style {
 	return styles[min(size, len(styles)-1)]
 }
 
-func projectorContent(v voting.ProjectedVote, size, turn int) []fyne.CanvasObject {
-	title := words.T("vote.question_posed")
+func projectorContent(v votes.ProjectedVote, size, turn int) []fyne.CanvasObject {
+	title := i18n.T("vote.question_posed")
 	switch {
 	case v.Result != nil:
-		title = words.T("vote.result_of")
+		title = i18n.T("vote.result_of")
 	case v.State != meeting.Posed:
-		title = words.T("vote.title")
+		title = i18n.T("vote.title")
 	}
 	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.Accent)), modeChip(v.Mode)}
 	objects := []fyne.CanvasObject{widget.Flow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, size))}
@@ -66,16 +66,16 @@ func projectorContent(v voting.ProjectedVote, size, turn int) []fyne.CanvasObjec
 	case v.Result != nil:
 		objects = append(objects, projectorResult(*v.Result, size, turn)...)
 		if v.Result.Digest != "" {
-			objects = append(objects, widget.NewText(words.T("vote.digest", shortDigest(v.Result.Digest)), widget.StyleSecondary.Colored(theme.Secondary)))
+			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.Digest)), widget.StyleSecondary.Colored(theme.Secondary)))
 		}
 	case v.State == meeting.Posed:
 		objects = append(objects, projectorChoices(v, turn)...)
 	case v.State == meeting.Polling:
 		objects = append(objects, projectorTurnout(v)...)
 	case v.State == meeting.PollClosed && v.Mode == poll.Secret:
-		objects = append(objects, widget.NewText(words.T("vote.counting"), widget.StyleHeading))
+		objects = append(objects, widget.NewText(i18n.T("vote.counting"), widget.StyleHeading))
 	default:
-		objects = append(objects, widget.NewText(words.T("vote.wait_announce"), widget.StyleHeading))
+		objects = append(objects, widget.NewText(i18n.T("vote.wait_announce"), widget.StyleHeading))
 	}
 	return objects
 }
@@ -88,14 +88,14 @@ const (
 )
 
 // projectorResult builds a result. Many options are paged, with the winners first and then by vote count.
-func projectorResult(r voting.VoteResult, size, turn int) []fyne.CanvasObject {
+func projectorResult(r votes.VoteResult, size, turn int) []fyne.CanvasObject {
 	limit, big := maxProjectorOptions, size < 2
 	if len(r.Grades) > 0 {
 		limit = maxProjectorGradedOptions
 	}
 	all := slices.Clone(r.Outcomes)
 	if len(all) > limit {
-		slices.SortStableFunc(all, func(a, b voting.Outcome) int {
+		slices.SortStableFunc(all, func(a, b votes.Outcome) int {
 			if a.Won != b.Won {
 				return map[bool]int{true: -1, false: 1}[a.Won]
 			}
@@ -108,7 +108,7 @@ func projectorResult(r voting.VoteResult, size, turn int) []fyne.CanvasObject {
 }
 
 // projectorChoices shows the choices and the required majority.
-func projectorChoices(v voting.ProjectedVote, turn int) []fyne.CanvasObject {
+func projectorChoices(v votes.ProjectedVote, turn int) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, turn)
@@ -122,13 +122,13 @@ func projectorChoices(v voting.ProjectedVote, turn int) []fyne.CanvasObject {
 }
 
 // projectorTurnout shows the remaining time and how many have voted, but never their choices.
-func projectorTurnout(v voting.ProjectedVote) []fyne.CanvasObject {
+func projectorTurnout(v votes.ProjectedVote) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.Timed {
 		color := theme.Foreground
-		figures = append(figures, statPanel(words.Duration(v.Remaining), words.T("vote.time_left"), color, icons.Clock))
+		figures = append(figures, statPanel(i18n.Duration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
 	}
-	figures = append(figures, statPanel(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), words.T("vote.have_voted"), theme.Accent, icons.Vote))
+	figures = append(figures, statPanel(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
 	bar := widget.NewResultBar(40, widget.Segment{Count: v.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(v.Voters-v.Turnout, 0), Empty: true})
 	return []fyne.CanvasObject{widget.EqualOrStacked(24, 300, figures...), bar, widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }

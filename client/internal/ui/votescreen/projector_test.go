@@ -8,14 +8,14 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // wordsOnProjector returns all words that the projector shows over the given number of turns.
-func wordsOnProjector(t *testing.T, v voting.ProjectedVote, turns int) map[string]bool {
+func wordsOnProjector(t *testing.T, v votes.ProjectedVote, turns int) map[string]bool {
 	t.Helper()
 	uitest.App(light)
 	seen := map[string]bool{}
@@ -37,36 +37,36 @@ func wordsOnProjector(t *testing.T, v voting.ProjectedVote, turns int) map[strin
 // Nobody can scroll a projector, so every winner and every word of the question must appear by itself.
 func TestProjectorShowsAllContent(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	var elected, many []voting.Outcome
+	var elected, many []votes.Outcome
 	for i := range 15 {
-		elected = append(elected, voting.Outcome{Choice: voting.Choice{Label: poll.Literal(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
+		elected = append(elected, votes.Outcome{Choice: votes.Choice{Label: poll.Literal(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
 	}
 	for i := range 40 {
-		many = append(many, voting.Outcome{Choice: voting.Choice{Label: poll.Literal(fmt.Sprintf("Dòng%02d", i))}, Count: i})
+		many = append(many, votes.Outcome{Choice: votes.Choice{Label: poll.Literal(fmt.Sprintf("Dòng%02d", i))}, Count: i})
 	}
 	long := make([]string, 300)
 	for i := range long {
 		long[i] = fmt.Sprintf("chữ%03d", i)
 	}
-	result := func(o []voting.Outcome) *voting.VoteResult {
+	result := func(o []votes.Outcome) *votes.VoteResult {
 		r := copyElectionResult()
 		r.Outcomes = o
 		return r
 	}
-	var choices []voting.Choice
+	var choices []votes.Choice
 	for i := range 30 {
-		choices = append(choices, voting.Choice{Label: poll.Literal(fmt.Sprintf("Chọn%02d", i))})
+		choices = append(choices, votes.Choice{Label: poll.Literal(fmt.Sprintf("Chọn%02d", i))})
 	}
 	for name, c := range map[string]struct {
-		view  voting.ProjectedVote
+		view  votes.ProjectedVote
 		turns int
 		want  string
 		n     int
 	}{
-		"15 elected":         {voting.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
-		"40 options":         {voting.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
-		"30 choices":         {voting.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
-		"a very long motion": {voting.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: statutoryChoices()}, 6, "chữ%03d", 300},
+		"15 elected":         {votes.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
+		"40 options":         {votes.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
+		"30 choices":         {votes.ProjectedVote{Question: question, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
+		"a very long motion": {votes.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: statutoryChoices()}, 6, "chữ%03d", 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			seen := wordsOnProjector(t, c.view, c.turns)
@@ -84,7 +84,7 @@ func TestProjectorShowsAllContent(t *testing.T) {
 }
 
 // copyElectionResult returns an election result whose outcomes the caller replaces.
-func copyElectionResult() *voting.VoteResult {
+func copyElectionResult() *votes.VoteResult {
 	r := *electionResult()
 	return &r
 }

@@ -4,23 +4,23 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // The console's main button asks the same questions as the vote's own page.
 func TestChairConfirmationsShowNumbers(t *testing.T) {
 	lacks := poll.Phrase{Key: "vote.chair.hopeless"}
-	posed := voteRow(func(r *voting.VoteRow) { r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, lacks })
-	sure := voteRow(func(r *voting.VoteRow) { r.State, r.CanOpen = meeting.Posed, true })
+	posed := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, lacks })
+	sure := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.Posed, true })
 	for name, p := range map[string]struct {
-		row  voting.VoteRow
+		row  votes.VoteRow
 		help string
 	}{
-		"hopeless":       {posed, words.T("vote.chair.hopeless", phraseText(lacks))},
-		"some are late":  {pollingRow(), words.T("vote.chair.close_help", 3)},
+		"hopeless":       {posed, i18n.T("vote.chair.hopeless", phraseText(lacks))},
+		"some are late":  {pollingRow(), i18n.T("vote.chair.close_help", 3)},
 		"to be told":     {talliedRow(), phraseText(talliedRow().Result.Sentence)},
 		"nothing to ask": {sure, ""},
 	} {

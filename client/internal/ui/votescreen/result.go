@@ -9,15 +9,15 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
 )
 
 // hasSides reports whether a result's options are for and against.
-func hasSides(r voting.VoteResult) bool {
+func hasSides(r votes.VoteResult) bool {
 	for _, o := range r.Outcomes {
 		if o.Side != "" {
 			return true
@@ -28,7 +28,7 @@ func hasSides(r voting.VoteResult) bool {
 
 // resultObjects shows a result: the counts as a bar or as lines, and the verdict with its rule. big selects large
 // text, and onProjector a layout that saves height.
-func resultObjects(r voting.VoteResult, big, onProjector bool) []fyne.CanvasObject {
+func resultObjects(r votes.VoteResult, big, onProjector bool) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	switch {
 	case hasSides(r):
@@ -42,7 +42,7 @@ func resultObjects(r voting.VoteResult, big, onProjector bool) []fyne.CanvasObje
 }
 
 // approvalBar shows for, against and neutral votes as shares of all eligible voters, with a legend.
-func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
+func approvalBar(r votes.VoteResult, big bool) []fyne.CanvasObject {
 	var segments []widget.Segment
 	var legend []fyne.CanvasObject
 	style := widget.StyleStrong
@@ -63,14 +63,14 @@ func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 		add(widget.Segment{Count: o.Count, Tone: tone}, phraseText(o.Label), strong)
 	}
 	if r.NotVoted > 0 {
-		silent := words.T("vote.silent")
+		silent := i18n.T("vote.silent")
 		if r.IsWrittenOpinion {
-			silent = words.T("vote.ahead.silent")
+			silent = i18n.T("vote.ahead.silent")
 		}
 		add(widget.Segment{Count: r.NotVoted, Empty: true}, silent, theme.Secondary)
 	}
 	if r.Absent > 0 {
-		add(widget.Segment{Count: r.Absent, Empty: true}, words.T("vote.absent"), theme.Secondary)
+		add(widget.Segment{Count: r.Absent, Empty: true}, i18n.T("vote.absent"), theme.Secondary)
 	}
 	height := float32(72)
 	if big {
@@ -80,7 +80,7 @@ func approvalBar(r voting.VoteResult, big bool) []fyne.CanvasObject {
 }
 
 // countLines shows each option's count as a share of the ballots cast.
-func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
+func countLines(r votes.VoteResult, big bool) []fyne.CanvasObject {
 	name, figure := widget.StyleStrong, widget.StyleLead
 	if big {
 		name, figure = widget.StyleHeading, widget.StyleHeading
@@ -102,7 +102,7 @@ func countLines(r voting.VoteResult, big bool) []fyne.CanvasObject {
 
 // gradeLines shows each person's grades as a bar, with their consequence. On the projector, one legend at the top
 // replaces the per-person labels.
-func gradeLines(r voting.VoteResult, onProjector bool) []fyne.CanvasObject {
+func gradeLines(r votes.VoteResult, onProjector bool) []fyne.CanvasObject {
 	tones := []widget.Tone{widget.ToneFor, widget.ToneNeutral, widget.ToneAgainst}
 	toneAt := func(g int) widget.Tone {
 		if len(r.Grades) == len(tones) {
@@ -129,7 +129,7 @@ func gradeLines(r voting.VoteResult, onProjector bool) []fyne.CanvasObject {
 		}
 		head := []fyne.CanvasObject{widget.NewText(phraseText(o.Label), widget.StyleStrong)}
 		if o.Mark != "" {
-			head = append(head, widget.NewChip(words.T("vote.mark."+o.Mark), widget.ChipNotice))
+			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.Mark), widget.ChipNotice))
 		}
 		objects := []fyne.CanvasObject{widget.Flow(12, head...), widget.NewResultBar(44, segments...)}
 		if !onProjector {
@@ -141,7 +141,7 @@ func gradeLines(r voting.VoteResult, onProjector bool) []fyne.CanvasObject {
 }
 
 // verdictPanel states the outcome in one sentence, with the rule that applied.
-func verdictPanel(r voting.VoteResult, big bool) fyne.CanvasObject {
+func verdictPanel(r votes.VoteResult, big bool) fyne.CanvasObject {
 	color, fill, icon := theme.Secondary, theme.GreySoft, icons.Info
 	switch r.Verdict {
 	case poll.Passed:

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/dialog"
 
-	"phonghop/client/internal/device"
+	"phonghop/client/internal/core/device"
 )
 
 // NewSaver returns a Saver that asks for the location in Fyne's file dialog.

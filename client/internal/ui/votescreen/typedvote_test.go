@@ -5,15 +5,15 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 	o := &fakeDeskActions{view: votesView()}
-	open := func(vote meeting.VoteID, f voting.VoteForm) fyne.Canvas {
+	open := func(vote meeting.VoteID, f votes.VoteForm) fyne.Canvas {
 		d, canvas := showDesk(t, o, light, tablet)
 		d.openForm(vote, f)
 		return canvas
@@ -23,7 +23,7 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 		t.Errorf("nothing is written, and the device keeps %v", o.Texts)
 	}
 	fieldOf(t, c, "vote.desk.question").SetText("Thông qua phương án s")
-	tapLabel(t, c, words.T("vote.mode."+string(poll.Secret)))
+	tapLabel(t, c, i18n.T("vote.mode."+string(poll.Secret)))
 	c = open("", resolutionForm())
 	if got := fieldOf(t, c, "vote.desk.question").Text(); got != "Thông qua phương án s" {
 		t.Fatalf("%q is left of what was written", got)

@@ -1,9 +1,9 @@
 package votescreen
 
 import (
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/shared/domain/meeting"
 )
 
 // voteUpdates tracks the latest outcome of the votes shown to the user. Only one is pending at a time: older results
@@ -17,13 +17,13 @@ type voteUpdates struct {
 type trackedVote struct {
 	order int
 	state meeting.VoteState
-	check voting.ListCheck
+	check votes.ListCheck
 }
 
 func (n *voteUpdates) hasPending() bool { return n.pending != agenda.VoteRef{} }
 
 // track starts tracking a vote when it is first shown.
-func (n *voteUpdates) track(v voting.BallotView) {
+func (n *voteUpdates) track(v votes.BallotView) {
 	if n.tracked == nil {
 		n.tracked = map[agenda.VoteRef]trackedVote{}
 	}
@@ -42,7 +42,7 @@ func (n *voteUpdates) update(actions BallotActions) {
 			continue
 		}
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State == meeting.Cancelled)
-		wrong := v.Check != p.check && (v.Check == voting.ListMissing || v.Check == voting.ListInvalid)
+		wrong := v.Check != p.check && (v.Check == votes.ListMissing || v.Check == votes.ListInvalid)
 		n.tracked[at] = trackedVote{p.order, v.State, v.Check}
 		if (ended || wrong) && p.order > newest {
 			newest, n.pending = p.order, at

@@ -3,16 +3,16 @@ package votescreen
 import (
 	"encoding/json"
 
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // voteDraft is the draft of a vote form as stored on the device.
 type voteDraft struct {
 	// Before is the vote as it was when editing began, so that a stale draft never overwrites another user's change.
 	Before json.RawMessage
-	Form   voting.VoteForm
+	Form   votes.VoteForm
 	// Seats and Page hold the raw text of their fields.
 	Seats, Page string
 }
@@ -22,7 +22,7 @@ func (d *Desk) draftKey(vote meeting.VoteID) string {
 }
 
 // loadDraft returns the stored draft of a vote, or a new draft from f if there is none or it is stale.
-func (d *Desk) loadDraft(vote meeting.VoteID, f voting.VoteForm) (out voteDraft) {
+func (d *Desk) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) {
 	before, _ := json.Marshal(f)
 	var stored voteDraft
 	if json.Unmarshal([]byte(d.actions.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {

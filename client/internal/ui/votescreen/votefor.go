@@ -3,20 +3,20 @@ package votescreen
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
 )
 
 // openVoteOnBehalf enters a vote given orally or on paper. It asks for confirmation, because nobody else can check the
 // entry.
-func (c *Chair) openVoteOnBehalf(r voting.VoteRow, e voting.VoterRow) {
+func (c *Chair) openVoteOnBehalf(r votes.VoteRow, e votes.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(r.Question, widget.StyleBody)}
-	remark := widget.NewTextArea(words.T("vote.for.remark"), "", 3)
+	remark := widget.NewTextArea(i18n.T("vote.for.remark"), "", 3)
 	typed := pane.NewDraft(c.actions, "remark/"+draftKey(r.VoteRef)+"/"+string(e.ID), remark)
 	remarks := false
 	for i, choice := range r.Choices {
@@ -35,13 +35,13 @@ func (c *Chair) openVoteOnBehalf(r voting.VoteRow, e voting.VoterRow) {
 			c.showResult(code)
 		}
 		objects = append(objects, widget.NewButton(phraseText(choice.Label), widget.Outlined, func() {
-			c.confirm(widget.Confirmation{Title: words.T("vote.for.ask", e.Name, phraseText(choice.Label)), Help: words.T("vote.for.help"),
-				Yes: words.T("vote.for.yes"), No: words.T("common.cancel")}, send)
+			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", e.Name, phraseText(choice.Label)), Help: i18n.T("vote.for.help"),
+				Yes: i18n.T("vote.for.yes"), No: i18n.T("common.cancel")}, send)
 		}).WithHeight(widget.HeightLarge).WithIcon(tone.Icon()))
 	}
 	if remarks {
 		objects = append(objects[:2:2], append([]fyne.CanvasObject{remark}, objects[2:]...)...)
 	}
-	footer := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }))
-	c.stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.for.title"), leave, footer, objects...)})
+	footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }))
+	c.stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.for.title"), leave, footer, objects...)})
 }

@@ -7,15 +7,15 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
 )
 
 // oralVoteRow returns a vote in which the secretary may enter oral votes.
-func oralVoteRow() voting.VoteRow {
+func oralVoteRow() votes.VoteRow {
 	r := pollingRow()
 	r.CanVoteFor, r.Choices = true, statutoryChoices()
 	return r
@@ -30,19 +30,19 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 		who := o.view.Votes[0].Waiting[0]
 		tapCard(t, canvas, who.Name)
 		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
-		if len(o.calls) != 0 || !showsText(canvas, words.T("vote.for.ask", who.Name, phraseText(statutoryChoices()[1].Label))) {
+		if len(o.calls) != 0 || !showsText(canvas, i18n.T("vote.for.ask", who.Name, phraseText(statutoryChoices()[1].Label))) {
 			t.Fatalf("did %q without a question", o.calls)
 		}
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.for.yes")
 		wantCalls(t, o.calls, "for "+string(who.ID)+" on v1 [1] \"\"")
-		if showsText(canvas, words.T("vote.for.title")) {
+		if showsText(canvas, i18n.T("vote.for.title")) {
 			t.Error("the page stays")
 		}
 		o.view.Votes[0].CanVoteFor = false
 		c.Refresh()
 		c.stack.Refresh()
-		if showsText(canvas, words.T("vote.for.tap")) {
+		if showsText(canvas, i18n.T("vote.for.tap")) {
 			t.Error("a chair is told that he may")
 		}
 	})
@@ -50,7 +50,7 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 
 func TestOralVoteScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	uitest.AssertScreenshot(t, "vote-for-phone", words.Vietnamese, light, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+	uitest.AssertScreenshot(t, "vote-for-phone", i18n.Vietnamese, light, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := oralVoteRow()
 		r.Choices = opinionBallot().Choices
 		c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, o, size, nil)

@@ -10,13 +10,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // timeLimits lists the time limits offered, in seconds.
@@ -26,7 +26,7 @@ var timeLimits = []int{0, 60, 180, 300, 600}
 type voteForm struct {
 	desk       *Desk
 	vote       meeting.VoteID
-	form       voting.VoteForm
+	form       votes.VoteForm
 	question   *widget.TextField
 	options    []*widget.TextField
 	seats      *widget.TextField
@@ -39,7 +39,7 @@ type voteForm struct {
 	before     json.RawMessage // the vote before editing
 }
 
-func (d *Desk) openForm(vote meeting.VoteID, f voting.VoteForm) {
+func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	if f.Choices == nil {
 		choices := f.Template.DefaultSettings(f.Mode)
 		f.Choices = &choices
@@ -47,12 +47,12 @@ func (d *Desk) openForm(vote meeting.VoteID, f voting.VoteForm) {
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
 	v := &voteForm{desk: d, vote: vote, form: f, before: stored.Before, body: pane.NewComponent(), failure: pane.NewComponent()}
-	v.question = widget.NewTextArea(words.T("vote.desk.question"), words.T("vote.desk.question_hint"), 3)
+	v.question = widget.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
 	v.question.SetText(f.Question)
 	v.question.OnCancelled = v.leave
-	v.seats = widget.NewTextField(words.T("vote.desk.seats"), "")
+	v.seats = widget.NewTextField(i18n.T("vote.desk.seats"), "")
 	v.seats.SetText(strconv.Itoa(max(1, f.Seats)))
-	v.pageNumber = widget.NewTextField(words.T("vote.desk.page"), "")
+	v.pageNumber = widget.NewTextField(i18n.T("vote.desk.page"), "")
 	if f.Page > 0 {
 		v.pageNumber.SetText(strconv.Itoa(f.Page))
 	}
@@ -65,10 +65,10 @@ func (d *Desk) openForm(vote meeting.VoteID, f voting.VoteForm) {
 	}
 	v.trackFields(v.question, v.seats, v.pageNumber)
 	v.rebuild()
-	buttons := widget.Flow(theme.Gap, widget.NewButton(words.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.leave() }), widget.NewButton(words.T("common.save"), widget.Filled, v.save))
-	title := words.T("vote.desk.add")
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.leave() }), widget.NewButton(i18n.T("common.save"), widget.Filled, v.save))
+	title := i18n.T("vote.desk.add")
 	if vote != "" {
-		title = words.T("vote.desk.edit")
+		title = i18n.T("vote.desk.edit")
 	}
 	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.failure.Object(), buttons), v.question, v.body.Object())
 	page := pane.Page{Object: v.page, OnBack: v.leave}
@@ -89,9 +89,9 @@ func (v *voteForm) addOption(text string) {
 
 func (v *voteForm) optionLabel(i int) string {
 	if v.form.Template.IsAboutPeople() {
-		return words.T("vote.desk.person", i+1)
+		return i18n.T("vote.desk.person", i+1)
 	}
-	return words.T("vote.desk.option", i+1)
+	return i18n.T("vote.desk.option", i+1)
 }
 
 // rebuild builds the fields below the question for the selected template.
@@ -103,11 +103,11 @@ func (v *voteForm) rebuild() {
 	v.body.Show(v.buildSeq, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.templateSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
-			objects = append(objects, widget.NewText(words.T("vote.desk.options"), widget.StyleStrong))
+			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleStrong))
 			for _, o := range v.options {
 				objects = append(objects, o)
 			}
-			objects = append(objects, widget.Flow(8, widget.NewButton(words.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
+			objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.Outlined, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
 		}
 		if v.form.Template.IsElection() {
 			objects = append(objects, v.seats)
@@ -144,26 +144,26 @@ func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyn
 // templateSection shows the vote's template and opens the template picker.
 func (v *voteForm) templateSection() fyne.CanvasObject {
 	t := v.form.Template
-	return widget.Column(4, widget.NewText(words.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: words.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold()), Chevron: true}, v.pickTemplate))
+	return widget.Column(4, widget.NewText(i18n.T("vote.desk.template"), widget.StyleStrong),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: i18n.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold()), Chevron: true}, v.pickTemplate))
 }
 
 func (v *voteForm) pickTemplate() {
 	stack := v.desk.stack
 	leave := func() { stack.Back() }
 	var cards []fyne.CanvasObject
-	for _, t := range voting.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: words.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold())},
+	for _, t := range votes.Templates() {
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: i18n.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold())},
 			func() {
 				leave()
 				v.setTemplate(t)
 			}))
 	}
-	stack.Push(pane.Page{Object: pane.FormLayout(words.T("vote.desk.template"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
+	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.template"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
 
 // setTemplate switches to another template and applies its defaults. Voters selected by name are kept.
-func (v *voteForm) setTemplate(t voting.Template) {
+func (v *voteForm) setTemplate(t votes.Template) {
 	if t == v.form.Template {
 		return
 	}
@@ -182,14 +182,14 @@ func (v *voteForm) modeSection() fyne.CanvasObject {
 	all := []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
 	labels := make([]string, len(all))
 	for i, m := range all {
-		labels[i] = words.T("vote.mode." + string(m))
+		labels[i] = i18n.T("vote.mode." + string(m))
 	}
-	choice := radioGroup(words.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
+	choice := radioGroup(i18n.T("vote.desk.mode"), labels, slices.Index(all, v.form.Mode), func(i int) {
 		choices := v.form.Choices.ForMode(all[i], v.form.Mode)
 		v.form.Mode, v.form.Choices = all[i], &choices
 		v.rebuild()
 	})
-	return widget.Column(4, choice, widget.NewText(words.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary))
+	return widget.Column(4, choice, widget.NewText(i18n.T("vote.desk.mode_help."+string(v.form.Mode)), widget.StyleSecondary))
 }
 
 // timeLimitSection offers the standard time limits, plus the current one if it differs.
@@ -198,15 +198,15 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 	if !slices.Contains(all, v.form.Seconds) {
 		all = append(slices.Clone(all), v.form.Seconds)
 	}
-	labels := []string{words.T("vote.desk.no_limit")}
+	labels := []string{i18n.T("vote.desk.no_limit")}
 	for _, s := range all[1:] {
 		if s%60 == 0 {
-			labels = append(labels, words.T("vote.desk.minutes", s/60))
+			labels = append(labels, i18n.T("vote.desk.minutes", s/60))
 		} else {
-			labels = append(labels, words.Duration(time.Duration(s)*time.Second))
+			labels = append(labels, i18n.Duration(time.Duration(s)*time.Second))
 		}
 	}
-	return radioGroup(words.T("vote.desk.limit"), labels, slices.Index(all, v.form.Seconds), func(i int) {
+	return radioGroup(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.Seconds), func(i int) {
 		v.form.Seconds = all[i]
 		v.rebuild()
 	})
@@ -217,7 +217,7 @@ func (v *voteForm) save() {
 	f := v.form
 	f.Question = strings.TrimSpace(v.question.Text())
 	if f.Question == "" {
-		v.question.SetError(words.T("desk.needed"))
+		v.question.SetError(i18n.T("desk.needed"))
 		pane.Focus(v.question, v.question.Focusable())
 		v.page.Refresh()
 		return
@@ -238,7 +238,7 @@ func (v *voteForm) save() {
 	if f.Template.IsElection() {
 		n, err := strconv.Atoi(strings.TrimSpace(v.seats.Text()))
 		if err != nil || n < 1 || n > len(f.Options) {
-			v.seats.SetError(words.T("vote.desk.seats_range"))
+			v.seats.SetError(i18n.T("vote.desk.seats_range"))
 			v.page.Refresh()
 			return
 		}
@@ -249,7 +249,7 @@ func (v *voteForm) save() {
 	}
 	code := v.desk.actions.PrepareVote(v.desk.meetingID, v.desk.item.ID, v.vote, f)
 	if code != "" {
-		v.showError(words.Refusal(code))
+		v.showError(i18n.Refusal(code))
 		return
 	}
 	v.deleteDraft()
@@ -258,12 +258,12 @@ func (v *voteForm) save() {
 }
 
 // missingOptionsText returns an error message if the vote has too few options, and "" otherwise.
-func missingOptionsText(f voting.VoteForm) string {
+func missingOptionsText(f votes.VoteForm) string {
 	switch {
 	case len(f.Options) == 0:
-		return words.T("vote.desk.need_option")
+		return i18n.T("vote.desk.need_option")
 	case len(f.Options) < 2 && f.Template != meeting.TemplateConfidence:
-		return words.T("vote.desk.need_options")
+		return i18n.T("vote.desk.need_options")
 	}
 	return ""
 }

@@ -7,14 +7,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
-	"phonghop/shared/poll"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // testItem returns the agenda item whose votes are prepared.
@@ -25,19 +25,19 @@ func testItem() agenda.ItemRow {
 }
 
 // electablePeople returns the possible voters, including a guest, and one stand-in without a vote.
-func electablePeople() (e voting.EligibleVoters) {
+func electablePeople() (e votes.EligibleVoters) {
 	for i, n := range names {
-		e.People = append(e.People, voting.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
+		e.People = append(e.People, votes.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", Member: i != 4, Guest: i == 4})
 	}
-	e.StandIns = []voting.StandIn{{Name: "Hoàng Thị Lan Chi", For: "Vũ Đức Thành"}}
+	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", For: "Vũ Đức Thành"}}
 	return e
 }
 
 // pick taps a card to open its picker and then taps a card in the picker.
 func pick(t *testing.T, c fyne.Canvas, from, to string) {
 	t.Helper()
-	tapCard(t, c, words.T(from))
-	tapCard(t, c, words.T(to))
+	tapCard(t, c, i18n.T(from))
+	tapCard(t, c, i18n.T(to))
 }
 
 func tapCard(t *testing.T, c fyne.Canvas, title string) {
@@ -52,7 +52,7 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 }
 
 // submitForm fills in the form with do, saves it and returns what was sent.
-func submitForm(t *testing.T, f voting.VoteForm, do func(c fyne.Canvas)) (sent []voting.VoteForm, o *fakeDeskActions, c fyne.Canvas) {
+func submitForm(t *testing.T, f votes.VoteForm, do func(c fyne.Canvas)) (sent []votes.VoteForm, o *fakeDeskActions, c fyne.Canvas) {
 	t.Helper()
 	o = &fakeDeskActions{view: votesView()}
 	d, canvas := showDesk(t, o, light, tablet)
@@ -62,29 +62,29 @@ func submitForm(t *testing.T, f voting.VoteForm, do func(c fyne.Canvas)) (sent [
 	return o.forms, o, canvas
 }
 
-func resolutionForm() voting.VoteForm {
-	return voting.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
+func resolutionForm() votes.VoteForm {
+	return votes.VoteForm{Question: question, Template: meeting.TemplateResolution, Mode: poll.NamedLive}
 }
 
 func TestTheFormHasEveryChoice(t *testing.T) {
-	usual := voting.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
+	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
 	for _, c := range []struct {
 		name string
-		form voting.VoteForm
+		form votes.VoteForm
 		do   func(c fyne.Canvas)
-		want func(f *voting.VoteForm)
+		want func(f *votes.VoteForm)
 	}{
-		{"as proposed", resolutionForm(), func(fyne.Canvas) {}, func(*voting.VoteForm) {}},
+		{"as proposed", resolutionForm(), func(fyne.Canvas) {}, func(*votes.VoteForm) {}},
 		{"about a page", resolutionForm(), func(c fyne.Canvas) {
 			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText(" 3 ")
-		}, func(f *voting.VoteForm) { f.Document, f.Page = "d2", 3 }},
+		}, func(f *votes.VoteForm) { f.Document, f.Page = "d2", 3 }},
 		{"about a document", resolutionForm(), func(c fyne.Canvas) { pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
-			func(f *voting.VoteForm) { f.Document = "d2" }},
+			func(f *votes.VoteForm) { f.Document = "d2" }},
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
-		}, func(f *voting.VoteForm) { f.Choices.Answers = poll.AnswersCouncil }},
+		}, func(f *votes.VoteForm) { f.Choices.Answers = poll.AnswersCouncil }},
 		{"named people", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tap(t, c, "vote.electors.named")
@@ -92,7 +92,7 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 			tapCard(t, c, names[3])
 			tapCard(t, c, names[0])
 			tapCard(t, c, names[4])
-		}, func(f *voting.VoteForm) {
+		}, func(f *votes.VoteForm) {
 			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p3", "p4"}
 		}},
 		{"switches", resolutionForm(), func(c fyne.Canvas) {
@@ -100,24 +100,24 @@ func TestTheFormHasEveryChoice(t *testing.T) {
 			for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close"} {
 				tap(t, c, key)
 			}
-		}, func(f *voting.VoteForm) {
+		}, func(f *votes.VoteForm) {
 			f.Choices.Changes, f.Choices.Remarks, f.Choices.Late, f.Choices.AutoClose = false, true, false, true
 		}},
 		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
-			tapLabel(t, c, words.T("vote.desk.minutes", 3))
+			tapLabel(t, c, i18n.T("vote.desk.minutes", 3))
 			tap(t, c, "vote.desk.hold")
-		}, func(f *voting.VoteForm) { f.Seconds, f.Choices.Hold = 180, false }},
+		}, func(f *votes.VoteForm) { f.Seconds, f.Choices.Hold = 180, false }},
 		{"in secret", resolutionForm(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret") },
-			func(f *voting.VoteForm) { f.Mode, f.Choices.Changes = poll.Secret, false }},
+			func(f *votes.VoteForm) { f.Mode, f.Choices.Changes = poll.Secret, false }},
 		{"in secret and back", resolutionForm(), func(c fyne.Canvas) { tap(t, c, "vote.mode.secret"); tap(t, c, "vote.mode.after") },
-			func(f *voting.VoteForm) { f.Mode = poll.NamedAfterResult }},
+			func(f *votes.VoteForm) { f.Mode = poll.NamedAfterResult }},
 		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tap(t, c, "vote.electors.named")
 			tapCard(t, c, names[1])
 			pick(t, c, "vote.template.resolution", "vote.template.straw")
-		}, func(f *voting.VoteForm) {
+		}, func(f *votes.VoteForm) {
 			f.Template, f.Mode = meeting.TemplateStraw, poll.NamedAfterResult
 			f.Choices.Electors, f.Choices.Named = meeting.Named, []meeting.PersonID{"p1"}
 		}},
@@ -140,15 +140,15 @@ func TestVoteFormValidation(t *testing.T) {
 		name, says string
 		do         func(c fyne.Canvas)
 	}{
-		{"a page beyond the document", words.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
+		{"a page beyond the document", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
 			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText("5")
 		}},
-		{"no number of a page", words.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
+		{"no number of a page", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
 			pick(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
 			fieldOf(t, c, "vote.desk.page").SetText("ba")
 		}},
-		{"nobody who votes", words.T("vote.desk.need_elector"), func(c fyne.Canvas) {
+		{"nobody who votes", i18n.T("vote.desk.need_elector"), func(c fyne.Canvas) {
 			tap(t, c, "vote.desk.more")
 			tap(t, c, "vote.electors.named")
 		}},
@@ -169,7 +169,7 @@ func TestSecretFormHasNoOpenChoices(t *testing.T) {
 		tap(t, c, "vote.desk.more")
 		for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.hold"} {
 			for _, b := range findAll[*widget.Button](c) {
-				if b.Label() == words.T(key) {
+				if b.Label() == i18n.T(key) {
 					t.Errorf("it offers %q", b.Label())
 				}
 			}
@@ -193,11 +193,11 @@ func TestVoteFormDropsRemovedDocument(t *testing.T) {
 func fieldOf(t *testing.T, c fyne.Canvas, key string) *widget.TextField {
 	t.Helper()
 	for _, f := range findAll[*widget.TextField](c) {
-		if f.Label() == words.T(key) {
+		if f.Label() == i18n.T(key) {
 			return f
 		}
 	}
-	t.Fatalf("no field %q", words.T(key))
+	t.Fatalf("no field %q", i18n.T(key))
 	return nil
 }
 
@@ -216,25 +216,25 @@ func TestVoteFormScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	about := resolutionForm()
 	about.Document, about.Page, about.Seconds = "d1", 4, 180
-	named := voting.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
+	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamedLive)
 	named.Electors, named.Named = meeting.Named, []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Choices = &named
 	for _, p := range []struct {
 		name     string
-		form     voting.VoteForm
+		form     votes.VoteForm
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 		then     func(c fyne.Canvas)
 	}{
-		{"form-about", about, tablet, words.Vietnamese, light, nil},
-		{"form-about-phone-en", about, phone, words.English, dark, nil},
-		{"form-more", chosen, portrait, words.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-more-phone", chosen, fyne.NewSize(360, 2400), words.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), words.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
-		{"form-kinds", about, portrait, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, words.T("vote.template.resolution")) }},
-		{"form-documents-phone", about, phone, words.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
+		{"form-about", about, tablet, i18n.Vietnamese, light, nil},
+		{"form-about-phone-en", about, phone, i18n.English, dark, nil},
+		{"form-more", chosen, portrait, i18n.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
+		{"form-more-phone", chosen, fyne.NewSize(360, 2400), i18n.Vietnamese, light, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
+		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tap(t, c, "vote.desk.more") }},
+		{"form-kinds", about, portrait, i18n.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, i18n.T("vote.template.resolution")) }},
+		{"form-documents-phone", about, phone, i18n.Vietnamese, light, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, o, size)

@@ -6,13 +6,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/agenda"
-	"phonghop/client/internal/ui/pane"
-	"phonghop/client/internal/ui/theme"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
 // maxListedNames limits how many voters without a device are named in the list. The vote's own page shows all.
@@ -23,14 +23,14 @@ func (c *Chair) allVotesButton() fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
-	return widget.Flow(8, widget.NewButton(words.T("vote.chair.all", len(c.view.Votes)), widget.Outlined, c.openAllVotes).WithIcon(icons.List))
+	return widget.Flow(8, widget.NewButton(i18n.T("vote.chair.all", len(c.view.Votes)), widget.Outlined, c.openAllVotes).WithIcon(icons.List))
 }
 
 // openAllVotes opens the list of all votes of the meeting on top of the console.
 func (c *Chair) openAllVotes() {
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		rows := make([]voting.VoteRow, len(c.view.Votes))
+		rows := make([]votes.VoteRow, len(c.view.Votes))
 		for i, r := range c.view.Votes {
 			if canStart(r) || r.State == meeting.Polling {
 				c.actions.RefreshVoteStatus(r.VoteRef)
@@ -47,10 +47,10 @@ func (c *Chair) openAllVotes() {
 }
 
 // canStart reports whether this user can pose or open a live vote now.
-func canStart(r voting.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.IsWrittenOpinion }
+func canStart(r votes.VoteRow) bool { return (r.CanPose || r.CanOpen) && !r.IsWrittenOpinion }
 
 // buildVoteList shows the votes in agenda order, grouped by item.
-func (c *Chair) buildVoteList(rows []voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	item := meeting.ItemID("")
 	for _, r := range rows {
@@ -61,23 +61,23 @@ func (c *Chair) buildVoteList(rows []voting.VoteRow) fyne.CanvasObject {
 		objects = append(objects, c.voteListEntry(r))
 	}
 	if len(rows) == 0 {
-		objects = append(objects, widget.NewText(words.T("vote.desk.none"), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
-	return pane.FormLayout(words.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Footer(nil, c.statusBanners()...), objects...)
+	return pane.FormLayout(i18n.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.Footer(nil, c.statusBanners()...), objects...)
 }
 
 // itemHeader returns the heading of an item's votes and marks the current item.
-func itemHeader(r voting.VoteRow, runs bool) fyne.CanvasObject {
-	head := []fyne.CanvasObject{widget.NewText(words.T("agenda.item", r.ItemNumber), widget.StyleStrong.Colored(theme.Accent))}
+func itemHeader(r votes.VoteRow, runs bool) fyne.CanvasObject {
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", r.ItemNumber), widget.StyleStrong.Colored(theme.Accent))}
 	if runs {
-		head = append(head, widget.NewChip(words.T("agenda.running"), widget.ChipLive))
+		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipLive))
 	}
 	return widget.Inset(0, 6, widget.Column(2, widget.Flow(8, head...), widget.NewText(r.ItemTitle, widget.StyleSecondary)))
 }
 
 // voteListEntry builds one entry of the list. A vote that can be started also names the voters without a device and
 // has buttons to start it.
-func (c *Chair) voteListEntry(r voting.VoteRow) fyne.CanvasObject {
+func (c *Chair) voteListEntry(r votes.VoteRow) fyne.CanvasObject {
 	card := voteCard(r, func() { c.openVotePage(r.VoteRef) })
 	if !canStart(r) {
 		return card
@@ -120,13 +120,13 @@ func (c *Chair) listButton(at listButtonKey, icon icons.Name, do func()) *widget
 		c.listButtons[at] = b
 	}
 	b.OnTapped = do
-	b.SetLabel(words.T(at.key))
+	b.SetLabel(i18n.T(at.key))
 	return b
 }
 
 // disconnectedVotersText names the voters without a connected device. It returns "" if there are none or that is
 // unknown.
-func disconnectedVotersText(r voting.VoteRow) string {
+func disconnectedVotersText(r votes.VoteRow) string {
 	var names []string
 	for _, e := range r.Electors {
 		if e.ConnectionKnown && !e.Connected {
@@ -137,16 +137,16 @@ func disconnectedVotersText(r voting.VoteRow) string {
 	case n == 0:
 		return ""
 	case n > maxListedNames:
-		return words.T("vote.chair.away_more", strings.Join(names[:maxListedNames], ", "), n-maxListedNames)
+		return i18n.T("vote.chair.away_more", strings.Join(names[:maxListedNames], ", "), n-maxListedNames)
 	}
-	return words.T("vote.chair.away", strings.Join(names, ", "))
+	return i18n.T("vote.chair.away", strings.Join(names, ", "))
 }
 
 // didNotPass reports whether the result is known and is not an approval.
-func didNotPass(r voting.VoteRow) bool { return r.Result != nil && r.Result.Verdict.NotAdopted() }
+func didNotPass(r votes.VoteRow) bool { return r.Result != nil && r.Result.Verdict.NotAdopted() }
 
 // voteCard returns the list card of a vote with its status.
-func voteCard(r voting.VoteRow, open func()) *widget.Card {
+func voteCard(r votes.VoteRow, open func()) *widget.Card {
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: r.State == meeting.Announced && !didNotPass(r)}, Title: r.Question,
 		Subtitle: voteSummary(r), Chips: rowChips(r), Selected: r.State == meeting.Polling || r.State == meeting.Tallied, Chevron: true}, open)
 }

@@ -8,30 +8,30 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/theme"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/widget"
-	"phonghop/client/internal/ui/words"
-	"phonghop/client/internal/voting"
-	"phonghop/shared/meeting"
+	"phonghop/shared/domain/meeting"
 )
 
 // inItem returns r as a vote of another item.
-func inItem(r voting.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) voting.VoteRow {
+func inItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
 	r.Item, r.ItemNumber, r.ItemTitle, r.Vote = item, number, title, vote
 	return r
 }
 
 // meetingVotes returns the votes of a whole meeting whose second item is current.
-func meetingVotes() []voting.VoteRow {
+func meetingVotes() []votes.VoteRow {
 	const budget, people = "Dự toán ngân sách địa phương năm 2027", "Công tác cán bộ"
-	posed := voteRow(func(r *voting.VoteRow) {
+	posed := voteRow(func(r *votes.VoteRow) {
 		r.State, r.CanOpen, r.Question = meeting.Posed, true, "Thông qua Quy chế làm việc của Ủy ban nhân dân"
 	})
 	other := preparedRow()
 	other.CanOpen, other.Question = true, "Thông qua kế hoạch năm 2027"
-	later := voteRow(func(r *voting.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
-	return []voting.VoteRow{inItem(announcedRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), inItem(posed, "i2", "2", budget, "v1"), inItem(other, "i2", "2", budget, "v2"),
+	later := voteRow(func(r *votes.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
+	return []votes.VoteRow{inItem(announcedRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), inItem(posed, "i2", "2", budget, "v1"), inItem(other, "i2", "2", budget, "v2"),
 		inItem(later, "i7", "7a", people, "v3")}
 }
 
@@ -48,7 +48,7 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 				t.Errorf("%s is not in the list", r.Question)
 			}
 		}
-		if !showsText(canvas, words.T("vote.chair.away", names[0]+", "+names[1])) {
+		if !showsText(canvas, i18n.T("vote.chair.away", names[0]+", "+names[1])) {
 			t.Error("who is not ready is not told")
 		}
 		tap(t, canvas, "vote.chair.open")
@@ -60,7 +60,7 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 		o.code = "in_use"
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.chair.open")
-		if !showsText(canvas, words.Refusal("in_use")) && c.refusalCode == "" {
+		if !showsText(canvas, i18n.Refusal("in_use")) && c.refusalCode == "" {
 			t.Error("nothing says why it was not opened")
 		}
 		tapCard(t, canvas, "Giới thiệu nhân sự bổ nhiệm")
@@ -76,12 +76,12 @@ func TestTheListIsReachedFromEverywhere(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(meetingVotes()...)}
 	o.view.Current = ""
 	c, canvas := showChair(t, o, light, tablet, nil)
-	tapLabel(t, canvas, words.T("vote.chair.all", 4))
+	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
 	d, canvas := showDesk(t, o, light, tablet)
-	tapLabel(t, canvas, words.T("vote.chair.all", 4))
+	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if d.stack.Depth() != 1 {
 		t.Error("the secretary does not reach it")
 	}
@@ -97,13 +97,13 @@ func TestVoteListScreenshots(t *testing.T) {
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
-		language words.Language
+		language i18n.Language
 		options  theme.Options
 	}{
-		{"list-all", tablet, words.Vietnamese, light},
-		{"list-all-upright-en-dark", portrait, words.English, dark},
-		{"list-all-phone", fyne.NewSize(360, 1400), words.Vietnamese, light},
-		{"list-all-phone-200", phone, words.Vietnamese, large},
+		{"list-all", tablet, i18n.Vietnamese, light},
+		{"list-all-upright-en-dark", portrait, i18n.English, dark},
+		{"list-all-phone", fyne.NewSize(360, 1400), i18n.Vietnamese, light},
+		{"list-all-phone-200", phone, i18n.Vietnamese, large},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChair(t, &fakeDeskActions{view: votesView(meetingVotes()...)}, o, size, nil)
@@ -140,14 +140,14 @@ func TestRepeatingLeadsToTheNewVote(t *testing.T) {
 	c.openVotePage(announcedRow().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")
 	wantCalls(t, o.calls, "repeat v1 false")
-	if c.stack.Depth() != 1 || !showsText(canvas, words.T("vote.chair.pose")) || showsText(canvas, words.T("vote.chair.repeat")) {
+	if c.stack.Depth() != 1 || !showsText(canvas, i18n.T("vote.chair.pose")) || showsText(canvas, i18n.T("vote.chair.repeat")) {
 		t.Error("the new vote is not before the chair")
 	}
 	o.code = "bad_state"
 	o.view = votesView(announcedRow())
 	c.openVotePage(announcedRow().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")
-	if !showsText(canvas, words.Refusal("bad_state")) {
+	if !showsText(canvas, i18n.Refusal("bad_state")) {
 		t.Error("a refusal is not told")
 	}
 }

@@ -1,0 +1,148 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"phonghop/client/chaos/ledger"
+)
+
+// allStreams returns the names of all streams of the test meeting.
+func allStreams() []string {
+	out := []string{"meeting/" + meetingID, "absence/" + meetingID, "person/" + meetingID}
+	for _, item := range []string{runningItem, restrictedItem, advanceVoteItem, secretVoteItem} {
+		out = append(out, "item/"+meetingID+"/"+item)
+	}
+	for _, d := range []string{sharedDocument, clearedDocument} {
+		out = append(out, fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItem, d))
+	}
+	return out
+}
+
+// fetchSnapshots connects as a new client and returns, by stream, the raw snapshot messages that p may read.
+func (h *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
+	ws, err := h.dial(p, "looking-"+p.id, "https://"+h.backend.nextAddress(), allStreams()...)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = ws.Close() }()
+	out := map[string][]byte{}
+	_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
+	for answered := 0; answered < len(allStreams()); {
+		_, data, err := ws.ReadMessage()
+		if err != nil {
+			return nil, fmt.Errorf("read snapshots as %s: %w", p.id, err)
+		}
+		var m struct {
+			Type, Stream string
+			Snapshot     json.RawMessage
+		}
+		if err := json.Unmarshal(data, &m); err != nil {
+			return nil, err
+		}
+		if m.Type == "stream" {
+			answered++
+			if m.Snapshot != nil {
+				out[m.Stream] = data
+			}
+		}
+	}
+	return out, nil
+}
+
+// fetchState merges the snapshots that all people may read.
+func (h *testRoom) fetchState() (*ledger.State, error) {
+	s := ledger.NewState()
+	for _, p := range h.people {
+		all, err := h.fetchSnapshots(p)
+		if err != nil {
+			return nil, err
+		}
+		for _, data := range all {
+			if err := s.Read(p.id, data); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return s, nil
+}
+
+// diffWithServer compares the device's replica with the server's snapshots for the same person, and describes each
+// stream that still differs after 20 s.
+func (d *device) diffWithServer() ([]string, error) {
+	var out []string
+	for until := time.Now().Add(20 * time.Second); ; { // the last events may still be in flight
+		all, err := d.room.fetchSnapshots(d.me)
+		if err != nil {
+			return nil, err
+		}
+		held, err := d.snapshots()
+		if err != nil {
+			return nil, err
+		}
+		out = out[:0]
+		for _, stream := range slices.Sorted(maps.Keys(held)) {
+			var is struct{ Snapshot any }
+			var has any
+			if all[stream] != nil {
+				if err := json.Unmarshal(all[stream], &is); err != nil {
+					return nil, err
+				}
+			}
+			if err := json.Unmarshal(held[stream], &has); err != nil {
+				return nil, err
+			}
+			if !reflect.DeepEqual(is.Snapshot, has) {
+				out = append(out, fmt.Sprintf("%s shows %s as\n      %.2000s\n    and the server\n      %.2000s", d.client, stream, held[stream], all[stream]))
+			}
+		}
+		if len(out) == 0 || time.Now().After(until) {
+			return out, nil
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+}
+
+// resendSettled resends the client's commands that have a final answer, and returns their number. The ledger checks
+// that the answers do not change.
+func (h *testRoom) resendSettled(p person, client string, backup time.Time) (int, error) {
+	all := h.ledger.Settled(client, backup)
+	if len(all) == 0 {
+		return 0, nil
+	}
+	ws, err := h.dial(p, client, "https://"+h.backend.nextAddress())
+	if err != nil {
+		return 0, err
+	}
+	defer func() { _ = ws.Close() }()
+	written := make(chan error, 1)
+	go func() {
+		for _, id := range all {
+			if err := ws.WriteMessage(websocket.TextMessage, h.ledger.Message(id)); err != nil {
+				written <- err
+				return
+			}
+		}
+		written <- nil
+	}()
+	for answered := 0; answered < len(all); {
+		_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
+		_, data, err := ws.ReadMessage()
+		if err != nil {
+			return 0, fmt.Errorf("resend commands of %s: %w", client, errors.Join(err, <-written))
+		}
+		h.ledger.RecordReceived(p.id, data)
+		if s := string(data[:min(len(data), 30)]); strings.Contains(s, `"done"`) || strings.Contains(s, `"refused"`) {
+			answered++
+		}
+	}
+	return len(all), <-written
+}

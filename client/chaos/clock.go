@@ -1,0 +1,86 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"time"
+)
+
+// skewedClock shifts the server's clock without touching the system clock. The server is built with a replacement for
+// time.Now and is otherwise unchanged.
+type skewedClock struct{ file string }
+
+// clockFileEnv is the environment variable that names the file with the clock offset in seconds.
+const clockFileEnv = "PHONGHOP_FAULTS_CLOCK"
+
+// skewedClockSource is the source code of the replacement clock.
+const skewedClockSource = `package app
+
+import (
+	"os"
+	"strconv"
+	"time"
+)
+
+func wrong(now func() time.Time) func() time.Time {
+	return func() time.Time {
+		text, _ := os.ReadFile(os.Getenv("` + clockFileEnv + `"))
+		seconds, _ := strconv.Atoi(string(text))
+		return now().Round(0).Add(time.Duration(seconds) * time.Second)
+	}
+}
+`
+
+// clockUsePattern matches the places where the server passes time.Now to its components.
+var clockUsePattern = regexp.MustCompile(`(Now: |, )time\.Now(,)`)
+
+// buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
+func buildServer(ctx context.Context, dir string) (program string, c *skewedClock, err error) {
+	const from = "server/internal/app"
+	replace := map[string]string{}
+	put := func(name string, data []byte) {
+		at, failed := filepath.Abs(filepath.Join(from, name))
+		replace[at] = filepath.Join(dir, name)
+		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // writes to its own temporary directory
+	}
+	for _, name := range []string{"serve.go", "folder.go"} {
+		data, err := os.ReadFile(filepath.Join(from, name))
+		if err != nil {
+			return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
+		}
+		wrong := clockUsePattern.ReplaceAll(data, []byte("${1}wrong(time.Now)$2"))
+		if bytes.Equal(wrong, data) {
+			return "", nil, fmt.Errorf("%s gives nobody a clock any more: see where the server has it now", name)
+		}
+		put(name, wrong)
+	}
+	put("wrongclock.go", []byte(skewedClockSource))
+	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
+	list := filepath.Join(dir, "overlay.json")
+	if err = errors.Join(err, failed, os.WriteFile(list, overlay, 0o600)); err != nil {
+		return "", nil, err
+	}
+	program = filepath.Join(dir, "phonghop-server")
+	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", program, "./server") //nolint:gosec // paths in its own temporary directory
+	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := build.CombinedOutput(); err != nil {
+		return "", nil, fmt.Errorf("build the server: %w\n%s", err, out)
+	}
+	return program, &skewedClock{filepath.Join(dir, "clock")}, nil
+}
+
+// setOffset sets the offset from the system clock.
+func (c *skewedClock) setOffset(by time.Duration) error {
+	if err := os.WriteFile(c.file+".new", []byte(strconv.Itoa(int(by.Seconds()))), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(c.file+".new", c.file)
+}

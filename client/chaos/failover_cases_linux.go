@@ -1,0 +1,298 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"phonghop/client/chaos/ledger"
+	"phonghop/shared/ballot"
+	"phonghop/shared/typeset"
+)
+
+// failoverCase is one fault. inject returns once devices write again; healing follows.
+type failoverCase struct {
+	name, about   string
+	hosts         int
+	roomOnPrimary bool // the room's owner runs on the host of the primary database
+	inject        func(*trial, context.Context) error
+}
+
+var failoverCases = []failoverCase{
+	{"kill", "all processes of the primary's host are killed", 3, true, (*trial).killPrimary},
+	{"silent", "the primary's host loses power; the room is served by another host", 3, false, (*trial).losePrimary},
+	{"partition", "the primary's host is cut off, with devices on both sides", 3, true, (*trial).partition},
+	{"blocked", "replication is blocked for 45 s, then the primary is lost", 3, false, (*trial).blockReplication},
+	{"stale", "a standby misses writes, and returns just as the primary is lost", 3, false, (*trial).staleStandby},
+	{"slow", "the primary's link is slow, then the primary is lost", 3, true, (*trial).slowLink},
+	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*trial).uploadThenKill},
+	{"vote", "secret ballots are cast before, during and after a failover", 3, true, (*trial).secretVote},
+	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*trial).loseOnlyStandby},
+	{"two-primary", "two hosts: the primary is lost, the standby promoted, the old primary comes back", 2, true, (*trial).promoteByHand},
+}
+
+// awaitFailover waits until devices write on a new primary.
+func (t *trial) awaitFailover(ctx context.Context) error {
+	primary, err := t.findPrimary(ctx)
+	if err != nil {
+		return err
+	}
+	t.note("%s is the new primary", primary.name)
+	return t.awaitWrites(ctx, primary)
+}
+
+func (t *trial) killPrimary(ctx context.Context) error {
+	t.primary.kill()
+	t.note("%s was killed", t.primary.name)
+	return t.awaitFailover(ctx)
+}
+
+func (t *trial) powerOff(ctx context.Context, h *testHost) error {
+	t.note("%s loses power", h.name)
+	return h.powerOff(ctx)
+}
+
+func (t *trial) losePrimary(ctx context.Context) error {
+	if err := t.powerOff(ctx, t.primary); err != nil {
+		return err
+	}
+	return t.awaitFailover(ctx)
+}
+
+// forbidAcks reports every write that was sent since a moment and has been acknowledged, to
+// a client or by a host's database ("": any).
+func (t *trial) forbidAcks(since time.Time, client, host, why string) {
+	now := time.Now()
+	for _, a := range append(between(t.room.ledger.Acks(), since, now, client), between(t.probe.acks(), since, now, host)...) {
+		t.fail(splitBrain, "%s of %s was acknowledged although %s", a.Command, a.Client, why)
+	}
+}
+
+func (t *trial) partition(ctx context.Context) error {
+	if err := t.primary.isolate(ctx); err != nil {
+		return err
+	}
+	since := time.Now()
+	t.note("%s is cut off", t.primary.name)
+	if err := t.awaitFailover(ctx); err != nil {
+		return err
+	}
+	// The device on that side may have stopped sending, so try a new connection as well.
+	isolated := t.via(t.primary.server, nil)
+	isolated.http = oneShotClient(t.room.pin, 3*time.Second)
+	if isolated.command(isolated.secretary(), "item.add", object{"id": "i-" + rand.Text(), "type": "vote", "brief": object{"title": "Thử"}}) == nil {
+		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
+	}
+	t.forbidAcks(since, t.pinned[t.primary].client, t.primary.name, "its host was cut off")
+	return nil
+}
+
+// blockReplication leaves everything else reachable. Patroni then knows of no synchronous
+// standby and promotes none, so the case ends with the documented manual step.
+func (t *trial) blockReplication(ctx context.Context) error {
+	ports, err := t.primary.database.query(ctx, "postgres", "SELECT string_agg(DISTINCT client_port::text, ',') FROM pg_stat_replication")
+	standbys := t.others(t.primary)
+	for _, h := range standbys {
+		err = errors.Join(err, h.filter(ctx, "", "oif eth0 meta skuid postgres tcp dport 5432 tcp flags syn drop"))
+	}
+	if err = errors.Join(err, t.primary.filter(ctx, "", "tcp sport 5432 tcp dport { "+ports+" } drop")); err != nil {
+		return err
+	}
+	since := time.Now()
+	t.note("replication is blocked")
+	time.Sleep(45 * time.Second)
+	t.forbidAcks(since, "", "", "no standby could have it")
+	if out, err := standbys[0].recipe(ctx, "three-hosts.sh", "promote"); err == nil || !strings.Contains(out, "is a running primary") {
+		return fmt.Errorf("three-hosts.sh promote was not refused while the primary runs: %s", out)
+	}
+	if err := errors.Join(t.powerOff(ctx, t.primary), standbys[0].restoreNetwork(ctx), standbys[1].restoreNetwork(ctx)); err != nil {
+		return err
+	}
+	err = waitFor(ctx, "the leader's lease to expire", func() bool {
+		roles := t.roles(ctx)
+		return len(roles) > 0 && roles["leader"] == nil
+	})
+	if err != nil {
+		return err
+	}
+	t.note("three-hosts.sh promote")
+	if _, err := standbys[0].recipe(ctx, "three-hosts.sh", "promote"); err != nil {
+		return err
+	}
+	return t.awaitFailover(ctx)
+}
+
+func (t *trial) staleStandby(ctx context.Context) error {
+	roles := t.roles(ctx)
+	stale, current := roles["sync_standby"], roles["replica"]
+	if stale == nil || current == nil {
+		return fmt.Errorf("expected two standbys, found the roles %v", roles)
+	}
+	if err := t.powerOff(ctx, stale); err != nil {
+		return err
+	}
+	if err := waitFor(ctx, "a new synchronous standby", func() bool { return t.roles(ctx)["sync_standby"] == current }); err != nil {
+		return err
+	}
+	if err := t.awaitWrites(ctx, t.primary); err != nil {
+		return err
+	}
+	if err := errors.Join(t.powerOff(ctx, t.primary), t.switchOn(ctx, stale)); err != nil {
+		return err
+	}
+	if err := t.awaitFailover(ctx); err != nil {
+		return err
+	}
+	if stale.queryBool(ctx, "SELECT NOT pg_is_in_recovery()") {
+		t.fail(ledger.Lost, "the stale standby %s was promoted", stale.name)
+	}
+	return nil
+}
+
+func (t *trial) slowLink(ctx context.Context) error {
+	if err := t.primary.slowDown(ctx); err != nil {
+		return err
+	}
+	t.note("the link of %s is slow", t.primary.name)
+	time.Sleep(8 * time.Second)
+	if err := t.awaitWrites(ctx, t.primary); err != nil {
+		return err
+	}
+	return t.losePrimary(ctx)
+}
+
+func (t *trial) uploadThenKill(ctx context.Context) error {
+	id := "d-" + rand.Text()
+	var content bytes.Buffer
+	if err := typeset.New(typeset.Options{Title: id}).Write(&content); err != nil {
+		return err
+	}
+	// A long comment and a second trailer make the file several chunks long.
+	trailer := bytes.Clone(content.Bytes()[bytes.LastIndex(content.Bytes(), []byte("\nstartxref")):])
+	for content.WriteString("%"); content.Len() < 3<<20; {
+		content.WriteString(rand.Text())
+	}
+	content.Write(trailer)
+	var file struct{ Hash string }
+	secretary := t.room.secretary()
+	uploader := t.via(t.deployment, nil)
+	uploader.http = oneShotClient(t.room.pin, 3*time.Minute) // a server compiles pdfium for its first document
+	if err := uploader.call(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
+		return err
+	}
+	if err := t.room.command(secretary, "document.attach", object{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
+		return err
+	}
+	t.after = func(ctx context.Context) error {
+		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItem+"/documents/"+file.Hash)
+		if !bytes.Equal(got, content.Bytes()) {
+			t.fail(ledger.Lost, "the document of %d bytes came back as %d bytes: %.200q", content.Len(), len(got), got)
+		}
+		return err
+	}
+	if err := t.killPrimary(ctx); err != nil {
+		return err
+	}
+	return t.after(ctx) // also before the host that took the upload is back
+}
+
+func (t *trial) download(ctx context.Context, path string) ([]byte, error) {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+t.nextAddress()+path, nil)
+	if err != nil {
+		return nil, err
+	}
+	r.Header.Set("Authorization", "Bearer "+t.room.secretary().token)
+	resp, err := t.room.http.Do(r)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = resp.Body.Close() }()
+	return io.ReadAll(resp.Body)
+}
+
+// secretVote needs the vote's key on the new owner while the old one is still off.
+func (t *trial) secretVote(ctx context.Context) error {
+	key, err := t.room.secretVoteKey()
+	if err != nil {
+		return err
+	}
+	vote := &secretVote{room: t.room, accepted: make([]int, 2)}
+	voters := t.room.people[1:] // the secretary is not a member
+	cast := func(voter int) error {
+		seed := make([]byte, ballot.SeedSize)
+		_, _ = rand.Read(seed) // never fails
+		if err := vote.cast(ctx, voters[voter], key, seed, voter%2); err != nil {
+			return fmt.Errorf("the secret ballot of %s: %w", voters[voter].id, err)
+		}
+		vote.accepted[voter%2]++
+		return nil
+	}
+	if err := errors.Join(cast(0), cast(1)); err != nil {
+		return err
+	}
+	t.primary.kill()
+	t.note("%s was killed", t.primary.name)
+	if err := errors.Join(cast(2), t.awaitFailover(ctx)); err != nil {
+		return err
+	}
+	for voter := 3; voter < len(voters); voter++ {
+		if err := cast(voter); err != nil {
+			return err
+		}
+	}
+	t.after = vote.closeAndVerify
+	return nil
+}
+
+func (t *trial) loseOnlyStandby(ctx context.Context) error {
+	standby := t.others(t.primary)[0]
+	if err := t.powerOff(ctx, standby); err != nil {
+		return err
+	}
+	since := time.Now()
+	time.Sleep(8 * time.Second)
+	if err := t.expectStatus(ctx, t.primary, "NO STANDBY"); err != nil {
+		return err
+	}
+	t.forbidAcks(since, "", "", "the only standby was off")
+	t.note("two-hosts.sh alone")
+	if err := runSteps(ctx, step{t.primary, "alone", ""}); err != nil {
+		return err
+	}
+	if err := errors.Join(t.awaitWrites(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.switchOn(ctx, standby)); err != nil {
+		return err
+	}
+	if err := runSteps(ctx, step{standby, "start", ""}, step{t.primary, "sync", ""}); err != nil {
+		return err
+	}
+	return t.expectStatus(ctx, t.primary, "primary, synchronous")
+}
+
+func (t *trial) expectStatus(ctx context.Context, h *testHost, want string) error {
+	return waitFor(ctx, "the status "+want, func() bool {
+		status, err := h.recipe(ctx, "two-hosts.sh", "status")
+		return err == nil && strings.Contains(status, want)
+	})
+}
+
+func (t *trial) promoteByHand(ctx context.Context) error {
+	old, standby := t.primary, t.others(t.primary)[0]
+	err := runSteps(ctx, step{standby, "promote --fenced", "still running"}, step{old, "standby", "not a running primary"})
+	if err = errors.Join(err, t.powerOff(ctx, old)); err != nil {
+		return err
+	}
+	t.note("two-hosts.sh promote")
+	if err := runSteps(ctx, step{standby, "promote", "--fenced"}, step{standby, "promote --fenced", ""}); err != nil {
+		return err
+	}
+	if err := errors.Join(t.awaitFailover(ctx), t.switchOn(ctx, old)); err != nil {
+		return err
+	}
+	return runSteps(ctx, step{old, "start", "is the primary now"}, step{old, "standby", ""}, step{standby, "sync", ""})
+}

@@ -1,0 +1,311 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"phonghop/shared/keypin"
+)
+
+// deployment is a set of hosts on which a recipe of packaging/ha is installed by the steps
+// of docs/admin/high-availability.md.
+type deployment struct {
+	program string
+	hosts   []*testHost
+	patroni *http.Client // with the hosts' certificate; nil with two hosts
+	turn    atomic.Int64
+}
+
+func newDeployment(ctx context.Context, program, logs string, size int) (*deployment, error) {
+	d := &deployment{program: program}
+	for i := 1; i <= size; i++ {
+		h, err := newTestHost(ctx, fmt.Sprintf("host%d%d", size, i), fmt.Sprintf("10.77.0.%d%d", size, i), logs)
+		if err == nil {
+			err = h.boot(ctx, program)
+		}
+		if err != nil {
+			return nil, err
+		}
+		d.hosts = append(d.hosts, h)
+	}
+	return d, nil
+}
+
+func (d *deployment) close() {
+	for _, h := range d.hosts {
+		h.kill()
+		_ = os.RemoveAll(h.root) //nolint:gosec // the test made it. This frees memory; the folder goes with the sandbox anyway
+	}
+}
+
+func (d *deployment) install(ctx context.Context) error {
+	first := d.hosts[0]
+	var addresses []string
+	for _, h := range d.hosts {
+		addresses = append(addresses, h.address)
+	}
+	if _, err := first.recipe(ctx, "init.sh", addresses...); err != nil {
+		return err
+	}
+	for _, h := range d.hosts[1:] {
+		if err := shell(ctx, `cp -rp "$1/etc/phonghop-ha" "$2/etc/"`, first.root, h.root); err != nil {
+			return err
+		}
+	}
+	installDatabase := d.installPatroni
+	if len(d.hosts) == 2 {
+		installDatabase = func(ctx context.Context) error {
+			return runSteps(ctx, step{first, "primary", ""}, step{d.hosts[1], "standby", ""}, step{first, "sync", ""})
+		}
+	}
+	if err := installDatabase(ctx); err != nil {
+		return err
+	}
+	primary, err := d.findPrimary(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err := primary.database.query(ctx, "postgres", probeSchema); err != nil {
+		return fmt.Errorf("create the probe's table: %w", err)
+	}
+	if err := first.server.run("add-room", "xa_1", "--port", roomPort, "--name", first.address); err != nil {
+		return err
+	}
+	for _, h := range d.hosts {
+		if err := h.server.start(); err != nil {
+			return err
+		}
+	}
+	return d.awaitServers(ctx)
+}
+
+func (d *deployment) installPatroni(ctx context.Context) error {
+	for _, h := range d.hosts {
+		if _, err := h.recipe(ctx, "three-hosts.sh", "setup"); err != nil {
+			return err
+		}
+		if err := h.startPatroni(ctx); err != nil {
+			return err
+		}
+	}
+	folder := filepath.Join(d.hosts[0].root, "etc", "phonghop-ha")
+	certificate, err := tls.LoadX509KeyPair(filepath.Join(folder, "ha.crt"), filepath.Join(folder, "ha.key"))
+	if err != nil {
+		return err
+	}
+	roots := x509.NewCertPool()
+	roots.AddCert(certificate.Leaf)
+	client := func(certificates ...tls.Certificate) *http.Client {
+		config := &tls.Config{RootCAs: roots, Certificates: certificates, MinVersion: tls.VersionTLS12}
+		return &http.Client{Timeout: 20 * time.Second, Transport: &http.Transport{TLSClientConfig: config, DisableKeepAlives: true}}
+	}
+	d.patroni = client(certificate)
+	if err := d.awaitReplication(ctx); err != nil {
+		return err
+	}
+	for _, path := range []string{":2379/version", ":2380/version", ":8008/patroni"} {
+		url := "https://" + d.hosts[0].address + path
+		// etcd's peer port also requires one of the hosts' addresses, which the test does not have.
+		if err := getJSON(ctx, d.patroni, url, new(any)); err != nil && !strings.HasPrefix(path, ":2380") {
+			return err
+		}
+		if getJSON(ctx, client(), url, new(any)) == nil {
+			return fmt.Errorf("%s answers a client without the hosts' certificate", url)
+		}
+	}
+	status, err := d.hosts[0].recipe(ctx, "three-hosts.sh", "status")
+	fmt.Println(status)
+	return err
+}
+
+func getJSON(ctx context.Context, c *http.Client, url string, out any) error {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return err
+	}
+	resp, err := c.Do(r)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = resp.Body.Close() }()
+	if resp.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s: %s", url, resp.Status)
+	}
+	return json.NewDecoder(resp.Body).Decode(out)
+}
+
+// roles returns Patroni's view: hosts by role ("leader", "sync_standby", "replica"). It is
+// empty if Patroni does not answer.
+func (d *deployment) roles(ctx context.Context) map[string]*testHost {
+	var cluster struct{ Members []struct{ Host, Role string } }
+	roles := map[string]*testHost{}
+	if getJSON(ctx, d.patroni, "https://"+d.anyHost().address+":8008/cluster", &cluster) == nil {
+		for _, m := range cluster.Members {
+			roles[m.Role] = d.hostAt(m.Host)
+		}
+	}
+	return roles
+}
+
+func (d *deployment) hostAt(address string) *testHost {
+	if i := slices.IndexFunc(d.hosts, func(h *testHost) bool { return h.address == address }); i >= 0 {
+		return d.hosts[i]
+	}
+	return nil
+}
+
+// others returns all hosts but one.
+func (d *deployment) others(h *testHost) []*testHost {
+	return slices.DeleteFunc(slices.Clone(d.hosts), func(o *testHost) bool { return o == h })
+}
+
+// anyHost returns the reachable hosts in turn.
+func (d *deployment) anyHost() (h *testHost) {
+	for range d.hosts {
+		if h = d.hosts[int(d.turn.Add(1))%len(d.hosts)]; h.reachable.Load() {
+			break
+		}
+	}
+	return h
+}
+
+// nextAddress implements backend.
+func (d *deployment) nextAddress() string { return d.anyHost().server.address }
+
+// checkExited implements backend.
+func (d *deployment) checkExited() (err error) {
+	for _, h := range d.hosts {
+		err = errors.Join(err, h.server.checkExited())
+	}
+	return err
+}
+
+// logTail implements backend.
+func (d *deployment) logTail() (out string) {
+	for _, h := range d.hosts {
+		out += h.server.logTail() + "\n"
+	}
+	return out
+}
+
+// queryBool reports whether a query on the host's database returns true.
+func (h *testHost) queryBool(ctx context.Context, query string) bool {
+	answer, err := h.database.query(ctx, "postgres", query)
+	return err == nil && answer == "t"
+}
+
+// findPrimary waits until a reachable host is a primary.
+func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err error) {
+	err = waitFor(ctx, "a primary", func() bool {
+		primary = d.anyHost()
+		return primary.queryBool(ctx, "SELECT NOT pg_is_in_recovery()")
+	})
+	return primary, err
+}
+
+// awaitReplication waits until all standbys stream, and one of them could be promoted.
+func (d *deployment) awaitReplication(ctx context.Context) error {
+	query := fmt.Sprintf("SELECT count(*) = %d AND bool_or(sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'", len(d.hosts)-1)
+	return waitFor(ctx, "all standbys to stream", func() bool {
+		return d.anyHost().queryBool(ctx, query) && (d.patroni == nil || len(d.roles(ctx)) == 3)
+	})
+}
+
+// awaitServers waits until the room answers through every host.
+func (d *deployment) awaitServers(ctx context.Context) error {
+	client := oneShotClient(keypin.New(keypin.Fingerprint{}), 10*time.Second)
+	for _, h := range d.hosts {
+		err := waitFor(ctx, "the room at "+h.name, func() bool {
+			return d.checkExited() != nil || getJSON(ctx, client, "https://"+h.server.address+"/healthz", new(any)) == nil
+		})
+		if err = errors.Join(err, d.checkExited()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// switchOn repairs a host's network and, if it is off, boots it with the services that start by themselves.
+func (d *deployment) switchOn(ctx context.Context, h *testHost) error {
+	if err := h.restoreNetwork(ctx); err != nil || h.init != nil {
+		return err
+	}
+	if err := h.boot(ctx, d.program); err != nil {
+		return err
+	}
+	if d.patroni != nil {
+		if err := h.startPatroni(ctx); err != nil {
+			return err
+		}
+	}
+	return h.server.start()
+}
+
+// heal undoes all faults, and waits until the deployment could survive the next one.
+func (d *deployment) heal(ctx context.Context) error {
+	for _, h := range d.hosts {
+		if err := d.switchOn(ctx, h); err != nil {
+			return err
+		}
+	}
+	if err := d.awaitReplication(ctx); err != nil {
+		return err
+	}
+	return d.awaitServers(ctx)
+}
+
+// moveRoom makes the room's owner the primary's server, or another one, by pausing the
+// servers that must not have it.
+func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary bool) error {
+	placed := func() bool {
+		owner, err := primary.database.query(ctx, "phonghop", "SELECT owner FROM phonghop.room")
+		address, _, _ := strings.Cut(owner, ":")
+		return err == nil && d.hostAt(address) != nil && (address == primary.address) == onPrimary
+	}
+	if placed() {
+		return nil
+	}
+	paused := []*testHost{primary}
+	if onPrimary {
+		paused = d.others(primary)
+	}
+	var err error
+	for _, h := range paused {
+		err = errors.Join(err, pause(h.server.process, true))
+	}
+	err = errors.Join(err, waitFor(ctx, "the room to move", placed))
+	for _, h := range paused {
+		err = errors.Join(err, pause(h.server.process, false))
+	}
+	return errors.Join(err, d.awaitServers(ctx))
+}
+
+// step is a command of two-hosts.sh. If refusal is set, the command must fail with that text.
+type step struct {
+	host             *testHost
+	command, refusal string
+}
+
+func runSteps(ctx context.Context, steps ...step) error {
+	for _, s := range steps {
+		out, err := s.host.recipe(ctx, "two-hosts.sh", strings.Fields(s.command)...)
+		if s.refusal == "" && err != nil {
+			return err
+		}
+		if s.refusal != "" && (err == nil || !strings.Contains(out, s.refusal)) {
+			return fmt.Errorf("two-hosts.sh %s on %s was not refused with %q: %s", s.command, s.host.name, s.refusal, out)
+		}
+	}
+	return nil
+}

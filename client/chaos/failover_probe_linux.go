@@ -1,0 +1,86 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"phonghop/client/chaos/ledger"
+)
+
+// probeSchema defines probe(id), which inserts a row and returns the timeline in hexadecimal.
+// On a standby it returns an empty text.
+const probeSchema = `CREATE TABLE probe (id text PRIMARY KEY);
+	CREATE FUNCTION probe(id text) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
+		IF pg_is_in_recovery() THEN RETURN ''; END IF;
+		INSERT INTO probe VALUES (id);
+		RETURN left(pg_walfile_name(pg_current_wal_lsn()), 8);
+	END $$`
+
+// probe tries to commit on every host four times a second, with psql and without any code of
+// the product. It shows when the database itself is back, and whether two hosts confirm commits.
+type probe struct {
+	attempts atomic.Uint64
+
+	mu        sync.Mutex
+	confirmed []ledger.Ack
+}
+
+const probeInterval = 250 * time.Millisecond
+
+func (p *probe) run(ctx context.Context, h *testHost) {
+	for ctx.Err() == nil {
+		p.session(ctx, h)
+		time.Sleep(probeInterval)
+	}
+}
+
+// session writes over one connection until it ends. A commit is never cancelled, because
+// PostgreSQL reports a cancelled wait for the standby as a success.
+func (p *probe) session(ctx context.Context, h *testHost) {
+	cmd := h.database.command(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
+	in, err := cmd.StdinPipe()
+	if err != nil {
+		return
+	}
+	out, err := cmd.StdoutPipe()
+	if err != nil || cmd.Start() != nil {
+		return
+	}
+	defer func() { _ = in.Close(); _ = cmd.Wait() }()
+	for answers := bufio.NewScanner(out); ; time.Sleep(probeInterval) {
+		a := ledger.Ack{Client: h.name, Command: rand.Text(), Sent: time.Now()}
+		attempt := p.attempts.Add(1)
+		if _, err := fmt.Fprintf(in, "SELECT probe('%s');\n", a.Command); err != nil || !answers.Scan() {
+			return
+		}
+		if timeline, err := strconv.ParseUint(answers.Text(), 16, 32); err == nil {
+			// Positions grow unless an old timeline confirms a commit after a newer one has.
+			a.Positions = []ledger.Position{{Stream: "timeline<<32|attempt", Seq: timeline<<32 | attempt}}
+			p.mu.Lock()
+			a.Received = time.Now()
+			p.confirmed = append(p.confirmed, a)
+			p.mu.Unlock()
+		}
+	}
+}
+
+// acks returns the confirmed commits in order.
+func (p *probe) acks() []ledger.Ack {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Clone(p.confirmed)
+}
+
+// missing returns the confirmed commits that a host does not have.
+func (p *probe) missing(ctx context.Context, h *testHost) ([]ledger.Ack, error) {
+	rows, err := h.database.query(ctx, "postgres", "SELECT id FROM probe")
+	return slices.DeleteFunc(p.acks(), func(a ledger.Ack) bool { return strings.Contains(rows, a.Command) }), err
+}

@@ -1,0 +1,270 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"phonghop/client/chaos/ledger"
+)
+
+// config holds the command-line options.
+type config struct {
+	program   string
+	duration  time.Duration
+	clients   int
+	servers   int
+	seed      uint64
+	keepFiles bool
+	cases     string // of the failover test
+}
+
+// client is one person's simulated client.
+type client interface {
+	// generateLoad sends commands until ctx ends, and waits pace() before each.
+	generateLoad(ctx context.Context, pace func() time.Duration)
+	// drain waits until all commands are answered and returns "". At the deadline it returns what is still pending.
+	drain(until time.Time) string
+}
+
+// execute runs the whole test and reports whether all guarantees held.
+func (p config) execute(ctx context.Context) (passed bool, err error) {
+	dir, err := os.MkdirTemp("", "phonghop-faults-")
+	if err != nil {
+		return false, err
+	}
+	if p.servers > 1 {
+		return p.runCluster(ctx, dir)
+	}
+	s, err := newServer(ctx, p.program, dir)
+	if err != nil {
+		return false, errors.Join(err, os.RemoveAll(dir))
+	}
+	defer func() { err = errors.Join(err, s.close(p.keepFiles)) }()
+	fmt.Println(s.describeFaults())
+	if err := s.start(); err != nil {
+		return false, err
+	}
+	n, err := newProxy(s.address)
+	if err != nil {
+		return false, err
+	}
+	defer n.close()
+	h := newTestRoom(s, n)
+	if err := h.setUp(ctx, p.clients); err != nil {
+		return false, err
+	}
+	w := &serverFaults{faultSchedule: newFaultSchedule(h, p.newRandom(0)), server: s}
+	r := &testRun{config: p, room: h, schedule: &w.faultSchedule, server: s}
+	if err := r.runWithFaults(ctx, w.inject); err != nil {
+		return false, err
+	}
+	return r.verify(ctx)
+}
+
+// newRandom returns a separate deterministic random source for each value of who.
+func (p config) newRandom(who int) *rand.Rand {
+	return rand.New(rand.NewPCG(p.seed, uint64(who))) //nolint:gosec // runs must be reproducible
+}
+
+// testRun is the state of one test run.
+type testRun struct {
+	config
+	room       *testRoom
+	schedule   *faultSchedule
+	server     *server // single-server runs only; the backup is restored to it
+	clients    []client
+	devices    []*device
+	rawClients []*rawClient
+
+	maxPause time.Duration // between two commands of a client; 0: half a second
+}
+
+// runWithFaults creates the clients and runs them while inject injects faults.
+func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context, time.Time) error) error {
+	for i, who := range r.room.people {
+		p := simUser{room: r.room, me: who, random: r.newRandom(i + 1)}
+		if p.random.IntN(3) == 0 {
+			r.rawClients = append(r.rawClients, newRawClient(p))
+			r.clients = append(r.clients, r.rawClients[len(r.rawClients)-1])
+		} else {
+			r.devices = append(r.devices, newDevice(p))
+			r.clients = append(r.clients, r.devices[len(r.devices)-1])
+		}
+	}
+	return r.runClients(ctx, func(ctx context.Context) error { return inject(ctx, time.Now().Add(r.duration)) })
+}
+
+// runClients runs all clients until the given function returns, then waits until every command is answered.
+func (r *testRun) runClients(ctx context.Context, while func(context.Context) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var all sync.WaitGroup
+	limit := cmp.Or(int(r.maxPause.Milliseconds()), 500)
+	for i, c := range r.clients {
+		random := r.newRandom(-i - 1)
+		all.Go(func() {
+			c.generateLoad(ctx, func() time.Duration { return time.Duration(random.IntN(limit)) * time.Millisecond })
+		})
+	}
+	err := while(ctx)
+	cancel()
+	all.Wait()
+	if err != nil {
+		return err
+	}
+	r.room.ledger.Note("everybody rests")
+	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
+	for i, c := range r.clients {
+		if waits := c.drain(until); waits != "" {
+			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, waits, r.room.ledger.Explain(r.room.ledger.Unanswered(waits)))
+		}
+	}
+	return nil
+}
+
+// verdict collects the violations found by all checks.
+type verdict struct {
+	counts  map[ledger.Kind]int
+	reports []string
+}
+
+// maxReports is the number of violations printed in full.
+const maxReports = 3
+
+// verify checks that the devices, the server and the ledger agree. If a backup was made, it repeats the checks after
+// restoring it.
+func (r *testRun) verify(ctx context.Context) (bool, error) {
+	v := &verdict{counts: map[ledger.Kind]int{}}
+	if err := r.compareReplicas(v); err != nil {
+		return false, err
+	}
+	again, err := r.resendSettled(time.Time{})
+	if err != nil {
+		return false, err
+	}
+	if err := r.audit(v); err != nil {
+		return false, err
+	}
+	done, changing, refused := r.room.ledger.Counts()
+	if !r.schedule.backupTime.IsZero() {
+		if err := r.verifyRestore(ctx, v); err != nil {
+			return false, fmt.Errorf("verify the restored backup: %w", err)
+		}
+	}
+	fmt.Printf("%s; %d commands were given again\n", r.schedule, again)
+	fmt.Printf("acknowledged %d (%d changed something; %d more were refused), lost %d, doubled %d, overtaken %d, replicas that differ %d\n",
+		done, changing, refused, v.counts[ledger.Lost], v.counts[ledger.Duplicated], v.counts[ledger.Reordered], v.counts[ledger.Diverged])
+	for _, s := range v.reports[:min(len(v.reports), maxReports)] {
+		fmt.Println(s)
+	}
+	return len(v.reports) == 0, nil
+}
+
+// compareReplicas compares each device's replica with the server, then closes the devices.
+func (r *testRun) compareReplicas(v *verdict) error {
+	for _, d := range r.devices {
+		differ, err := d.diffWithServer()
+		if err != nil {
+			return err
+		}
+		v.counts[ledger.Diverged] += len(differ)
+		v.reports = append(v.reports, differ...)
+	}
+	for _, d := range r.devices {
+		d.close()
+	}
+	return nil
+}
+
+func (r *testRun) audit(v *verdict) error {
+	now, err := r.room.fetchState()
+	if err != nil {
+		return err
+	}
+	for _, f := range r.room.ledger.Audit(now) {
+		v.counts[f.Kind]++
+		v.reports = append(v.reports, r.room.ledger.Explain(f))
+	}
+	return nil
+}
+
+// resendSettled resends all commands that have a final answer. A non-zero backup time limits them to those in the
+// backup.
+func (r *testRun) resendSettled(backup time.Time) (count int, err error) {
+	each := func(p simUser, client string) {
+		n, failed := r.room.resendSettled(p.me, client, backup)
+		count, err = count+n, errors.Join(err, failed)
+	}
+	for _, s := range r.rawClients {
+		each(s.simUser, s.client)
+	}
+	for _, d := range r.devices {
+		each(d.simUser, d.client)
+	}
+	return count, err
+}
+
+// verifyRestore restores the backup and checks that commands answered before it began get the same answers. The
+// devices, which are ahead of the backup, must converge to the restored state and keep working.
+func (r *testRun) verifyRestore(ctx context.Context, v *verdict) error {
+	s := r.server
+	s.kill()
+	key := filepath.Join(s.data, "backup-key", "recovery-key.txt")
+	s.data += "-restored"
+	if err := s.run("restore", "--recovery-key", key, "--data", s.data, s.backupPath()); err != nil {
+		return err
+	}
+	if err := s.start(); err != nil {
+		return err
+	}
+	if err := r.room.waitHealthy(); err != nil {
+		return err
+	}
+	if err := r.signInAgain(); err != nil {
+		return err
+	}
+	r.room.ledger.Note("the backup is restored")
+	if _, err := r.resendSettled(r.schedule.backupTime); err != nil {
+		return err
+	}
+	for _, f := range r.room.ledger.ViolationsSinceAudit() {
+		v.counts[f.Kind]++
+		v.reports = append(v.reports, r.room.ledger.Explain(f))
+	}
+	r.room.ledger = ledger.New() // sequence numbers are reused after a restore
+	for _, d := range r.devices {
+		d.start()
+	}
+	if err := r.runClients(ctx, func(context.Context) error { time.Sleep(time.Second); return nil }); err != nil {
+		return err
+	}
+	if err := r.compareReplicas(v); err != nil {
+		return err
+	}
+	return r.audit(v)
+}
+
+// signInAgain replaces all tokens, because a restore ends every sign-in.
+func (r *testRun) signInAgain() (err error) {
+	byID := map[string]person{}
+	for i, p := range r.room.people {
+		if r.room.people[i], err = r.room.signIn(p.id); err != nil {
+			return err
+		}
+		byID[p.id] = r.room.people[i]
+	}
+	for _, s := range r.rawClients {
+		s.me = byID[s.me.id]
+	}
+	for _, d := range r.devices {
+		d.me = byID[d.me.id]
+	}
+	return nil
+}

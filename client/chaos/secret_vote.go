@@ -1,0 +1,137 @@
+package main
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/ballot"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// secretVote is a secret vote in which every member votes while faults are injected.
+type secretVote struct {
+	room *testRoom
+	wg   sync.WaitGroup
+
+	mu       sync.Mutex
+	accepted []int // ballots that the server accepted, by option
+	failed   error
+}
+
+var secretVoteRef = session.VoteRef{Meeting: meetingID, Item: secretVoteItem, Vote: "v-1"}
+
+// startSecretVote makes each member cast a ballot at a random time within the given duration.
+func (h *testRoom) startSecretVote(ctx context.Context, within time.Duration, random *rand.Rand) (*secretVote, error) {
+	v := &secretVote{room: h, accepted: make([]int, 2)}
+	key, err := h.secretVoteKey()
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range h.people[1:] { // the secretary is not a member
+		wait, mark, seed := time.Duration(random.Int64N(int64(within))), random.IntN(2), make([]byte, ballot.SeedSize)
+		for i := range seed {
+			seed[i] = byte(random.Uint32()) //nolint:gosec // any bits
+		}
+		v.wg.Go(func() {
+			time.Sleep(wait)
+			err := v.cast(ctx, p, key, seed, mark)
+			v.mu.Lock()
+			defer v.mu.Unlock()
+			if err != nil {
+				v.failed = errors.Join(v.failed, fmt.Errorf("the secret ballot of %s: %w", p.id, err))
+				return
+			}
+			v.accepted[mark]++
+		})
+	}
+	return v, nil
+}
+
+// secretVoteKey reads the secret vote's public key from its item.
+func (h *testRoom) secretVoteKey() ([]byte, error) {
+	var view struct {
+		Streams []struct {
+			Stream   string
+			Snapshot struct{ Votes []struct{ Key string } }
+		}
+	}
+	if err := h.call(h.chair().token, "GET", "/v1/meetings/"+meetingID, nil, &view); err != nil {
+		return nil, err
+	}
+	for _, s := range view.Streams {
+		if s.Stream == "item/"+meetingID+"/"+secretVoteItem {
+			return base64.StdEncoding.DecodeString(s.Snapshot.Votes[0].Key)
+		}
+	}
+	return nil, errors.New("secret vote not found")
+}
+
+// cast casts one ballot and retries after errors.
+func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, mark int) error {
+	server := session.NewServer(v.room.proxy.url(), v.room.pin)
+	server.SetToken(p.token)
+	request, err := ballot.NewRequest(secretVoteRef.Name(), key, seed)
+	if err != nil {
+		return err
+	}
+	var signature []byte
+	err = retry(ctx, func() (err error) {
+		signature, err = server.Credential(ctx, secretVoteRef, request.Blinded())
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if signature, err = request.Finish(signature); err != nil {
+		return err
+	}
+	token := request.Token()
+	b := protocol.SecretBallot{Vote: secretVoteRef.Name(), Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{mark}}
+	return retry(ctx, func() error { _, err := server.CastSecret(ctx, b); return err })
+}
+
+// retry calls try until it succeeds, for as long as a database failover may take.
+func retry(ctx context.Context, try func() error) error {
+	until := time.Now().Add(2 * time.Minute)
+	for {
+		err := try()
+		if err == nil || ctx.Err() != nil || time.Now().After(until) {
+			return err
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
+// closeAndVerify closes the vote and has the ledger check the tally.
+func (v *secretVote) closeAndVerify(ctx context.Context) error {
+	v.wg.Wait()
+	if v.failed != nil {
+		return v.failed
+	}
+	if err := v.room.command(v.room.chair(), "vote.close", object{"item": secretVoteItem, "vote": secretVoteRef.Vote}); err != nil {
+		return err
+	}
+	return retry(ctx, func() error {
+		var is struct {
+			State  meeting.VoteState
+			Result json.RawMessage
+		}
+		at := "/v1/meetings/" + meetingID + "/items/" + secretVoteItem + "/votes/" + string(secretVoteRef.Vote)
+		if err := v.room.call(v.room.chair().token, "GET", at, nil, &is); err != nil {
+			return err
+		}
+		if is.State != meeting.Tallied {
+			return fmt.Errorf("the secret vote is %s, want tallied", is.State)
+		}
+		return v.room.ledger.CheckTally(v.accepted, is.Result)
+	})
+}

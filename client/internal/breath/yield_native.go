@@ -1,7 +1,0 @@
-//go:build !js
-
-// Package jsyield lets long computations yield to the browser's event loop.
-package breath
-
-// Yield does nothing on native platforms, where other threads handle input and rendering.
-func Yield() {}

@@ -1,0 +1,315 @@
+// Package device is the core of the client. A Device discovers and remembers rooms, signs the user in, and owns the
+// session. Commands are validated locally, applied optimistically, saved, and sent when the server is reachable. The
+// device notifies subscribers of changes and user notices. It has no meeting features itself: feature packages use it
+// through Host and register Hooks.
+package device
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/discovery"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// Stage is the device's progress from choosing a room to being signed in.
+type Stage string
+
+// Stages.
+const (
+	StageRooms    Stage = "rooms"   // show the room list
+	StageSignIn   Stage = "sign_in" // show the sign-in screen
+	StageSignedIn Stage = "inside"  // show the meeting list and its screens
+)
+
+// RoomFinder lists the rooms on the network. *discovery.Browser implements it.
+type RoomFinder interface {
+	Rooms() []discovery.Room
+	Updates() <-chan struct{}
+	Stop()
+}
+
+// Options configures a Device.
+type Options struct {
+	// Dir is the cache directory for documents and pending commands. If empty, the cache is in memory (a browser uses
+	// its own database).
+	Dir string
+	// CacheBytes limits the cached pages in Dir. The default is 2 GB.
+	CacheBytes int64
+	// Program is the client's name and version.
+	Program string
+	// DeviceName is the name that the server records for this device, e.g. "Tablet 12".
+	DeviceName string
+	// HomeURL is the address of the only room, such as the origin of the web client. If set, StageRooms is skipped.
+	HomeURL string
+	// Resumed means that this start continues the previous one, as after a page reload, so nobody else used the device
+	// in between.
+	Resumed bool
+	// Shared means that an existing sign-in found at HomeURL is on a shared device.
+	Shared bool
+	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
+	// rooms in process.
+	OpenRoomPage func(base, meeting string, shared bool)
+	// Now is the device's clock; nil means time.Now.
+	Now func() time.Time
+	// Find starts room discovery. If nil, multicast DNS is used where the platform supports it.
+	Find func(probe discovery.Prober) RoomFinder
+}
+
+// Notice is a one-time message for the user about a rejected command or a background failure.
+type Notice struct {
+	// Code is an error code that the UI can translate.
+	Code string
+	// Args are the arguments for the translated message.
+	Args []string
+	// Meeting is the ID of the related meeting, or "".
+	Meeting string
+}
+
+// Hooks are the callbacks through which a feature observes the device. All are optional.
+type Hooks struct {
+	// OnEnter is called when a user signs in, before anything is shown. The feature must discard the previous user's
+	// state.
+	OnEnter func(login *Login)
+	// OnChange is called when the session's view changes or RefreshFeatures is called.
+	OnChange func(login *Login)
+	// Reconcile does follow-up work after changes, including reconnections. Calls never overlap.
+	Reconcile func(login *Login, v session.View)
+	// OnRefused is called when the server rejects a command. Returning true suppresses the notice to the user.
+	OnRefused func(r replica.Refused) (taken bool)
+	// OnLeave is called when the user leaves the room, while the session still accepts commands.
+	OnLeave func(login *Login)
+	// UnsentRecords lists cache records that exist only on this device. They survive a wipe on sign-out.
+	UnsentRecords func(area *cache.Area) []string
+}
+
+// Device holds the known rooms, the sign-in flow and the current session of one client. It is safe for concurrent use.
+type Device struct {
+	opt             Options
+	store           *cache.Store
+	deviceArea      *cache.Area
+	id              string              // random device ID, persisted across restarts
+	key             string              // protocol.SignInRequest.DeviceKey: like id, but secret
+	resets          []protocol.PINReset // of the last sign-in, until they are shown
+	outbox          string              // this instance's outbox name; see session.Options
+	warnedNoStorage bool                // the user was told that storage is not persistent
+	finder          RoomFinder
+	hooks           []Hooks // not modified after Start
+	ctx             context.Context
+	cancel          context.CancelFunc
+	wg              sync.WaitGroup
+
+	// dirty signals a possible change, and noticeReady a queued notice.
+	dirty, noticeReady chan struct{}
+
+	enterMu          sync.Mutex // held while a user enters a room
+	mu               sync.Mutex
+	closed           bool
+	rooms            []knownRoom
+	roomStatus       map[string]RoomStatus // of known rooms, by address
+	signIn           signInState
+	login            *Login
+	switchingRooms   bool
+	view             session.View
+	notices          []Notice
+	subscribers      map[int]func()
+	noticeHandlers   map[int]func(Notice)
+	nextSubscriberID int
+}
+
+// Login is the state of one user signed in to one room.
+type Login struct {
+	device  *Device
+	Session *session.Session
+	room    knownRoom
+	Area    *cache.Area     // the user's cache area
+	Context context.Context // cancelled when the user leaves
+	cancel  context.CancelFunc
+	// displayed holds the meetings shown on a screen. subscribed holds those that the session is subscribed to.
+	displayed, subscribed map[string]bool
+}
+
+// New creates a device. Features must call AddHooks before Start is called.
+func New(opt Options) *Device {
+	if opt.Now == nil {
+		opt.Now = time.Now
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	c := &Device{
+		opt: opt, ctx: ctx, cancel: cancel,
+		dirty: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
+		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(Notice){},
+	}
+	c.store = cache.Open(opt.Dir, opt.CacheBytes)
+	c.deviceArea = c.store.Area()
+	c.id, c.key = loadOrCreateDeviceID(c.deviceArea, recordDevice), loadOrCreateDeviceID(c.deviceArea, recordKey)
+	c.outbox = instanceOutboxName()
+	c.rooms = loadKnownRooms(c.deviceArea)
+	return c
+}
+
+// AddHooks registers a feature's callbacks. Hooks run in registration order.
+func (c *Device) AddHooks(p Hooks) { c.hooks = append(c.hooks, p) }
+
+// Start starts room discovery and re-enters the last room if the user is still signed in.
+func (c *Device) Start() {
+	c.wipeShared()
+	c.wg.Go(c.dispatchLoop)
+	c.startDiscovery()
+	switch {
+	case c.opt.HomeURL != "":
+		c.resumeHome()
+	case len(c.rooms) > 0 && c.rooms[0].Token != "":
+		c.startLogin(c.rooms[0], nil)
+	}
+}
+
+// Close saves the pending commands, stops all goroutines and waits for them.
+func (c *Device) Close() {
+	c.mu.Lock()
+	if c.closed {
+		c.mu.Unlock()
+		return
+	}
+	c.closed = true
+	login := c.login
+	c.mu.Unlock()
+	c.cancel()
+	c.leave(login)
+	c.wipeShared()
+	if c.finder != nil {
+		c.finder.Stop()
+	}
+	c.wg.Wait()
+}
+
+// Subscribe registers f to be called when the view models may have changed. Calls are coalesced and made one at a time
+// on the device's goroutine. f may call any method except Close. cancel unsubscribes.
+func (c *Device) Subscribe(f func()) (cancel func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	n := c.nextSubscriberID
+	c.nextSubscriberID++
+	c.subscribers[n] = f
+	return func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.subscribers, n)
+	}
+}
+
+// OnNotice registers f to be called with each notice for the user, on the device's goroutine.
+func (c *Device) OnNotice(f func(Notice)) (cancel func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	n := c.nextSubscriberID
+	c.nextSubscriberID++
+	c.noticeHandlers[n] = f
+	return func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.noticeHandlers, n)
+	}
+}
+
+// Stage returns the stage that determines which screens to show.
+func (c *Device) Stage() Stage {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case c.login != nil || c.switchingRooms:
+		return StageSignedIn
+	case c.signIn.connected || c.opt.HomeURL != "":
+		return StageSignIn
+	}
+	return StageRooms
+}
+
+// Wake reconnects immediately. Call it when the device wakes from sleep, the app returns to the foreground, or the
+// network comes back.
+func (c *Device) Wake() {
+	if login := c.CurrentLogin(); login != nil {
+		login.Session.Wake()
+	}
+}
+
+// CurrentLogin returns the active login, or nil if nobody is signed in.
+func (c *Device) CurrentLogin() *Login {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.login
+}
+
+// SessionView returns the session's latest view.
+func (c *Device) SessionView() session.View {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.view
+}
+
+// Now returns the device's local time.
+func (c *Device) Now() time.Time { return c.opt.Now() }
+
+// DeviceCache returns the cache area that is shared by all users of the device.
+func (c *Device) DeviceCache() *cache.Area { return c.deviceArea }
+
+// MarkChanged signals that the view models may have changed.
+func (c *Device) MarkChanged() {
+	select {
+	case c.dirty <- struct{}{}:
+	default:
+	}
+}
+
+// PostNotice queues a notice for the user.
+func (c *Device) PostNotice(n Notice) {
+	c.mu.Lock()
+	c.notices = append(c.notices, n)
+	c.mu.Unlock()
+	select {
+	case c.noticeReady <- struct{}{}:
+	default:
+	}
+}
+
+// dispatchLoop reconciles after changes and calls the subscribers and notice handlers.
+func (c *Device) dispatchLoop() {
+	for {
+		select {
+		case <-c.ctx.Done():
+			return
+		case <-c.dirty:
+			c.reconcile()
+			for _, f := range snapshotValues(&c.mu, c.subscribers) {
+				f()
+			}
+		case <-c.noticeReady:
+			c.mu.Lock()
+			all := c.notices
+			c.notices = nil
+			c.mu.Unlock()
+			for _, n := range all {
+				for _, f := range snapshotValues(&c.mu, c.noticeHandlers) {
+					f(n)
+				}
+			}
+		}
+	}
+}
+
+// snapshotValues copies a map's values in key order, so that they can be called without the lock.
+func snapshotValues[F any](mu *sync.Mutex, m map[int]F) []F {
+	mu.Lock()
+	defer mu.Unlock()
+	var out []F
+	for _, n := range slices.Sorted(maps.Keys(m)) {
+		out = append(out, m[n])
+	}
+	return out
+}

@@ -1,0 +1,37 @@
+//go:build !js
+
+package device
+
+import (
+	"testing"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Rooms of one installation can have different saved hosts (after a failover) and different tokens (after a sign-in
+// ended).
+func TestLostDeviceWipesSiblingRooms(t *testing.T) {
+	c := New(Options{Dir: t.TempDir()})
+	defer c.Close()
+	me := roster.Person{ID: "p-lam"}
+	c.rooms = []knownRoom{
+		{ID: "here", Address: "https://10.0.0.2:9001", Person: me, Token: "now"},
+		{ID: "at-the-dead-server", Address: "https://10.0.0.1:9002", Person: me, Token: "now"},
+		{ID: "of-last-month", Address: "https://10.0.0.2:9003", Person: me, Token: "old"},
+		{ID: "of-another-office", Address: "https://10.9.9.9:8443", Person: me, Token: "other"},
+	}
+	for _, r := range c.rooms {
+		if err := c.userArea(r, me.ID).Save("paper", []byte("words")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := c.wipeSiblingRooms(c.rooms[0], "now"); err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range c.rooms[1:] {
+		stays := r.ID == "of-another-office"
+		if left := c.userArea(r, me.ID).Records(""); (len(left) > 0) != stays || (r.Token != "") != stays {
+			t.Errorf("%s: %v, signed in as %q", r.ID, left, r.Token)
+		}
+	}
+}

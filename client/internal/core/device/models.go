@@ -1,0 +1,90 @@
+package device
+
+import (
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// RoomStatus is the reachability of a room's server.
+type RoomStatus string
+
+// Room statuses.
+const (
+	RoomChecking    RoomStatus = "asking"
+	RoomReachable   RoomStatus = "ready"
+	RoomUnreachable RoomStatus = "silent"
+	// RoomKeyChanged means that a different server responds at the room's address.
+	RoomKeyChanged RoomStatus = "changed"
+)
+
+// RoomRow is one row of the room list.
+type RoomRow struct {
+	// Key is a stable identifier of the row, for ChooseRoom.
+	Key     string
+	Name    string // the address if the name is not known yet
+	Address string // host and port
+	Status  RoomStatus
+	// Known means that the device has visited this room. LastPerson is the last user's name, or "" on shared devices.
+	Known      bool
+	LastPerson string
+	// OnNetwork means that discovery currently sees the room.
+	OnNetwork bool
+	// KeyMismatch means that the device knows this room or address with a different key, so the server may be an
+	// impostor.
+	KeyMismatch bool
+}
+
+// RoomsView is the view model of the room list. Discovered rooms come first, then remembered ones, each sorted by
+// name.
+type RoomsView struct {
+	Rooms []RoomRow
+	// Searching is true while discovery is running.
+	Searching bool
+	// Joining is the key (or typed address) of the room being contacted, or "".
+	Joining string
+	// Code is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
+	// version_old. It is "" if there was no error.
+	Code string
+	// MismatchedRoom is the key, for ForgetRoom, of the remembered room whose server key changed. It is set only if
+	// Code is key_changed.
+	MismatchedRoom string
+}
+
+// PersonRow is one row in a list of people.
+type PersonRow struct {
+	ID       meeting.PersonID
+	Name     string
+	Position string
+	Unit     string
+	// Screen is true for the room's projector account.
+	Screen bool
+	// Desk is true for an administrator, who may edit the roster and create meetings.
+	Desk bool
+	// Order is the order of precedence; smaller comes first.
+	Order int
+}
+
+// SignInView is the view model of the sign-in screen.
+type SignInView struct {
+	Room string // room name
+	// FirstTime means that the device does not know the room yet. The user must compare KeyCode with the code on the
+	// room's screen and then call ConfirmKeyCode.
+	FirstTime bool
+	KeyCode   string
+	People    []PersonRow // by precedence
+	Last      meeting.PersonID
+	// Busy is true while a PIN is being checked.
+	Busy bool
+	// Code is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if the
+	// server ended the sign-in. It is "" if there was no error.
+	Code string
+	// WaitUntil is when the next PIN may be tried; zero means now.
+	WaitUntil time.Time
+}
+
+// NewPersonRow converts a roster entry to a PersonRow.
+func NewPersonRow(p roster.Person) PersonRow {
+	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Kind == roster.KindProjector, Desk: p.Admin, Order: p.Order}
+}

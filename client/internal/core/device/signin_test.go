@@ -1,0 +1,54 @@
+//go:build !js
+
+package device
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/server/servertest"
+	"phonghop/shared/discovery"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+func TestSignInListShowsNewPeople(t *testing.T) {
+	r := servertest.New(t)
+	desk := session.NewServer(r.URL, keypin.New(r.Fingerprint))
+	login, err := desk.SignIn(t.Context(), protocol.SignInRequest{Person: servertest.Secretary, PIN: servertest.PIN, Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	desk.SetToken(login.Token)
+	d := New(Options{Find: func(discovery.Prober) RoomFinder { return nil }})
+	d.Start()
+	t.Cleanup(d.Close)
+	changed := make(chan struct{}, 1)
+	d.Subscribe(func() {
+		select {
+		case changed <- struct{}{}:
+		default:
+		}
+	})
+	if code := d.EnterAddress(r.URL); code != "" {
+		t.Fatal(code)
+	}
+	for d.Stage() != StageSignIn {
+		<-changed
+	}
+	before := len(d.SignIn().People)
+	if err := desk.AddPerson(t.Context(), protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "731905"}); err != nil {
+		t.Fatal(err)
+	}
+	d.mu.Lock()
+	server := d.signIn.server
+	d.mu.Unlock()
+	if !d.refreshPeople(d.ctx, server) || len(d.SignIn().People) != before+1 {
+		t.Errorf("%d names, before there were %d", len(d.SignIn().People), before)
+	}
+	d.LeaveRoom()
+	if d.refreshPeople(d.ctx, server) {
+		t.Error("goes on asking for a list that nobody sees")
+	}
+}

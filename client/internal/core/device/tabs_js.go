@@ -1,0 +1,97 @@
+package device
+
+import (
+	"context"
+	"sync"
+	"syscall/js"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/session"
+)
+
+// instanceOutboxName creates this tab's outbox name and locks it for the tab's lifetime. A reloaded tab counts as a
+// new one and adopts the old outbox.
+func instanceOutboxName() string {
+	name := session.RecordOutbox + "/" + uuid.NewString()
+	claimOutbox(context.Background(), name, false)
+	return name
+}
+
+// claimTimeout limits how long a non-blocking lock request may take.
+const claimTimeout = 2 * time.Second
+
+// heldLocks has a channel per requested outbox, closed once this page holds the lock. Locks are never released, so
+// requesting one again would block forever, even if it was granted after the first caller timed out.
+var heldLocks = struct {
+	sync.Mutex
+	locks map[string]chan struct{}
+}{locks: map[string]chan struct{}{}}
+
+// claimOutbox acquires an outbox's Web Lock. With wait set, it blocks until the owning tab ends. Without Web Locks
+// support it always succeeds; two tabs may then send the same command, which the server executes once.
+func claimOutbox(ctx context.Context, name string, wait bool) (got bool) {
+	locks := js.Global().Get("navigator").Get("locks")
+	if !locks.Truthy() {
+		return true
+	}
+	heldLocks.Lock()
+	mine, asked := heldLocks.locks[name]
+	if !asked {
+		mine = make(chan struct{})
+		heldLocks.locks[name] = mine
+	}
+	heldLocks.Unlock()
+	select {
+	case <-mine:
+		return true
+	default:
+	}
+	defer func() {
+		if recover() != nil { // the page may not be allowed to use locks
+			got = true
+		}
+	}()
+	options, late := map[string]any{"ifAvailable": true}, time.After(claimTimeout)
+	if wait {
+		abort := js.Global().Get("AbortController").New()
+		defer abort.Call("abort")
+		options, late = map[string]any{"signal": abort.Get("signal")}, nil
+	}
+	refused := requestLock(locks, name, options, mine)
+	select {
+	case <-mine:
+		return true
+	case <-refused:
+	case <-late:
+	case <-ctx.Done():
+	}
+	return false
+}
+
+// requestLock requests a Web Lock. got is closed when it is granted, and refused when it is not.
+func requestLock(locks js.Value, name string, options map[string]any, got chan struct{}) (refused chan struct{}) {
+	refused = make(chan struct{})
+	var held, broken js.Func
+	release := func() { held.Release(); broken.Release() }
+	held = js.FuncOf(func(_ js.Value, args []js.Value) any {
+		defer release()
+		if len(args) == 0 || !args[0].Truthy() {
+			close(refused)
+			return nil
+		}
+		close(got)
+		return js.Global().Get("Promise").New(neverResolve) // hold the lock for the page's lifetime
+	})
+	broken = js.FuncOf(func(js.Value, []js.Value) any { // usually an aborted request
+		release()
+		close(refused)
+		return nil
+	})
+	locks.Call("request", "phonghop "+name, options, held).Call("catch", broken)
+	return refused
+}
+
+// neverResolve is the executor of a promise that never settles.
+var neverResolve = js.FuncOf(func(js.Value, []js.Value) any { return nil })

@@ -1,0 +1,69 @@
+package session
+
+import (
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// rebuildView recomputes s.view. The caller holds s.mu.
+func (s *Session) rebuildView() {
+	v := View{ConnState: s.connState, EndErr: s.endErr, Room: s.replica.Room(), Me: s.opt.Me, Address: s.address, Standby: s.standby, Roster: s.replica.Roster(), List: s.list, ListLoaded: s.listLoaded, SubmissionsDue: s.submissionsDue, Reassignable: s.reassignable, OtherRoomMeetings: s.otherRooms, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
+		Meetings: map[string]meeting.State{}, Unavailable: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
+		Outbox: s.replica.Pending(), CacheFailing: len(s.persist.failed) > 0, Documents: s.fetches.progress}
+	for _, p := range v.Outbox {
+		if p.Settled {
+			continue
+		}
+		switch p.Command.(type) {
+		case meeting.SaveReadingPosition, meeting.MarkMeetingSeen: // background commands are not shown as pending
+		default:
+			v.Pending++
+		}
+	}
+	if s.maintenance != nil && s.maintenance.RecoverySheet {
+		v.RecoveryPage = s.opt.Server.BaseURL() + "/recovery"
+	}
+	v.Tasks, v.TasksLoaded = s.replica.Tasks()
+	v.ClockOffset, _ = s.replica.Offset()
+	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {
+		v.Me = p
+	}
+	for id := range s.subscribed {
+		if m, ok := s.replica.Meeting(id); ok {
+			v.Meetings[id] = m
+		}
+		v.Notes[id], v.NotesLoaded[id] = s.replica.Notes(id)
+		if st, code := s.replica.Status(protocol.MeetingStream(id)); st == replica.Denied {
+			v.Unavailable[id] = code
+		}
+	}
+	if s.connState == Connecting || s.connState == Offline {
+		if s.replica.Ready() && s.allStreamsAnswered() {
+			s.connState = Live
+			s.sendFollowing()
+		}
+		v.ConnState = s.connState
+	}
+	s.view = v
+}
+
+// allStreamsAnswered reports whether the server has answered every subscription.
+func (s *Session) allStreamsAnswered() bool {
+	if st, _ := s.replica.Status(protocol.RoomStream); st == replica.Subscribing {
+		return false
+	}
+	for id := range s.subscribed {
+		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Subscribing {
+			return false
+		}
+		m, _ := s.replica.Confirmed(id)
+		for _, item := range m.Agenda {
+			if st, _ := s.replica.Status(protocol.ItemStream(id, string(item))); st == replica.Subscribing {
+				return false
+			}
+		}
+	}
+	return true
+}

@@ -1,0 +1,62 @@
+package session
+
+import (
+	"bytes"
+	"image/png"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+)
+
+// Cached images stay in use until the new edition has been downloaded from its new URLs.
+func TestNewEditionIsRefetched(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}
+		width := func(s *Session, when string, want int) {
+			t.Helper()
+			data, err := s.PageImage(t.Context(), ref, 1, 800)
+			if err != nil {
+				t.Fatalf("%s: %v", when, err)
+			}
+			if c, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || c.Width != want {
+				t.Errorf("%s: a picture of %d pixels (%v), want %d", when, c.Width, err, want)
+			}
+		}
+		width(s, "at first", 40)
+		f.configure(func() { f.down, f.edition = true, 2 })
+		f.dropConnections(0)
+		width(s, "while the server is changed", 40)
+
+		before := len(f.requested())
+		f.configure(func() { f.down = false })
+		time.Sleep(time.Minute)
+		fetched := f.requested()[before:]
+		for _, path := range fetched {
+			if !strings.HasSuffix(path, "edition=2") {
+				t.Errorf("asked for %s", path)
+			}
+		}
+		if len(fetched) != 1+2*2 {
+			t.Errorf("fetched anew: %v", fetched)
+		}
+		width(s, "then", 42)
+		if !s.View().Documents[hash(1)].Complete() {
+			t.Errorf("loading: %v", s.View().Documents)
+		}
+		if area.Has(hash(1), "p1-800") {
+			t.Error("the old picture is still there")
+		}
+
+		s.Close()
+		f.configure(func() { f.down = true })
+		width(startSession(t, f, area, nil), "at the next start, without a network", 42)
+	})
+}

@@ -1,0 +1,108 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// Error codes that originate on the device. All other codes come from packages protocol and meeting.
+const (
+	CodeNetwork      = "network"     // the server cannot be reached
+	CodeKeyChanged   = "key_changed" // the server's key differs from the pinned one; nothing was sent
+	CodeNotCached    = "not_kept"    // offline, and the data is not cached
+	CodeBadResponse  = "bad_answer"  // the response violates the protocol
+	CodeFile         = "file"        // a local file cannot be read
+	CodeClientTooOld = "version_old" // the server uses a newer protocol
+	CodeServerTooOld = "server_old"  // the server uses an older protocol
+	CodeOther        = "other"
+)
+
+// Error is the type of all errors from this package that can be shown to the user. Code is stable, and the UI
+// translates it.
+type Error struct {
+	Code string
+	// Detail names the field or cause, for logs and developers.
+	Detail string
+	// RetryAfter is the delay before the next attempt, for slow_down, wrong_pin and unavailable. It is 0 if
+	// unspecified.
+	RetryAfter time.Duration
+	// Wipe is what the device must delete when Code is sign_in: protocol.WipeSynced, protocol.WipeAll, or "" for
+	// nothing.
+	Wipe string
+	// Err is the underlying error, or nil.
+	Err error
+}
+
+func (p *Error) Error() string {
+	s := p.Code
+	if p.Detail != "" {
+		s += ": " + p.Detail
+	}
+	if p.Err != nil {
+		s += ": " + p.Err.Error()
+	}
+	return s
+}
+
+// Unwrap returns the underlying error.
+func (p *Error) Unwrap() error { return p.Err }
+
+// Is makes errors.Is compare errors by Code only.
+func (p *Error) Is(target error) bool {
+	o, ok := target.(*Error)
+	return ok && o.Code == p.Code
+}
+
+// IsVersionMismatch reports whether code means that the client and server versions are incompatible.
+func IsVersionMismatch(code string) bool {
+	return code == protocol.CodeVersion || code == CodeClientTooOld || code == CodeServerTooOld
+}
+
+// CodeOf returns the code of an error from this package: "" for nil and "canceled" for context.Canceled.
+func CodeOf(err error) string {
+	var p *Error
+	switch {
+	case err == nil:
+		return ""
+	case errors.As(err, &p):
+		return p.Code
+	case errors.Is(err, context.Canceled):
+		return "canceled"
+	}
+	return CodeOther
+}
+
+// wrapTransportError converts a failed request into a key-changed or network error. Cancellation by the caller is
+// returned unchanged.
+func wrapTransportError(ctx context.Context, err error) error {
+	var changed *keypin.KeyChangedError
+	var chain *keypin.ChainError
+	var p *Error
+	switch {
+	case err == nil || errors.As(err, &p):
+		return err
+	case errors.As(err, &changed), errors.As(err, &chain):
+		return &Error{Code: CodeKeyChanged, Err: err}
+	case ctx.Err() != nil && errors.Is(ctx.Err(), context.Canceled):
+		return ctx.Err()
+	}
+	return &Error{Code: CodeNetwork, Err: err}
+}
+
+// closeCodeError returns the error for a close code that forbids automatic reconnection.
+func closeCodeError(code int) *Error {
+	switch code {
+	case protocol.CloseSignIn:
+		return &Error{Code: protocol.CodeSignIn}
+	case protocol.CloseVersion:
+		return &Error{Code: protocol.CodeVersion}
+	case protocol.CloseInvalid:
+		return &Error{Code: CodeBadResponse, Detail: "the server did not understand this device"}
+	}
+	return &Error{Code: CodeOther, Detail: fmt.Sprintf("closed with code %d", code)}
+}

@@ -1,0 +1,402 @@
+package session
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"image"
+	"image/png"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+const (
+	testRoom    = "room-1"
+	testMeeting = "meeting-1"
+	testUser    = meeting.PersonID("ngan")
+)
+
+// fakeServer is an in-memory room server, so that tests can use a fake clock.
+type fakeServer struct {
+	mu             sync.Mutex
+	down           bool // unreachable
+	dialErr        error
+	dials          []time.Time
+	sockets        []*fakeSocket
+	state          meeting.State
+	roster         roster.State
+	seq            map[string]uint64
+	epoch          string
+	room           string
+	helloPositions []protocol.Position
+	paths          []string
+	reports        []protocol.DeviceReport
+	received       []protocol.Message // commands, in order
+	silent         bool               // commands are not answered
+	refuseCode     string             // rejects every command with this code
+	overrides      map[string][]byte  // response bodies, by path
+	gate           chan struct{}      // page requests block until it is closed
+	wipe           string             // wipe instruction sent on sign-out
+	edition        int                // also added to the width of rendered pages
+}
+
+func newFakeServer(documents ...int) *fakeServer {
+	people := map[roster.PersonID]roster.Person{
+		testUser: {ID: testUser, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
+		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
+	}
+	f := &fakeServer{epoch: "e1", room: testRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, overrides: map[string][]byte{}}
+	van := meeting.Actor{Person: "van", Admin: true}
+	f.execute(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
+	f.execute(van, meeting.SetParticipant{Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
+	for i, pages := range documents {
+		item := meeting.ItemID(fmt.Sprint("item-", i+1))
+		f.execute(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
+		f.execute(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: hash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
+	}
+	f.execute(van, meeting.Publish{})
+	return f
+}
+
+func hash(n int) string { return fmt.Sprintf("%064x", n) }
+
+// execute applies a command without notifying clients.
+func (f *fakeServer) execute(a meeting.Actor, c meeting.Command) []meeting.Event {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.executeLocked(a, c)
+}
+
+func (f *fakeServer) executeLocked(a meeting.Actor, c meeting.Command) []meeting.Event {
+	events, err := meeting.Decide(f.state, a, c, time.Now())
+	if err != nil {
+		panic(fmt.Sprintf("%s: %v", c.Kind(), err))
+	}
+	for _, e := range events {
+		f.state = meeting.Apply(f.state, e)
+		f.seq[stream(e.Item)]++
+	}
+	return events
+}
+
+func stream(item meeting.ItemID) string {
+	if item == "" {
+		return protocol.MeetingStream(testMeeting)
+	}
+	return protocol.ItemStream(testMeeting, string(item))
+}
+
+// dial is a Dialer.
+func (f *fakeServer) dial(context.Context) (Socket, error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.dials = append(f.dials, time.Now())
+	if f.dialErr != nil {
+		return nil, f.dialErr
+	}
+	if f.down {
+		return nil, &Error{Code: CodeNetwork, Err: errors.New("no route")}
+	}
+	s := &fakeSocket{f: f, in: make(chan []byte, 4*replica.MaxPending), done: make(chan struct{})}
+	f.sockets = append(f.sockets, s)
+	return s, nil
+}
+
+// configure runs step under the lock to change the server's behaviour.
+func (f *fakeServer) configure(step func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	step()
+}
+
+func (f *fakeServer) dialCount() int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return len(f.dials)
+}
+
+// requested lists the document paths that were fetched.
+func (f *fakeServer) requested() []string {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.Clone(f.paths)
+}
+
+// deviceReports lists the reports that the device sent.
+func (f *fakeServer) deviceReports() []protocol.DeviceReport {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.Clone(f.reports)
+}
+
+// commands lists the commands received.
+func (f *fakeServer) commands() []protocol.Message {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.Clone(f.received)
+}
+
+// dropConnections closes all sockets with the given code; 0 simulates a network failure.
+func (f *fakeServer) dropConnections(code int) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, s := range f.sockets {
+		s.end(code)
+	}
+	f.sockets = nil
+}
+
+// fakeSocket is both ends of an in-memory connection.
+type fakeSocket struct {
+	f    *fakeServer
+	in   chan []byte // to the client
+	once sync.Once
+	done chan struct{}
+	err  error
+}
+
+func (s *fakeSocket) end(code int) {
+	s.once.Do(func() {
+		s.err = errors.New("cut")
+		if code != 0 {
+			s.err = &CloseError{code}
+		}
+		close(s.done)
+	})
+}
+
+func (s *fakeSocket) Read() ([]byte, error) {
+	select {
+	case <-s.done:
+		return nil, s.err
+	case data := <-s.in:
+		return data, nil
+	}
+}
+
+// Probe closes the socket after a delay if the server is silent.
+func (s *fakeSocket) Probe() {
+	s.f.mu.Lock()
+	silent := s.f.silent
+	s.f.mu.Unlock()
+	if silent {
+		time.AfterFunc(3*time.Second, func() { s.end(0) })
+	}
+}
+func (s *fakeSocket) Close() { s.end(0) }
+
+func (s *fakeSocket) Write(data []byte) error {
+	select {
+	case <-s.done:
+		return s.err
+	default:
+	}
+	var m protocol.Message
+	if err := json.Unmarshal(data, &m); err != nil {
+		return err
+	}
+	s.f.mu.Lock()
+	defer s.f.mu.Unlock()
+	s.f.receive(s, m)
+	return nil
+}
+
+func (s *fakeSocket) push(m protocol.Message) {
+	data, err := json.Marshal(m)
+	if err != nil {
+		panic(err)
+	}
+	select {
+	case s.in <- data:
+	case <-s.done:
+	}
+}
+
+func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
+	switch m.Type {
+	case protocol.TypeHello:
+		f.helloPositions = m.Streams
+		s.push(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.room, RenderVersion: f.edition})
+		f.answerSubscriptions(s, m.Streams)
+	case protocol.TypeSubscribe:
+		f.answerSubscriptions(s, m.Streams)
+	case protocol.TypeCommand:
+		f.received = append(f.received, m)
+		f.handleCommand(m)
+	}
+}
+
+// answerSubscriptions responds with a snapshot for each stream that is out of date.
+func (f *fakeServer) answerSubscriptions(s *fakeSocket, asks []protocol.Position) {
+	for _, p := range asks {
+		out := protocol.Message{Type: protocol.TypeStream, Stream: p.Stream, Epoch: f.epoch, Seq: f.seq[p.Stream]}
+		name, _ := protocol.ParseStream(p.Stream)
+		var err error
+		switch {
+		case p.Epoch == f.epoch && p.Seq == out.Seq:
+		case name.Meeting == "":
+			out.Snapshot, err = f.roster.Snapshot()
+		case name.Meeting != testMeeting || !f.state.MaySeeMeeting(testUser):
+			out.Code = protocol.CodeNotFound
+		case name.Item == "":
+			out.Snapshot, err = f.state.Snapshot()
+		case !f.state.MaySee(testUser, meeting.ItemID(name.Item)):
+			out.Code = protocol.CodeNotAllowed
+		default:
+			out.Snapshot, err = f.state.ItemSnapshot(meeting.ItemID(name.Item))
+		}
+		if err != nil {
+			panic(err)
+		}
+		s.push(out)
+	}
+}
+
+func (f *fakeServer) handleCommand(m protocol.Message) {
+	switch {
+	case f.silent:
+		return
+	case f.refuseCode != "":
+		f.broadcast(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: f.refuseCode})
+		return
+	}
+	c, err := meeting.DecodeCommand(m.Body)
+	if err != nil {
+		panic(err)
+	}
+	at := f.broadcastEvents(f.executeLocked(meeting.Actor{Person: testUser}, c), string(testUser), m.Command)
+	f.broadcast(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: at})
+}
+
+func (f *fakeServer) broadcast(m protocol.Message) {
+	for _, s := range f.sockets {
+		s.push(m)
+	}
+}
+
+func (f *fakeServer) broadcastEvents(events []meeting.Event, by, command string) (at []protocol.Position) {
+	first := map[string]uint64{}
+	for _, e := range events {
+		name := stream(e.Item)
+		first[name]++
+	}
+	for name, n := range first {
+		first[name] = f.seq[name] - n
+	}
+	for _, e := range events {
+		name := stream(e.Item)
+		first[name]++
+		body, err := meeting.EncodeBody(e.Body)
+		if err != nil {
+			panic(err)
+		}
+		f.broadcast(protocol.Message{Type: protocol.TypeEvent, Stream: name, Seq: first[name], At: e.At, By: by, For: string(e.For), Command: command, Body: body})
+		at = append(at, protocol.Position{Stream: name, Epoch: f.epoch, Seq: first[name]})
+	}
+	return at
+}
+
+// executeAsSecretary applies a command as the secretary and broadcasts its events.
+func (f *fakeServer) executeAsSecretary(c meeting.Command) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.broadcastEvents(f.executeLocked(meeting.Actor{Person: "van", Admin: true}, c), "van", "")
+}
+
+// RoundTrip implements http.RoundTripper.
+func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
+	if f.gate != nil && strings.Contains(r.URL.RequestURI(), "width=") {
+		select {
+		case <-f.gate:
+		case <-r.Context().Done():
+			return nil, r.Context().Err()
+		}
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.down {
+		return nil, errors.New("no route")
+	}
+	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+testMeeting+"/items/")
+	var body []byte
+	status := http.StatusOK
+	switch {
+	case r.URL.Path == "/v1/meetings":
+		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeeting, Title: "Họp", Phase: string(f.state.Phase)}}}))
+	case r.URL.Path == "/v1/me":
+		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignIn, Wipe: f.wipe}))
+	case r.URL.Path == "/v1/devices/current":
+		var report protocol.DeviceReport
+		status = http.StatusNoContent
+		if json.NewDecoder(r.Body).Decode(&report) == nil {
+			f.reports = append(f.reports, report)
+		}
+	case f.overrides[path] != nil:
+		f.paths = append(f.paths, path)
+		body = f.overrides[path]
+		delete(f.overrides, path)
+	case strings.HasSuffix(r.URL.Path, "/info"):
+		f.paths = append(f.paths, path)
+		body = f.info(path)
+	case strings.Contains(path, "width="):
+		f.paths = append(f.paths, path)
+		body = pagePNG(40+f.edition, 56)
+	default:
+		status = http.StatusNotFound
+	}
+	return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(bytes.NewReader(body)), Request: r}, nil
+}
+
+func (f *fakeServer) info(path string) []byte {
+	for _, c := range f.state.Contents {
+		for _, d := range c.Documents {
+			if v := d.Latest(); strings.Contains(path, v.Hash) {
+				info := protocol.DocumentInfo{Hash: v.Hash, Pages: v.Pages}
+				for range v.Pages {
+					info.Sizes = append(info.Sizes, [2]float64{595, 842})
+				}
+				return must(json.Marshal(info))
+			}
+		}
+	}
+	return []byte("{}")
+}
+
+func pagePNG(w, h int) []byte {
+	var b bytes.Buffer
+	if err := png.Encode(&b, image.NewGray(image.Rect(0, 0, w, h))); err != nil {
+		panic(err)
+	}
+	return b.Bytes()
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// startSession starts a session connected to the fake server.
+func startSession(t *testing.T, f *fakeServer, area *cache.Area, refused func(replica.Refused)) *Session {
+	t.Helper()
+	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
+	server.client = &http.Client{Transport: f}
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, Client: "device-1", Program: "test", Dial: f.dial, OnRefused: refused})
+	t.Cleanup(s.Close)
+	return s
+}

@@ -1,0 +1,297 @@
+package session
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"image"
+	_ "image/jpeg" // pages come as one of these
+	_ "image/png"
+	"net/url"
+	"strconv"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// DocumentRef identifies one version of a document on the server.
+type DocumentRef struct {
+	Meeting string
+	Item    meeting.ItemID
+	Hash    string
+	Task    task.ID // set instead of Meeting and Item for a task attachment
+}
+
+func (r DocumentRef) path() string {
+	if r.Task != "" {
+		return "/v1/tasks/" + url.PathEscape(string(r.Task)) + "/documents/" + url.PathEscape(r.Hash)
+	}
+	return "/v1/meetings/" + url.PathEscape(r.Meeting) + "/items/" + url.PathEscape(string(r.Item)) + "/documents/" + url.PathEscape(r.Hash)
+}
+
+// docPart is a piece of a document (info, page image, tile, text) that is fetched and cached as a unit.
+type docPart struct {
+	ref      DocumentRef
+	name     string // cache name
+	path     string
+	validate func([]byte) error
+}
+
+// maxImageSide is the largest accepted image width or height, in pixels.
+const maxImageSide = 20000
+
+func infoPart(r DocumentRef) docPart {
+	return docPart{r, "info", r.path() + "/info", func(data []byte) error {
+		var info protocol.DocumentInfo
+		if err := json.Unmarshal(data, &info); err != nil {
+			return err
+		}
+		if info.Pages < 1 || len(info.Sizes) != info.Pages {
+			return fmt.Errorf("%d pages with %d sizes", info.Pages, len(info.Sizes))
+		}
+		for _, size := range info.Sizes {
+			if !(size[0] > 0 && size[1] > 0) {
+				return fmt.Errorf("invalid page size %v (points)", size)
+			}
+		}
+		return nil
+	}}
+}
+
+func imageName(page, width int) string { return fmt.Sprintf("p%d-%d", page, width) }
+
+func imagePart(r DocumentRef, page, width int) docPart {
+	path := fmt.Sprintf("%s/pages/%d?width=%d", r.path(), page, width)
+	return docPart{r, imageName(page, width), path, validateImage}
+}
+
+func tilePart(r DocumentRef, page, width, x, y int) docPart {
+	path := fmt.Sprintf("%s/pages/%d/tile?width=%d&x=%d&y=%d", r.path(), page, width, x, y)
+	return docPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TilePrefix, page, width, x, y), path, validateImage}
+}
+
+func textPart(r DocumentRef, page int) docPart {
+	return docPart{r, "x" + strconv.Itoa(page), fmt.Sprintf("%s/pages/%d/text", r.path(), page), func(data []byte) error {
+		return json.Unmarshal(data, new(protocol.PageText))
+	}}
+}
+
+// anchorMapPart is the map from positions in an earlier version (hash from) to positions in this one.
+func anchorMapPart(r DocumentRef, from string) docPart {
+	return docPart{r, "c-" + from, r.path() + "/carried?from=" + url.QueryEscape(from), func(data []byte) error {
+		return json.Unmarshal(data, new(reanchor.Map))
+	}}
+}
+
+func validateImage(data []byte) error {
+	c, _, err := image.DecodeConfig(bytes.NewReader(data))
+	if err == nil && (c.Width < 1 || c.Height < 1 || c.Width > maxImageSide || c.Height > maxImageSide) {
+		err = fmt.Errorf("invalid image size %d x %d", c.Width, c.Height)
+	}
+	return err
+}
+
+// Info returns a document's page sizes and outline from the cache or the server.
+func (s *Session) Info(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
+	data, err := s.loadPart(ctx, infoPart(r))
+	if err != nil {
+		return info, err
+	}
+	return info, s.decode(infoPart(r), data, &info)
+}
+
+// CachedInfo is like Info but reads only the cache.
+func (s *Session) CachedInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
+	data, ok := s.readCached(infoPart(r))
+	if !ok {
+		return info, false
+	}
+	return info, infoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
+}
+
+// Text returns a page's words and their positions.
+func (s *Session) Text(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
+	data, err := s.loadPart(ctx, textPart(r, page))
+	if err != nil {
+		return t, err
+	}
+	return t, s.decode(textPart(r, page), data, &t)
+}
+
+// CachedText is like Text but reads only the cache, and returns the raw JSON of a protocol.PageText.
+func (s *Session) CachedText(r DocumentRef, page int) ([]byte, bool) {
+	return s.readCached(textPart(r, page))
+}
+
+// AnchorMap returns the map from positions in an earlier version of a document to positions in this one.
+func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, from string) (m reanchor.Map, err error) {
+	data, err := s.loadPart(ctx, anchorMapPart(r, from))
+	if err != nil {
+		return m, err
+	}
+	return m, s.decode(anchorMapPart(r, from), data, &m)
+}
+
+// CachedAnchorMap is like AnchorMap but reads only the cache.
+func (s *Session) CachedAnchorMap(r DocumentRef, from string) (m reanchor.Map, ok bool) {
+	data, ok := s.readCached(anchorMapPart(r, from))
+	return m, ok && json.Unmarshal(data, &m) == nil
+}
+
+func (s *Session) decode(p docPart, data []byte, out any) error {
+	if err := json.Unmarshal(data, out); err != nil {
+		s.evictPart(p)
+		return &Error{Code: CodeBadResponse, Detail: p.name, Err: err}
+	}
+	return nil
+}
+
+// PageImage returns the encoded image of a page at the given pixel width, from the cache or the server.
+func (s *Session) PageImage(ctx context.Context, r DocumentRef, page, width int) ([]byte, error) {
+	return s.loadPart(ctx, imagePart(r, page, width))
+}
+
+// CachedPageImage is like PageImage but reads only the cache.
+func (s *Session) CachedPageImage(r DocumentRef, page, width int) ([]byte, bool) {
+	return s.readCached(imagePart(r, page, width))
+}
+
+// Tile returns the encoded image of one tile of a page.
+func (s *Session) Tile(ctx context.Context, r DocumentRef, page, width, x, y int) ([]byte, error) {
+	return s.loadPart(ctx, tilePart(r, page, width, x, y))
+}
+
+// CachedTile is like Tile but reads only the cache.
+func (s *Session) CachedTile(r DocumentRef, page, width, x, y int) ([]byte, bool) {
+	return s.readCached(tilePart(r, page, width, x, y))
+}
+
+// EvictTile removes a corrupt tile from the cache.
+func (s *Session) EvictTile(r DocumentRef, page, width, x, y int) {
+	s.evictPart(tilePart(r, page, width, x, y))
+}
+
+// EvictPageImage removes a corrupt page image from the cache.
+func (s *Session) EvictPageImage(r DocumentRef, page, width int) {
+	s.evictPart(imagePart(r, page, width))
+}
+
+// inflightFetch is a running download shared by all callers that want the same part.
+type inflightFetch struct {
+	done    chan struct{}
+	data    []byte
+	err     error
+	waiters int
+	cancel  context.CancelFunc
+}
+
+// loadPart returns a part that the user is waiting for, from the cache or the server. If the download fails, it falls
+// back to the previous edition.
+func (s *Session) loadPart(ctx context.Context, p docPart) ([]byte, error) {
+	if data, ok := s.readCurrent(p); ok {
+		return data, nil
+	}
+	data, err := s.fetchForeground(ctx, p)
+	if err != nil && ctx.Err() == nil {
+		if old, ok := s.readCached(p); ok {
+			return old, nil
+		}
+	}
+	return data, err
+}
+
+// fetchForeground downloads a part immediately and pauses prefetching meanwhile.
+func (s *Session) fetchForeground(ctx context.Context, p docPart) ([]byte, error) {
+	s.mu.Lock()
+	if s.connState == Offline || s.connState == Ended {
+		s.mu.Unlock()
+		return nil, &Error{Code: CodeNotCached, Detail: p.name}
+	}
+	s.fetches.foreground++
+	s.mu.Unlock()
+	defer func() {
+		s.mu.Lock()
+		s.fetches.foreground--
+		s.mu.Unlock()
+		trySignal(s.wakeFetch)
+	}()
+	return s.fetch(ctx, p)
+}
+
+// fetch downloads a part. Concurrent callers share one request.
+func (s *Session) fetch(ctx context.Context, p docPart) ([]byte, error) {
+	key := p.ref.Hash + "/" + p.name
+	s.mu.Lock()
+	if s.ctx.Err() != nil {
+		s.mu.Unlock()
+		return nil, s.ctx.Err()
+	}
+	f, ok := s.fetches.inflight[key]
+	if !ok {
+		f = &inflightFetch{done: make(chan struct{})}
+		var fetchCtx context.Context
+		fetchCtx, f.cancel = context.WithCancel(s.ctx)
+		s.fetches.inflight[key] = f
+		s.wg.Go(func() { s.runFetch(fetchCtx, key, f, p) })
+	}
+	f.waiters++
+	s.mu.Unlock()
+	select {
+	case <-f.done:
+		return f.data, f.err
+	case <-ctx.Done():
+	}
+	s.mu.Lock()
+	if f.waiters--; f.waiters == 0 {
+		f.cancel()
+		if s.fetches.inflight[key] == f {
+			delete(s.fetches.inflight, key) // later callers start a new request
+		}
+	}
+	s.mu.Unlock()
+	return nil, ctx.Err()
+}
+
+func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p docPart) {
+	defer f.cancel()
+	edition := s.editions.current.Load()
+	data, err := s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes)
+	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.connected() {
+		data, err = s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes) // the connection was stale
+	}
+	if err == nil {
+		if bad := p.validate(data); bad != nil {
+			data, err = nil, &Error{Code: CodeBadResponse, Detail: p.name, Err: bad}
+		}
+	}
+	if err == nil {
+		s.onPartStored(p, s.storePart(p, edition, data))
+	} else if CodeOf(err) == protocol.CodeSignIn {
+		s.onUnauthorized()
+	}
+	s.mu.Lock()
+	f.data, f.err = data, err
+	if s.fetches.inflight[key] == f {
+		delete(s.fetches.inflight, key)
+	}
+	s.mu.Unlock()
+	close(f.done)
+}
+
+// onPartStored records a downloaded part and whether caching it succeeded.
+func (s *Session) onPartStored(p docPart, err error) {
+	s.mu.Lock()
+	s.recordSaveResult(savedParts, err)
+	came := err == nil && s.fetches.countPage(p.ref.Hash, p.name)
+	if came {
+		s.rebuildView()
+	}
+	s.mu.Unlock()
+	if came {
+		s.notifyChanged()
+	}
+}

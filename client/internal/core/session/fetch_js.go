@@ -1,0 +1,156 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"syscall/js"
+	"time"
+
+	"phonghop/client/internal/platform/jspromise"
+	"phonghop/shared/keypin"
+)
+
+// browserFetch sends requests through the browser's Fetch API, which handles certificates and connections. net/http
+// could do the same, but it links the whole HTTP, TLS and TCP stack (a tenth of the binary), and it waits forever for
+// a stalled body instead of honouring the request's context.
+type browserFetch struct{}
+
+func newHTTPClient(*keypin.Pin, time.Duration) requester { return browserFetch{} }
+
+// CloseIdleConnections implements requester.
+func (browserFetch) CloseIdleConnections() {}
+
+// Do implements requester. It reads the whole request body before sending.
+func (browserFetch) Do(r *http.Request) (resp *http.Response, err error) {
+	defer func() {
+		if e := recover(); e != nil { // synchronous JavaScript exception, e.g. an invalid header
+			resp, err = nil, fmt.Errorf("fetch: %v", e)
+		}
+	}()
+	body, err := readRequestBody(r)
+	if err != nil {
+		return nil, err
+	}
+	ctx := r.Context()
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	abort := js.Global().Get("AbortController").New()
+	stop := context.AfterFunc(ctx, func() { abort.Call("abort") })
+	answer, err := jspromise.Await(js.Global().Call("fetch", r.URL.String(), fetchOptions(r, body, abort)))
+	if err != nil {
+		stop()
+		return nil, preferContextErr(ctx, err)
+	}
+	resp = &http.Response{StatusCode: answer.Get("status").Int(), Header: responseHeader(answer), Request: r, ContentLength: -1, Body: http.NoBody}
+	if n, err := strconv.ParseInt(resp.Header.Get("Content-Length"), 10, 64); err == nil && n >= 0 && resp.Header.Get("Content-Encoding") == "" {
+		resp.ContentLength = n
+	}
+	if stream := answer.Get("body"); stream.Truthy() {
+		resp.Body = &streamBody{ctx: ctx, abort: abort, stop: stop, reader: stream.Call("getReader")}
+	} else {
+		stop()
+	}
+	return resp, nil
+}
+
+func readRequestBody(r *http.Request) ([]byte, error) {
+	if r.Body == nil {
+		return nil, nil
+	}
+	data, err := io.ReadAll(r.Body)
+	return data, errors.Join(err, r.Body.Close())
+}
+
+func fetchOptions(r *http.Request, body []byte, abort js.Value) js.Value {
+	headers := js.Global().Get("Headers").New()
+	credentials := "same-origin"
+	for key, values := range r.Header {
+		if key == credentialsHeader {
+			credentials = values[0]
+			continue
+		}
+		headers.Call("append", key, strings.Join(values, ", "))
+	}
+	out := js.ValueOf(map[string]any{
+		"method": r.Method, "headers": headers, "credentials": credentials, "signal": abort.Get("signal"), "redirect": "error",
+	})
+	if len(body) > 0 {
+		data := js.Global().Get("Uint8Array").New(len(body))
+		js.CopyBytesToJS(data, body)
+		out.Set("body", data)
+	}
+	return out
+}
+
+func responseHeader(answer js.Value) http.Header {
+	h := http.Header{}
+	all := js.Global().Get("Array").Call("from", answer.Get("headers"))
+	for i := range all.Length() {
+		h.Add(all.Index(i).Index(0).String(), all.Index(i).Index(1).String())
+	}
+	return h
+}
+
+// preferContextErr returns ctx.Err() if the context has ended, and err otherwise.
+func preferContextErr(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	return err
+}
+
+// streamBody is a response body backed by a JavaScript ReadableStream.
+type streamBody struct {
+	ctx    context.Context // the request's context
+	abort  js.Value        // an AbortController
+	stop   func() bool     // detaches abort from ctx
+	reader js.Value        // a ReadableStreamDefaultReader
+	chunk  js.Value        // received but not yet fully read
+	offset int             // bytes of chunk already read
+	err    error
+}
+
+// Read implements io.Reader.
+func (c *streamBody) Read(p []byte) (int, error) {
+	for c.err == nil && len(p) > 0 {
+		if c.chunk.Truthy() && c.offset < c.chunk.Length() {
+			n := js.CopyBytesToGo(p, c.chunk.Call("subarray", c.offset))
+			c.offset += n
+			return n, nil
+		}
+		c.readChunk()
+	}
+	return 0, c.err
+}
+
+func (c *streamBody) readChunk() {
+	step, err := jspromise.Await(c.reader.Call("read"))
+	switch {
+	case err != nil:
+		c.end(preferContextErr(c.ctx, err))
+	case step.Get("done").Bool():
+		c.end(io.EOF)
+	default:
+		c.chunk, c.offset = step.Get("value"), 0
+	}
+}
+
+func (c *streamBody) end(err error) {
+	c.err, c.chunk = err, js.Undefined()
+	c.stop()
+}
+
+// Close implements io.Closer. It aborts the rest of the download.
+func (c *streamBody) Close() error {
+	if c.err == nil {
+		c.end(http.ErrBodyReadAfterClose)
+		c.abort.Call("abort")
+	}
+	return nil
+}

@@ -1,0 +1,235 @@
+package session
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// LiveStroke is a stroke that another user is still drawing. The finished stroke arrives in the layer with the same
+// ID.
+type LiveStroke struct {
+	// Stroke has all fields set except Ink.
+	Stroke ink.Stroke
+	Points []ink.Point
+	// UpdatedAt is when the last segment arrived, by the device's clock.
+	UpdatedAt time.Time
+}
+
+// Laser is the presenter's laser pointer position on the presented page, in page points.
+type Laser struct {
+	Place     meeting.PageRef
+	X, Y      float64
+	Off       bool
+	UpdatedAt time.Time // by the device's clock
+}
+
+// StrokeSegment is a piece of a stroke that the local user is drawing on a shared layer.
+type StrokeSegment struct {
+	Stroke ink.Stroke // all fields except Ink
+	// From is the index of Points[0] within the stroke.
+	From   int
+	Points []ink.Point
+}
+
+const (
+	// maxLiveStrokes limits how many in-progress strokes of other users are shown.
+	maxLiveStrokes = 128
+	// maxOwnStrokeIDs is how many of the user's stroke IDs are remembered in order to ignore their echoes.
+	maxOwnStrokeIDs = 16
+)
+
+// inkState is the annotation state that a session holds outside the replica.
+type inkState struct {
+	layers      map[string]meeting.LayerID // subscribed layer, by meeting
+	liveStrokes map[string][]LiveStroke    // by layer stream
+	lasers      map[string]Laser           // by item stream
+	unsent      map[string]*StrokeSegment  // by layer stream
+	ownIDs      []string                   // IDs of the user's recently sent strokes
+}
+
+func newInkState() inkState {
+	return inkState{layers: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsent: map[string]*StrokeSegment{}}
+}
+
+func inkStream(id string, sheet meeting.LayerID) string {
+	return protocol.InkStream(id, string(sheet.Item), string(sheet.Document))
+}
+
+// SubscribeLayer subscribes to the shared annotation layer of the displayed document, replacing the previous
+// subscription. A zero sheet only unsubscribes.
+func (s *Session) SubscribeLayer(id string, sheet meeting.LayerID) {
+	s.update(func(e *effects) {
+		was, ok := s.ink.layers[id]
+		if was == sheet && ok {
+			return
+		}
+		if ok {
+			delete(s.ink.layers, id)
+			delete(s.ink.liveStrokes, inkStream(id, was))
+			e.add(s.replica.CloseLayer(id, was))
+		}
+		if sheet != (meeting.LayerID{}) {
+			s.ink.layers[id] = sheet
+			e.add(s.replica.OpenLayer(id, sheet))
+		}
+	})
+}
+
+// SubmitInk is like Submit for an annotation command on the shared layer or, if private is set, on the user's own
+// notes.
+func (s *Session) SubmitInk(id string, sheet meeting.LayerID, private bool, c meeting.Command) error {
+	stream := inkStream(id, sheet)
+	if private {
+		stream = protocol.PrivateStream(id)
+	}
+	var failure error
+	s.update(func(e *effects) {
+		now := s.opt.Now()
+		if private {
+			failure = s.replica.TryNotes(now, id, c)
+		} else {
+			failure = s.replica.Try(now, id, c)
+		}
+		if failure == nil {
+			failure = s.enqueue(e, id, stream, c)
+		}
+	})
+	return failure
+}
+
+// enqueue passes a command to the replica to be saved and sent. The caller holds s.mu.
+func (s *Session) enqueue(e *effects, id, stream string, c meeting.Command) error {
+	got, err := s.replica.Submit(s.opt.Now(), uuid.NewString(), stream, c)
+	if err == nil {
+		s.known[id] = true
+	}
+	return s.afterEnqueue(e, got, err)
+}
+
+// afterEnqueue handles the replica's response to a submitted command. The caller holds s.mu.
+func (s *Session) afterEnqueue(e *effects, got replica.Effects, err error) error {
+	switch {
+	case errors.Is(err, replica.ErrFull):
+		return &Error{Code: protocol.CodeTooMany, Detail: "commands that wait"}
+	case err != nil:
+		return &Error{Code: protocol.CodeInvalid, Err: err}
+	}
+	s.persist.markOutboxDirty()
+	e.add(got)
+	trySignal(s.wakePersist)
+	return nil
+}
+
+// SendStrokeSegment broadcasts part of an in-progress stroke to the layer's other subscribers. It never blocks: on a
+// slow network, segments are merged.
+func (s *Session) SendStrokeSegment(id string, sheet meeting.LayerID, p StrokeSegment) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.conn == nil || !s.replica.Ready() || len(p.Points) == 0 {
+		return
+	}
+	stream := inkStream(id, sheet)
+	if !slices.Contains(s.ink.ownIDs, p.Stroke.ID) {
+		s.ink.ownIDs = append(s.ink.ownIDs[max(0, len(s.ink.ownIDs)-maxOwnStrokeIDs+1):], p.Stroke.ID)
+	}
+	out := s.ink.unsent[stream]
+	if out != nil && out.Stroke.ID == p.Stroke.ID && p.From >= out.From && p.From <= out.From+len(out.Points) {
+		out.Points = append(out.Points[:p.From-out.From], p.Points...)
+	} else {
+		p.Points = slices.Clone(p.Points)
+		s.ink.unsent[stream] = &p
+	}
+	trySignal(s.conn.wake)
+}
+
+// nextStrokeSegment dequeues the next stroke segment to send. The caller holds s.mu.
+func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bool) {
+	for stream, out := range s.ink.unsent {
+		n := min(len(out.Points), protocol.MaxLivePoints)
+		packed, err := ink.Pack(out.Points[:n], false)
+		o := out.Stroke
+		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, From: out.From, Ink: packed}
+		out.From, out.Points = out.From+n, out.Points[n:]
+		if len(out.Points) == 0 {
+			delete(s.ink.unsent, stream)
+		}
+		if err != nil {
+			continue // off the page; others see the stroke once it is finished
+		}
+		return stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: []protocol.LiveStroke{part}}, true
+	}
+	return "", p, false
+}
+
+// SendLaser broadcasts the presenter's laser pointer to the item's subscribers. l.Off hides the pointer.
+func (s *Session) SendLaser(id string, item meeting.ItemID, l Laser) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.sendPresence(protocol.ItemStream(id, string(item)), protocol.Presence{Kind: protocol.PresenceLaser, Document: string(l.Place.Document),
+		Version: l.Place.Version, Page: l.Place.Page, X: l.X, Y: l.Y, Off: l.Off})
+}
+
+// receiveStrokeSegments merges stroke segments from other users. The caller holds s.mu.
+func (s *Session) receiveStrokeSegments(stream string, parts []protocol.LiveStroke) {
+	all := slices.Clone(s.ink.liveStrokes[stream])
+	for _, p := range parts[:min(len(parts), maxLiveStrokes)] {
+		points, err := ink.Unpack(p.Ink)
+		if err != nil || slices.Contains(s.ink.ownIDs, p.ID) || p.From < 0 {
+			continue
+		}
+		i := slices.IndexFunc(all, func(l LiveStroke) bool { return l.Stroke.ID == p.ID })
+		if i < 0 {
+			all = append(all, LiveStroke{Stroke: ink.Stroke{ID: p.ID, Page: p.Page, Version: p.Version, Tool: ink.Tool(p.Tool),
+				Colour: p.Colour, Width: p.Width, Author: p.By}})
+			i = len(all) - 1
+		}
+		l := &all[i]
+		from := min(p.From, len(l.Points)) // a segment may have been lost
+		if from < len(l.Points) {
+			l.Points = slices.Clone(l.Points[:from])
+		}
+		if len(l.Points)+len(points) <= ink.MaxPoints {
+			l.Points = append(l.Points, points...)
+		}
+		l.UpdatedAt = s.opt.Now()
+	}
+	s.ink.liveStrokes[stream] = all[max(0, len(all)-maxLiveStrokes):]
+}
+
+// liveStrokeTimeout is how long a stroke that stopped growing stays visible. Its author may have disconnected or
+// cancelled it.
+const liveStrokeTimeout = 5 * time.Second
+
+// pruneLiveStrokes removes finished and abandoned strokes and returns a copy of the rest. The caller holds s.mu.
+func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
+	now := s.opt.Now()
+	for stream, all := range s.ink.liveStrokes {
+		name, _ := protocol.ParseStream(stream)
+		layer, _ := s.replica.Layer(name.Meeting, meeting.LayerID{Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document)})
+		over := func(l LiveStroke) bool {
+			_, exists := layer.Stroke(l.Stroke.ID)
+			return exists || now.Sub(l.UpdatedAt) > liveStrokeTimeout
+		}
+		if slices.ContainsFunc(all, over) {
+			all = slices.DeleteFunc(slices.Clone(all), over)
+		}
+		if len(all) == 0 {
+			delete(s.ink.liveStrokes, stream)
+		} else {
+			s.ink.liveStrokes[stream] = all
+		}
+	}
+	out := make(map[string][]LiveStroke, len(s.ink.liveStrokes))
+	for stream, all := range s.ink.liveStrokes {
+		out[stream] = all
+	}
+	return out
+}

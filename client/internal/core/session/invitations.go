@@ -1,0 +1,46 @@
+package session
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+func invitationsPath(meeting string) string {
+	return "/v1/meetings/" + url.PathEscape(meeting) + "/invitations"
+}
+
+// Invitations returns who was invited to a meeting by e-mail, and who was not and why.
+func (s *Server) Invitations(ctx context.Context, meeting string) (out protocol.Invitations, err error) {
+	return out, s.call(ctx, http.MethodGet, invitationsPath(meeting), nil, &out)
+}
+
+// SendInvitations sends invitation e-mails and returns the same status as Invitations.
+func (s *Server) SendInvitations(ctx context.Context, meeting string, which protocol.SendInvitations) (out protocol.Invitations, err error) {
+	return out, s.call(ctx, http.MethodPost, invitationsPath(meeting), which, &out)
+}
+
+// PhoneList fetches the contact details of a meeting's invitees as a spreadsheet.
+func (s *Server) PhoneList(ctx context.Context, meeting string) ([]byte, error) {
+	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meeting)+"/phones", maxReportBytes)
+}
+
+// CalendarEntry fetches a meeting as a calendar file.
+func (s *Server) CalendarEntry(ctx context.Context, meeting string) ([]byte, error) {
+	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meeting)+"/calendar", maxReportBytes)
+}
+
+// Contacts returns the contact details of the room's people.
+func (s *Server) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
+	var out protocol.Contacts
+	err := s.call(ctx, http.MethodGet, "/v1/contacts", nil, &out)
+	return out.Contacts, err
+}
+
+// SetContact stores a person's contact details.
+func (s *Server) SetContact(ctx context.Context, id roster.PersonID, c roster.Contact) error {
+	return s.call(ctx, http.MethodPut, personPath(id)+"/contact", c, nil)
+}

@@ -1,0 +1,390 @@
+package session
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// fakeLocks simulates the browser's Web Locks: a tab holds a lock until it closes.
+type fakeLocks struct {
+	mu   sync.Mutex
+	held map[string]chan struct{} // closed on release
+}
+
+func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
+	for {
+		l.mu.Lock()
+		free, held := l.held[name]
+		if !held {
+			l.held[name] = make(chan struct{})
+		}
+		l.mu.Unlock()
+		if !held || !wait {
+			return !held
+		}
+		select {
+		case <-free:
+		case <-ctx.Done():
+			return false
+		}
+	}
+}
+
+func (l *fakeLocks) release(name string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	close(l.held[name])
+	delete(l.held, name)
+}
+
+// openTab starts a session in a new tab and subscribes to the meeting.
+func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial Dialer, name string) *Session {
+	t.Helper()
+	l.claim(t.Context(), "outbox/"+name, false)
+	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
+	server.client = &http.Client{Transport: f}
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, Client: "device-1", Program: "test",
+		Dial: dial, Outbox: "outbox/" + name, Claim: l.claim})
+	t.Cleanup(s.Close)
+	s.SubscribeMeetings(testMeeting)
+	synctest.Wait()
+	return s
+}
+
+func singleCommandOutbox(t *testing.T) []byte {
+	t.Helper()
+	return outboxWith(t, "command-1")
+}
+
+func outboxWith(t *testing.T, ids ...string) []byte {
+	t.Helper()
+	left := replica.New(replica.Options{Person: testUser, Client: "device-1"})
+	for _, id := range ids {
+		if _, err := left.Submit(time.Now(), id, protocol.MeetingStream(testMeeting), meeting.OpenSitting{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	data, err := left.ExportOutbox()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
+// Exactly one remaining tab sends a closed tab's commands. A running tab's outbox is not touched.
+func TestOrphanedOutboxIsSentOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		open := func(name string) *Session { return l.openTab(t, f, area, f.dial, name) }
+		dead, alive := open("dead"), open("alive")
+		f.configure(func() { f.down = true })
+		f.dropConnections(0)
+		synctest.Wait()
+		for _, s := range []*Session{dead, alive} {
+			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+				t.Fatal(err)
+			}
+			synctest.Wait()
+		}
+		dead.Close()
+		l.release("outbox/dead") // as the browser does
+		one, two := open("one"), open("two")
+		synctest.Wait()
+		if n := one.View().Pending + two.View().Pending; n != 1 {
+			t.Errorf("%d commands were taken over without a network", n)
+		}
+		if got := area.Records(RecordOutbox); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
+			t.Errorf("kept after that: %v", got)
+		}
+		alive.Close() // which must not send the other's commands
+		f.configure(func() { f.down = false })
+		one.Wake()
+		two.Wake()
+		synctest.Wait()
+		time.Sleep(maxBackoff)
+		synctest.Wait()
+		if n := one.View().Pending + two.View().Pending; n != 0 {
+			t.Errorf("%d commands still wait", n)
+		}
+		if got := f.commands(); len(got) != 1 {
+			t.Errorf("%d commands were sent", len(got))
+		}
+		if got := area.Records(RecordOutbox); !slices.Equal(got, []string{"outbox/alive"}) {
+			t.Errorf("kept at the end: %v", got)
+		}
+	})
+}
+
+func TestWakeAdoptsOrphanedOutbox(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		s := l.openTab(t, f, area, f.dial, "mine")
+		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
+			t.Fatal(err)
+		}
+		s.Wake()
+		synctest.Wait()
+		assertSentOnce(t, f, area)
+	})
+}
+
+func TestFullOutboxDefersAdoption(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		area := cache.NewMemory(8 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		var ids []string
+		for i := range replica.MaxPending {
+			ids = append(ids, fmt.Sprint("mine-", i))
+		}
+		for name, data := range map[string][]byte{"outbox/mine": outboxWith(t, ids...), "outbox/other": singleCommandOutbox(t)} {
+			if err := area.Save(name, data); err != nil {
+				t.Fatal(err)
+			}
+		}
+		s := l.openTab(t, f, area, f.dial, "mine")
+		time.Sleep(2 * stateSaveDelay)
+		synctest.Wait()
+		if n := s.View().Pending; n != 0 {
+			t.Errorf("%d commands still wait", n)
+		}
+		if got := area.Records(RecordOutbox); !slices.Contains(got, "outbox/other") {
+			t.Errorf("what had no room is gone: kept are %v", got)
+		}
+		s.Redial()
+		time.Sleep(maxBackoff)
+		synctest.Wait()
+		if got := f.commands(); len(got) != replica.MaxPending+1 || got[len(got)-1].Command != "command-1" {
+			t.Errorf("%d commands were sent", len(got))
+		}
+		if got := area.Records(RecordOutbox); len(got) != 0 {
+			t.Errorf("kept at the end: %v", got)
+		}
+	})
+}
+
+func assertSentOnce(t *testing.T, f *fakeServer, area *cache.Area) {
+	t.Helper()
+	time.Sleep(2 * stateSaveDelay) // completed commands are removed on the next save
+	synctest.Wait()
+	if got := f.commands(); len(got) != 1 || got[0].Command != "command-1" {
+		t.Errorf("sent: %v", got)
+	}
+	if got := area.Records(RecordOutbox); len(got) != 0 {
+		t.Errorf("kept at the end: %v", got)
+	}
+}
+
+// The browser may release a closed tab's lock after the other tabs have checked. They must still adopt its outbox,
+// online or not.
+func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		s := l.openTab(t, f, area, f.dial, "mine")
+		l.claim(t.Context(), "outbox/other", false)
+		l.claim(t.Context(), "outbox/idle", false)
+		for name, data := range map[string][]byte{"outbox/other": singleCommandOutbox(t), "outbox/idle": singleCommandOutbox(t)} {
+			if err := area.Save(name, data); err != nil {
+				t.Fatal(err)
+			}
+		}
+		s.Wake()
+		synctest.Wait()
+		if n := len(f.commands()); n != 0 {
+			t.Errorf("%d commands of tabs that live were sent", n)
+		}
+		before := f.dialCount()
+		if err := area.Delete("outbox/idle"); err != nil { // it has sent them
+			t.Fatal(err)
+		}
+		l.release("outbox/idle")
+		synctest.Wait()
+		if n := f.dialCount() - before; n != 0 {
+			t.Errorf("connected anew %d times for nothing", n)
+		}
+		l.release("outbox/other")
+		synctest.Wait()
+		assertSentOnce(t, f, area)
+	})
+}
+
+func TestAdoptsOutboxOrphanedDuringDial(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		area := cache.NewMemory(1 << 20).Area("a")
+		l := fakeLocks{held: map[string]chan struct{}{}}
+		l.claim(t.Context(), "outbox/other", false)
+		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
+			t.Fatal(err)
+		}
+		ended := false
+		l.openTab(t, f, area, func(context.Context) (Socket, error) {
+			socket, err := f.dial(context.Background()) // this dial can no longer be cancelled
+			if !ended {
+				ended = true
+				l.release("outbox/other")
+				time.Sleep(time.Millisecond)
+			}
+			return socket, err
+		}, "mine")
+		time.Sleep(maxBackoff)
+		synctest.Wait()
+		assertSentOnce(t, f, area)
+	})
+}
+
+// After a sleep, no time may be lost on a dead connection.
+func TestRedialReplacesConnection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		before := f.dialCount()
+		s.Redial()
+		synctest.Wait()
+		if v := s.View(); v.ConnState != Live || f.dialCount() != before+1 {
+			t.Errorf("%s after %d tries", v.ConnState, f.dialCount()-before)
+		}
+	})
+}
+
+// firstTab opens a tab and waits until its initial state is saved.
+func firstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session) {
+	t.Helper()
+	f, area := newFakeServer(2), cache.NewMemory(1<<20).Area("a")
+	l := &fakeLocks{held: map[string]chan struct{}{}}
+	s := l.openTab(t, f, area, f.dial, "mine")
+	time.Sleep(2 * stateSaveDelay)
+	return f, area, l, s
+}
+
+// submitAckedAndUnacked submits one command that the server executes and one that it ignores.
+func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
+	t.Helper()
+	if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Wait()
+	f.configure(func() { f.silent = true })
+	if err := s.Submit(testMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Wait()
+}
+
+func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
+	for _, after := range []time.Duration{0, stateSaveDelay / 2, 2 * stateSaveDelay} {
+		synctest.Test(t, func(t *testing.T) {
+			f, area, l, s := firstTab(t)
+			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+				t.Fatal(err)
+			}
+			synctest.Wait()
+			if n := s.View().Pending; n != 0 {
+				t.Fatalf("%d commands wait", n)
+			}
+			time.Sleep(after)
+			f.configure(func() { f.down = true })
+			next := l.openTab(t, f, area, f.dial, "next")
+			l.release("outbox/mine")
+			next.Redial()
+			synctest.Wait()
+			if m := next.View().Meetings[testMeeting]; m.Phase != s.View().Meetings[testMeeting].Phase {
+				t.Errorf("%v after the answer: %q, not %q", after, m.Phase, s.View().Meetings[testMeeting].Phase)
+			}
+		})
+	}
+}
+
+func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, area, l, s := firstTab(t)
+		submitAckedAndUnacked(t, f, s)
+		if n := s.View().Pending; n != 1 {
+			t.Fatalf("%d commands wait", n)
+		}
+		f.configure(func() { f.down = true })
+		before, _ := area.Load("outbox/mine")
+		next := l.openTab(t, f, area, f.dial, "next")
+		l.release("outbox/mine")
+		next.Redial()
+		synctest.Wait()
+		v := next.View()
+		if m := v.Meetings[testMeeting]; m.Phase != meeting.Open {
+			t.Errorf("what was acknowledged is not shown: %q", m.Phase)
+		}
+		if v.Pending != 1 {
+			t.Errorf("%d commands wait, not the one that nobody answered", v.Pending)
+		}
+		f.configure(func() { f.down, f.silent = false, false })
+		next.Redial()
+		time.Sleep(2 * stateSaveDelay)
+		if n := next.View().Pending; n != 0 {
+			t.Errorf("with the network %d commands wait", n)
+		}
+		if got := area.Records(RecordOutbox); len(got) != 0 {
+			t.Errorf("%v is kept, though all is done", got)
+		}
+		if !strings.Contains(string(before), "sitting.open") {
+			t.Errorf("what was acknowledged was not kept before the states: %s", before)
+		}
+	})
+}
+
+// It is removed once the states are saved or the session closes, even if other commands are pending.
+func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
+	for name, after := range map[string]func(s *Session){
+		"in time":    func(*Session) { time.Sleep(stateSaveDelay + stateSaveDelay/2); synctest.Wait() },
+		"at the end": func(s *Session) { s.Close() },
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			f, area, _, s := firstTab(t)
+			submitAckedAndUnacked(t, f, s)
+			after(s)
+			data, _ := area.Load("outbox/mine")
+			if saved := string(data); strings.Contains(saved, "sitting.open") || !strings.Contains(saved, "item.set_state") {
+				t.Errorf("%s: %s", name, saved)
+			}
+		})
+	}
+}
+
+// Otherwise it could be resent and executed by a restarted server after the user was told that it failed.
+func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, area, l, s := firstTab(t)
+		f.configure(func() { f.refuseCode = "bad_state" })
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		f.configure(func() { f.refuseCode = "" })
+		next := l.openTab(t, f, area, f.dial, "next")
+		l.release("outbox/mine")
+		next.Redial()
+		synctest.Wait()
+		if n := len(f.commands()); n != 1 {
+			t.Errorf("%d commands came", n)
+		}
+	})
+}

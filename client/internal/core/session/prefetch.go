@@ -1,0 +1,359 @@
+package session
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// fetchState tracks running downloads and how much of each document is cached.
+type fetchState struct {
+	inflight   map[string]*inflightFetch
+	foreground int // number of downloads that the user is waiting for
+	pages      map[string]map[int]bool
+	progress   map[string]DownloadProgress
+	evictions  uint64
+	// tried holds the parts that this session has prefetched, so that evicted or unavailable parts are not prefetched
+	// twice.
+	tried map[string]bool
+	// firstUntried is the first untried page per document and width. It avoids rescanning earlier pages.
+	firstUntried map[pageSeries]int
+}
+
+// pageSeries identifies a document's pages at one width; width 0 means their text.
+type pageSeries struct {
+	hash  string
+	width int
+}
+
+func newFetchState() fetchState {
+	return fetchState{inflight: map[string]*inflightFetch{}, pages: map[string]map[int]bool{}, tried: map[string]bool{}, firstUntried: map[pageSeries]int{}}
+}
+
+func (f *fetchState) firstUntriedPage(ref DocumentRef, width int) int {
+	return max(f.firstUntried[pageSeries{ref.Hash, width}], 1)
+}
+
+// markTried marks a part as tried and reports whether it was untried before.
+func (f *fetchState) markTried(w prefetchItem) bool {
+	if at := (pageSeries{w.ref.Hash, w.width}); w.page > 0 && w.page == f.firstUntriedPage(w.ref, w.width) {
+		f.firstUntried[at] = w.page + 1
+	}
+	key := w.key()
+	if f.tried[key] {
+		return false
+	}
+	f.tried[key] = true
+	return true
+}
+
+// unmarkTried makes a part eligible for prefetching again.
+func (f *fetchState) unmarkTried(w prefetchItem) {
+	delete(f.tried, w.key())
+	if w.page < f.firstUntriedPage(w.ref, w.width) {
+		f.firstUntried[pageSeries{w.ref.Hash, w.width}] = w.page
+	}
+}
+
+// resetTried makes all parts eligible for prefetching again.
+func (f *fetchState) resetTried() {
+	clear(f.tried)
+	clear(f.firstUntried)
+}
+
+// countPage records a newly cached page and reports whether the progress changed.
+func (f *fetchState) countPage(hash, name string) bool {
+	l, ok := f.progress[hash]
+	if !ok || f.pages[hash] == nil { // a recount is pending and will include this page
+		return false
+	}
+	for page := range l.Pages {
+		if name == imageName(page+1, protocol.WidthSmall) && !f.pages[hash][page+1] {
+			f.pages[hash][page+1] = true
+			l.Ready++
+			f.progress = withEntry(f.progress, hash, l)
+			return true
+		}
+	}
+	return false
+}
+
+// prefetchRetryDelay is the delay before prefetching resumes after a temporary failure.
+const prefetchRetryDelay = 3 * time.Second
+
+// prefetchItem identifies one part to prefetch.
+type prefetchItem struct {
+	ref   DocumentRef
+	page  int    // 0 means the document info
+	width int    // 0 means the page text
+	from  string // hash of an earlier version, to fetch its anchor map
+}
+
+func (w prefetchItem) part() docPart {
+	if w.from != "" {
+		return anchorMapPart(w.ref, w.from)
+	}
+	if w.page == 0 {
+		return infoPart(w.ref)
+	}
+	if w.width == 0 {
+		return textPart(w.ref, w.page)
+	}
+	return imagePart(w.ref, w.page, w.width)
+}
+
+// prefetchLoop downloads documents in the background while the server is reachable and no foreground download is
+// running.
+func (s *Session) prefetchLoop() {
+	var again <-chan time.Time
+	for {
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-s.wakeFetch:
+		case <-again:
+		}
+		again = nil
+		s.updateProgress()
+		for {
+			w, ok := s.nextPrefetch()
+			if !ok {
+				break
+			}
+			_, err := s.fetch(s.ctx, w.part())
+			if err != nil && !s.shouldSkip(w, err) {
+				again = time.After(prefetchRetryDelay)
+				break
+			}
+		}
+	}
+}
+
+// shouldSkip reports whether a prefetch failure is permanent. After a temporary network or server error it marks the
+// part for a retry.
+func (s *Session) shouldSkip(w prefetchItem, err error) bool {
+	switch CodeOf(err) {
+	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignIn, "canceled":
+		s.mu.Lock()
+		s.fetches.unmarkTried(w)
+		s.mu.Unlock()
+		return false
+	}
+	return true
+}
+
+func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().name }
+
+// nextPrefetch returns the next part to prefetch, or false if there is none or prefetching is paused.
+func (s *Session) nextPrefetch() (prefetchItem, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.ctx.Err() != nil || !s.replica.Ready() || s.fetches.foreground > 0 {
+		return prefetchItem{}, false
+	}
+	for w := range prefetchPlan(s.replica.Confirmed, s.subscribed, s.fetches.firstUntriedPage) {
+		if s.fetches.markTried(w) && !s.isCached(w.part()) {
+			return w, true
+		}
+	}
+	return prefetchItem{}, false
+}
+
+// updateProgress counts the cached pages of each document.
+func (s *Session) updateProgress() {
+	s.mu.Lock()
+	fresh := map[string]DownloadProgress{}
+	evictions := s.opt.Area.Evictions()
+	if evictions != s.fetches.evictions {
+		clear(s.fetches.pages)
+		s.fetches.evictions = evictions
+	}
+	for w := range documentsByPriority(s.replica.Confirmed, s.subscribed) {
+		hash, pages := w.ref.Hash, w.page
+		have, counted := s.fetches.pages[hash]
+		if !counted {
+			have = map[int]bool{}
+			for page := 1; page <= pages; page++ {
+				if s.isCached(imagePart(w.ref, page, protocol.WidthSmall)) {
+					have[page] = true
+				}
+			}
+			s.fetches.pages[hash] = have
+		}
+		fresh[hash] = DownloadProgress{Ready: len(have), Pages: pages}
+	}
+	for hash := range s.fetches.pages {
+		if _, ok := fresh[hash]; !ok {
+			s.fetches.removeDocument(hash)
+		}
+	}
+	changed := !maps.Equal(fresh, s.fetches.progress)
+	if changed {
+		s.fetches.progress = fresh
+		s.rebuildView()
+	}
+	s.mu.Unlock()
+	if changed {
+		s.notifyChanged()
+	}
+}
+
+// removeDocument discards the counters of a document that is no longer subscribed.
+func (f *fetchState) removeDocument(hash string) {
+	delete(f.pages, hash)
+	maps.DeleteFunc(f.firstUntried, func(at pageSeries, _ int) bool { return at.hash == hash })
+	maps.DeleteFunc(f.tried, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
+}
+
+// meetingLookup returns a meeting's confirmed state. The server would not serve documents that exist only in pending
+// commands.
+type meetingLookup func(id string) (meeting.State, bool)
+
+// meetingsByPriority lists the subscribed meetings: those in progress first, then by start time.
+func meetingsByPriority(get meetingLookup, open map[string]bool) []string {
+	running := func(id string) int {
+		m, _ := get(id)
+		if m.Phase == meeting.Open || m.Phase == meeting.Paused {
+			return 0
+		}
+		return 1
+	}
+	ids := make([]string, 0, len(open))
+	for id := range open {
+		ids = append(ids, id)
+	}
+	slices.SortFunc(ids, func(a, b string) int {
+		x, _ := get(a)
+		y, _ := get(b)
+		return cmp.Or(cmp.Compare(running(a), running(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))
+	})
+	return ids
+}
+
+// itemsByPriority lists a meeting's items from the current one onwards, followed by the earlier ones.
+func itemsByPriority(m meeting.State) []meeting.ItemID {
+	at := max(slices.Index(m.Agenda, m.Current), 0)
+	return slices.Concat(m.Agenda[at:], m.Agenda[:at])
+}
+
+// documentsByPriority yields the presented version and every latest version in the order they will be needed. The page
+// field holds the page count.
+func documentsByPriority(get meetingLookup, open map[string]bool) iter.Seq[prefetchItem] {
+	return func(yield func(prefetchItem) bool) {
+		for _, id := range meetingsByPriority(get, open) {
+			m, ok := get(id)
+			if !ok {
+				continue
+			}
+			if ref, _, pages, ok := presentedPage(id, m); ok && !yield(prefetchItem{ref: ref, page: pages}) {
+				return
+			}
+			for _, item := range itemsByPriority(m) {
+				for _, d := range m.Contents[item].Documents {
+					v := d.Latest()
+					if v.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: v.Hash}, page: v.Pages}) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// presentedPage returns the document and page being presented in a meeting.
+func presentedPage(id string, m meeting.State) (ref DocumentRef, page, pages int, ok bool) {
+	content := m.Contents[m.Current]
+	d, exists := content.Document(content.Shown.Document)
+	v, known := d.Version(content.Shown.Version)
+	if m.Current == "" || !exists || !known || v.Pages < 1 {
+		return ref, 0, 0, false
+	}
+	return DocumentRef{Meeting: id, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
+}
+
+// prefetchPlan yields the parts to prefetch, in this order:
+//   - the presented page and its neighbours in high resolution
+//   - all pages in low resolution
+//   - anchor maps, for annotations on earlier versions
+//   - page texts, for offline search
+//   - all pages in high resolution
+//
+// first returns the page at which to start each document.
+func prefetchPlan(get meetingLookup, open map[string]bool, first func(ref DocumentRef, width int) int) iter.Seq[prefetchItem] {
+	return func(yield func(prefetchItem) bool) {
+		for _, id := range meetingsByPriority(get, open) {
+			m, _ := get(id)
+			if !yieldPresented(id, m, yield) {
+				return
+			}
+		}
+		for _, width := range []int{protocol.WidthSmall, 0, protocol.WidthLarge} {
+			if width == 0 && !yieldAnchorMaps(get, open, yield) {
+				return
+			}
+			for d := range documentsByPriority(get, open) {
+				if !yieldDocument(d.ref, first(d.ref, width), d.page, width, yield) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// maxPrefetchedAnchorMaps is the number of earlier versions whose anchor maps are prefetched. Older ones are fetched
+// on demand.
+const maxPrefetchedAnchorMaps = 5
+
+func yieldAnchorMaps(get meetingLookup, open map[string]bool, yield func(prefetchItem) bool) bool {
+	for _, id := range meetingsByPriority(get, open) {
+		m, _ := get(id)
+		for _, item := range itemsByPriority(m) {
+			for _, d := range m.Contents[item].Documents {
+				now := d.Latest()
+				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
+					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, from: v.Hash}) {
+						return false
+					}
+				}
+			}
+		}
+	}
+	return true
+}
+
+func yieldPresented(id string, m meeting.State, yield func(prefetchItem) bool) bool {
+	ref, page, pages, ok := presentedPage(id, m)
+	if !ok {
+		return true
+	}
+	if !yield(prefetchItem{ref: ref}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) || !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthLarge}) {
+		return false
+	}
+	for _, near := range []int{page + 1, page - 1, page + 2} {
+		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: protocol.WidthLarge}) {
+			return false
+		}
+	}
+	return true
+}
+
+func yieldDocument(ref DocumentRef, from, pages, width int, yield func(prefetchItem) bool) bool {
+	if from > pages {
+		return true
+	}
+	if !yield(prefetchItem{ref: ref}) {
+		return false
+	}
+	for page := from; page <= pages; page++ {
+		if !yield(prefetchItem{ref: ref, page: page, width: width}) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,246 @@
+package session
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// presentPage starts the second item and presents the given page.
+func (f *fakeServer) presentPage(page int) {
+	chair := meeting.Actor{Person: testUser}
+	f.execute(chair, meeting.OpenSitting{})
+	f.execute(chair, meeting.SetItemState{Item: "item-2", To: meeting.Running})
+	f.execute(chair, meeting.GivePresenter{Item: "item-2", To: testUser})
+	f.execute(chair, meeting.ShowPage{Item: "item-2", PageRef: meeting.PageRef{Document: "doc", Page: page}})
+}
+
+func TestPrefetchStartsWithPresentedPage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2, 4)
+		f.presentPage(3)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		paths := f.requested()
+		at := "item-2/documents/" + hash(2)
+		first := []string{at + "/info", at + "/pages/3?width=800", at + "/pages/3?width=1600", at + "/pages/4?width=1600", at + "/pages/2?width=1600",
+			at + "/pages/1?width=800"}
+		if len(paths) < len(first) || !slices.Equal(paths[:len(first)], first) {
+			t.Errorf("fetched first:\n%v\nwant\n%v", paths[:min(len(paths), 8)], first)
+		}
+		other := slices.IndexFunc(paths, func(p string) bool { return p == "item-1/documents/"+hash(1)+"/pages/1?width=800" })
+		last := slices.Index(paths, at+"/pages/4?width=800")
+		if other < last || last < 0 {
+			t.Errorf("another document at %d before the presented one is complete at %d", other, last)
+		}
+		if want := 2 + 2*(2+4); len(paths) != want {
+			t.Errorf("%d fetches, want %d: each part once", len(paths), want)
+		}
+		v := s.View()
+		if v.Documents[hash(1)] != (DownloadProgress{2, 2}) || v.Documents[hash(2)] != (DownloadProgress{4, 4}) {
+			t.Errorf("loading: %v", v.Documents)
+		}
+	})
+}
+
+func TestPrefetchResumesAfterReconnect(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(3)
+		f.overrides["item-1/documents/"+hash(1)+"/pages/2?width=800"] = []byte("not a picture")
+		f.down = true
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		if _, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 1, 800); CodeOf(err) != CodeNotCached {
+			t.Errorf("without a network: %v", err)
+		}
+		f.configure(func() { f.down = false })
+		time.Sleep(time.Minute)
+		if got := s.View().Documents[hash(1)]; got != (DownloadProgress{2, 3}) {
+			t.Errorf("with one page that came damaged: %v", got)
+		}
+		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 2, 800); err != nil || len(data) == 0 {
+			t.Errorf("asked for again: %v", err)
+		}
+		if got := s.View().Documents[hash(1)]; !got.Complete() {
+			t.Errorf("then: %v", got)
+		}
+	})
+}
+
+func TestOfflineStartCountsCachedPages(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2, 3)
+		area := cache.NewMemory(1 << 20).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		s.Close()
+		f.configure(func() { f.down = true })
+		s = startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		if got := s.View().Documents; got[hash(1)] != (DownloadProgress{2, 2}) || got[hash(2)] != (DownloadProgress{3, 3}) {
+			t.Errorf("on the device: %v", got)
+		}
+	})
+}
+
+func TestRevokedDocumentsAreDeleted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1, 1)
+		area := cache.NewMemory(1 << 20).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		if !area.Has(hash(1), imageName(1, 800)) {
+			t.Fatal("not fetched ahead")
+		}
+		f.executeAsSecretary(meeting.SetAudience{ID: "item-1", Restricted: true})
+		synctest.Wait()
+		if area.Has(hash(1), imageName(1, 800)) || area.Has(hash(1), "info") {
+			t.Error("the restricted document is still on the device")
+		}
+		if !area.Has(hash(2), imageName(1, 800)) {
+			t.Error("the other one is gone too")
+		}
+		saved, _ := area.Load(recordMeeting + testMeeting)
+		if len(saved) == 0 || strings.Contains(string(saved), hash(1)) {
+			t.Errorf("the kept meeting of %d bytes still names the document", len(saved))
+		}
+		s.Close()
+
+		// Restrict the other item while the device is offline.
+		f.execute(meeting.Actor{Person: "van", Admin: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
+		s = startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Second)
+		if area.Has(hash(2), imageName(1, 800)) {
+			t.Error("what was restricted meanwhile stays on the device")
+		}
+	})
+}
+
+func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		f.gate = make(chan struct{})
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		synctest.Wait()
+		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}
+		ctx, cancel := context.WithCancel(t.Context())
+		impatient := make(chan error, 1)
+		go func() {
+			_, err := s.PageImage(ctx, ref, 1, 1600)
+			impatient <- err
+		}()
+		slow := make(chan error, 1)
+		go func() {
+			_, err := s.PageImage(t.Context(), ref, 1, 1600)
+			slow <- err
+		}()
+		time.Sleep(time.Millisecond)
+		cancel()
+		if err := <-impatient; CodeOf(err) != "canceled" {
+			t.Errorf("who gave up: %v", err)
+		}
+		close(f.gate)
+		if err := <-slow; err != nil {
+			t.Errorf("who waited: %v", err)
+		}
+		if len(f.requested()) != 1 {
+			t.Errorf("%d fetches", len(f.requested()))
+		}
+	})
+}
+
+func TestPrefetchPausesForForegroundFetch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		f.gate = make(chan struct{})
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		synctest.Wait()
+		done := make(chan error, 1)
+		go func() {
+			_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 2, 1600)
+			done <- err
+		}()
+		synctest.Wait()
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute / 4) // less than the request timeout
+		if got := f.requested(); len(got) != 0 {
+			t.Errorf("fetched ahead meanwhile: %v", got)
+		}
+		close(f.gate)
+		if err := <-done; err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		if got := s.View().Documents[hash(1)]; !got.Complete() {
+			t.Errorf("afterwards: %v", got)
+		}
+	})
+}
+
+// Rescanning a long document before each fetch would take longer than downloading it.
+func TestPrefetchVisitsEachPageOnce(t *testing.T) {
+	const pages = 5000
+	f, ref := newFetchState(), DocumentRef{Meeting: "m", Item: "i", Hash: hash(1)}
+	looked, got := 0, []int{}
+	next := func() (prefetchItem, bool) {
+		var found prefetchItem
+		ok := false
+		yieldDocument(ref, f.firstUntriedPage(ref, 800), pages, 800, func(w prefetchItem) bool {
+			looked++
+			found, ok = w, f.markTried(w)
+			return !ok
+		})
+		return found, ok
+	}
+	f.markTried(prefetchItem{ref: ref, page: 7, width: 800}) // near the presented page
+	for w, ok := next(); ok; w, ok = next() {
+		got = append(got, w.page)
+	}
+	if len(got) != pages || slices.Contains(got, 7) || !slices.IsSorted(got) { // with the document's info
+		t.Errorf("%d parts were tried, page 7 twice: %t", len(got), slices.Contains(got, 7))
+	}
+	if looked > 3*pages {
+		t.Errorf("looked at %d parts for %d", looked, pages)
+	}
+	f.unmarkTried(prefetchItem{ref: ref, page: 9, width: 800})
+	f.unmarkTried(prefetchItem{ref: ref, page: 4, width: 800})
+	if w, ok := next(); !ok || w.page != 4 {
+		t.Errorf("tried again: page %d, %t", w.page, ok)
+	}
+	if w, ok := next(); !ok || w.page != 9 {
+		t.Errorf("then: page %d, %t", w.page, ok)
+	}
+	if w, ok := next(); ok {
+		t.Errorf("and page %d", w.page)
+	}
+	f.resetTried()
+	if w, ok := next(); !ok || w.page != 0 {
+		t.Errorf("afresh: page %d, %t", w.page, ok)
+	}
+}
+
+// A page may arrive after an edition change but before the cached pages are recounted.
+func TestPageArrivingBeforeRecount(t *testing.T) {
+	f := newFetchState()
+	f.progress = map[string]DownloadProgress{"a": {Pages: 2}}
+	if f.countPage("a", imageName(1, protocol.WidthSmall)) {
+		t.Error("it is counted twice")
+	}
+	f.pages["a"] = map[int]bool{}
+	if !f.countPage("a", imageName(1, protocol.WidthSmall)) || f.progress["a"].Ready != 1 {
+		t.Error("it is not counted")
+	}
+}

@@ -1,0 +1,92 @@
+package session
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// RestoreReport describes data that this device had but that the server lost when it was restored from a backup. It is
+// saved until the user dismisses it.
+type RestoreReport struct {
+	Notes int `json:"notes,omitempty"` // number of the user's own notes that were resent
+	// Missing lists the titles of lost items: what a secretary had prepared, and meetings in which the user had notes.
+	Missing []string `json:"lacks,omitempty"`
+}
+
+// maxMissingTitles limits the number of titles in a restore report.
+const maxMissingTitles = 100
+
+// recordMissing adds titles to the restore report. The caller holds s.mu.
+func (s *Session) recordMissing(titles ...string) {
+	for _, t := range titles {
+		if t == "" || slices.Contains(s.restoreReport.Missing, t) || len(s.restoreReport.Missing) >= maxMissingTitles {
+			continue
+		}
+		s.restoreReport.Missing = append(slices.Clip(s.restoreReport.Missing), t)
+		s.persist.listDirty = true
+		trySignal(s.wakePersist)
+	}
+}
+
+// recordMissingMeetings reports meetings that disappeared when the server's epoch changed. The caller holds s.mu.
+func (s *Session) recordMissingMeetings(now protocol.Meetings) {
+	if s.epoch != "" && now.Epoch != "" && s.epoch != now.Epoch {
+		exists := map[string]bool{}
+		for _, m := range now.Meetings {
+			exists[m.ID] = true
+		}
+		for _, m := range s.list {
+			if !exists[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
+				s.recordMissing(m.Title)
+			}
+		}
+		for id := range s.known {
+			written, _ := s.replica.Notes(id)
+			if m, ok := s.replica.Confirmed(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
+				s.recordMissing(m.Title)
+			}
+		}
+	}
+	s.epoch = now.Epoch
+}
+
+// DismissRestoreReport clears the restore report after the user has read it.
+func (s *Session) DismissRestoreReport() {
+	s.update(func(*effects) {
+		s.restoreReport, s.persist.listDirty = RestoreReport{}, true
+		trySignal(s.wakePersist)
+	})
+}
+
+// outboxReserve is the number of outbox slots left free for new commands while lost notes are resent.
+const outboxReserve = replica.MaxPending / 2
+
+// resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.
+func (s *Session) resendLostNotes(e *effects) {
+	for id := range s.subscribed {
+		all := s.replica.TakeResubmissions(id, outboxReserve-s.replica.PendingCount())
+		if len(all) == 0 {
+			continue
+		}
+		stream := protocol.PrivateStream(id)
+		for _, c := range all {
+			to := stream
+			if _, ofDesk := c.(meeting.TakeNote); ofDesk {
+				to = protocol.MeetingStream(id)
+			}
+			if err := s.enqueue(e, id, to, c); err != nil {
+				continue // it was valid before, so only another client version can reject it
+			}
+			if _, place := c.(meeting.SaveReadingPosition); !place {
+				s.restoreReport.Notes++
+				s.persist.listDirty = true
+			}
+		}
+		if !slices.Contains(e.Changed, stream) {
+			e.Changed = append(e.Changed, stream) // save the remaining notes again
+		}
+	}
+}

@@ -1,0 +1,275 @@
+package session
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"sync"
+	"time"
+
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// Request limits.
+const (
+	callTimeout           = 20 * time.Second // for a complete small response
+	uploadResponseTimeout = 10 * time.Minute // from the end of an upload to the response
+	maxResponseBytes      = 16 << 20         // for a JSON response
+	maxImageBytes         = 32 << 20         // for a page image
+	maxRetryAfter         = time.Hour
+)
+
+// Server is the HTTP client for one room's server. It holds the address, the pinned key and the sign-in token, and is
+// safe for concurrent use. Its methods return *Error, or the context's error if the caller cancels.
+type Server struct {
+	pin            *keypin.Pin
+	client         requester
+	transferClient requester // longer timeout, for uploads and downloads
+
+	mu     sync.Mutex
+	base   string
+	token  string
+	person string // expected user, or "" for any
+}
+
+// requester sends HTTP requests without following redirects. Response bodies may be closed early.
+type requester interface {
+	Do(r *http.Request) (*http.Response, error)
+	CloseIdleConnections()
+}
+
+// NewServer creates a client for an address such as "https://192.168.1.10:8443". If p has no key yet, the key of the
+// first response is pinned.
+func NewServer(base string, p *keypin.Pin) *Server {
+	return &Server{pin: p, base: base, client: newHTTPClient(p, callTimeout), transferClient: newHTTPClient(p, uploadResponseTimeout)}
+}
+
+// Fingerprint returns the pinned server key, or zero if it is not known yet.
+func (s *Server) Fingerprint() keypin.Fingerprint { return s.pin.Fingerprint() }
+
+// BaseURL returns the server's address.
+func (s *Server) BaseURL() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.base
+}
+
+// SetBaseURL changes the server's address. The pinned key stays the same.
+func (s *Server) SetBaseURL(base string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.base = base
+}
+
+// Token returns the sign-in token. It is "" when signed out or when the browser holds the token in a cookie.
+func (s *Server) Token() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.token
+}
+
+// SetToken sets the sign-in token.
+func (s *Server) SetToken(token string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.token = token
+}
+
+// SetExpectedPerson sets the user that requests must be authenticated as, because browser tabs share one cookie. ""
+// accepts any user.
+func (s *Server) SetExpectedPerson(id string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.person = id
+}
+
+func (s *Server) expectedPerson() string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.person
+}
+
+// Probe checks that the server at base has the given key and, unless room is "", serves that room.
+func Probe(ctx context.Context, base string, key keypin.Fingerprint, room string) error {
+	s := NewServer(base, keypin.New(key))
+	defer s.closeIdleConnections()
+	h, err := s.Health(ctx)
+	if err == nil && room != "" && h.Room != room {
+		err = &Error{Code: CodeKeyChanged, Detail: "another room"}
+	}
+	return err
+}
+
+// closeIdleConnections closes connections that may be dead after a network outage.
+func (s *Server) closeIdleConnections() {
+	s.client.CloseIdleConnections()
+	s.transferClient.CloseIdleConnections()
+}
+
+func (s *Server) newRequest(ctx context.Context, method, path string, body io.Reader) (*http.Request, error) {
+	r, err := http.NewRequestWithContext(ctx, method, s.BaseURL()+path, body)
+	if err != nil {
+		return nil, &Error{Code: CodeOther, Err: err}
+	}
+	if token := s.Token(); token != "" {
+		r.Header.Set("Authorization", "Bearer "+token)
+	}
+	setPersonHeader(r, s.expectedPerson())
+	return r, nil
+}
+
+// A briefly stalled server responds with "unavailable". Such a call is retried up to maxCallRetries times if
+// Retry-After is at most maxCallRetryDelay.
+const (
+	maxCallRetries    = 3
+	maxCallRetryDelay = 2 * time.Second
+)
+
+// call sends in as JSON (no body if nil) and decodes the response into out (unless nil).
+func (s *Server) call(ctx context.Context, method, path string, in, out any) error {
+	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	for tries := 0; ; tries++ {
+		err := s.callOnce(ctx, reqCtx, method, path, in, out)
+		var p *Error
+		if tries >= maxCallRetries || !errors.As(err, &p) || p.Code != protocol.CodeUnavailable || p.RetryAfter <= 0 || p.RetryAfter > maxCallRetryDelay {
+			return err
+		}
+		select {
+		case <-reqCtx.Done():
+			return err
+		case <-time.After(p.RetryAfter):
+		}
+	}
+}
+
+// callOnce makes one attempt under reqCtx. ctx is used only to detect cancellation by the caller.
+func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, in, out any) error {
+	var body io.Reader
+	if in != nil {
+		data, err := json.Marshal(in)
+		if err != nil {
+			return &Error{Code: CodeOther, Err: err}
+		}
+		body = bytes.NewReader(data)
+	}
+	r, err := s.newRequest(reqCtx, method, path, body)
+	if err != nil {
+		return err
+	}
+	if in != nil {
+		r.Header.Set("Content-Type", "application/json")
+	}
+	if path == "/v1/sessions" {
+		requestSessionCookie(r)
+	}
+	resp, err := s.client.Do(r)
+	if err != nil {
+		return wrapTransportError(ctx, err)
+	}
+	return s.decodeResponse(ctx, resp, out)
+}
+
+// decodeResponse decodes a JSON response and closes its body.
+func (s *Server) decodeResponse(ctx context.Context, resp *http.Response, out any) error {
+	defer resp.Body.Close()
+	if resp.StatusCode < 200 || resp.StatusCode > 299 {
+		return errorFromResponse(resp)
+	}
+	data, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes+1))
+	switch {
+	case err != nil:
+		return wrapTransportError(ctx, err)
+	case len(data) > maxResponseBytes:
+		return &Error{Code: CodeBadResponse, Detail: "too long"}
+	case out == nil:
+		return nil
+	}
+	if err := json.Unmarshal(data, out); err != nil {
+		return &Error{Code: CodeBadResponse, Detail: resp.Request.URL.Path, Err: err}
+	}
+	return nil
+}
+
+// fetch returns the raw body of a GET response of at most limit bytes.
+func (s *Server) fetch(ctx context.Context, path string, limit int64) ([]byte, error) {
+	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
+	defer cancel()
+	r, err := s.newRequest(reqCtx, http.MethodGet, path, nil)
+	if err != nil {
+		return nil, err
+	}
+	return s.doAndReadAll(ctx, r, limit)
+}
+
+// post sends in as JSON and returns the raw response body of at most limit bytes.
+func (s *Server) post(ctx context.Context, path string, in any, limit int64) ([]byte, error) {
+	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
+	defer cancel()
+	data, err := json.Marshal(in)
+	if err != nil {
+		return nil, &Error{Code: CodeOther, Err: err}
+	}
+	r, err := s.newRequest(reqCtx, http.MethodPost, path, bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	r.Header.Set("Content-Type", "application/json")
+	return s.doAndReadAll(ctx, r, limit)
+}
+
+func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, limit int64) ([]byte, error) {
+	resp, err := s.client.Do(r)
+	if err != nil {
+		return nil, wrapTransportError(ctx, err)
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return nil, errorFromResponse(resp)
+	}
+	data, err := io.ReadAll(io.LimitReader(resp.Body, limit+1))
+	if err != nil {
+		return nil, wrapTransportError(ctx, err)
+	}
+	if int64(len(data)) > limit {
+		return nil, &Error{Code: CodeBadResponse, Detail: "too long"}
+	}
+	return data, nil
+}
+
+// statusCodes maps HTTP statuses to error codes for responses without an error body, such as those from a proxy.
+var statusCodes = map[int]string{
+	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignIn,
+	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
+	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeSlowDown,
+	http.StatusBadGateway: protocol.CodeUnavailable, http.StatusServiceUnavailable: protocol.CodeUnavailable,
+	http.StatusGatewayTimeout: protocol.CodeUnavailable, http.StatusInsufficientStorage: protocol.CodeStorageFull,
+}
+
+// errorFromResponse converts an error response to an *Error.
+func errorFromResponse(resp *http.Response) error {
+	data, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
+	var body protocol.Problem
+	if err != nil || json.Unmarshal(data, &body) != nil || body.Code == "" {
+		body = protocol.Problem{Code: statusCodes[resp.StatusCode], What: fmt.Sprintf("status %d", resp.StatusCode)}
+		if body.Code == "" {
+			body.Code = CodeOther
+		}
+	}
+	seconds := body.RetryAfter
+	if header, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && seconds <= 0 {
+		seconds = header
+	}
+	wait := min(time.Duration(max(seconds, 0))*time.Second, maxRetryAfter)
+	p := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, Wipe: body.Wipe}
+	if body.Message != "" {
+		p.Err = errors.New(body.Message)
+	}
+	return p
+}

@@ -1,0 +1,363 @@
+// Package session maintains a device's connection to a room. A Session dials and reconnects with backoff, saves
+// pending commands, subscribes to meetings and prefetches their documents, and exposes its state as an immutable View.
+// Server is the client for the HTTP API.
+package session
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// Options configures a Session.
+type Options struct {
+	Server *Server
+	// Me is the signed-in user, as last known.
+	Me roster.Person
+	// Area is the user's area of the device cache.
+	Area *cache.Area
+	// Outbox is the name of this instance's outbox record. The default is RecordOutbox.
+	Outbox string
+	// Claim tries to lock the named outbox for the lifetime of this instance, which succeeds if its owner has exited.
+	// With wait set, it blocks until then, or returns false when ctx is done. It is nil if there are no other
+	// instances.
+	Claim func(ctx context.Context, outbox string, wait bool) bool
+	// Client is the device's random ID. Program is the client's name and version.
+	Client  string
+	Program string
+	// Now is the device's clock; nil means time.Now.
+	Now func() time.Time
+	// Dial opens the socket; nil means Server.Dial.
+	Dial Dialer
+	// OnChange is called after the View changes, from any goroutine and with no lock held.
+	OnChange func()
+	// OnRefused is called for each command that the server rejects.
+	OnRefused func(replica.Refused)
+	// OnDeferred is called with the server's code when it starts deferring commands. The session resends them later.
+	OnDeferred func(code string)
+}
+
+// Session is one user's connection to a room. It is safe for concurrent use.
+type Session struct {
+	opt    Options
+	ctx    context.Context
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+
+	// Wake-up signals for the background loops, each with a buffer of one.
+	wakeDial, wakePersist, wakeFetch, wakeList, wakeOrphans chan struct{}
+
+	pruneMu, claimMu sync.Mutex // acquire before mu
+
+	mu      sync.Mutex
+	replica *replica.Replica
+	conn    *conn
+	// cancelDial cancels the connection attempt in progress; nil if there is none.
+	cancelDial      context.CancelFunc
+	connState       ConnState
+	address         string // advertised address from the last welcome message
+	standby         string // standby address from the last welcome message
+	endErr          *Error
+	view            View
+	list            []protocol.MeetingSummary
+	submissionsDue  []protocol.SubmissionRequest
+	reassignable    []protocol.TakeoverCandidate
+	otherRooms      []protocol.OtherRoomMeeting
+	listLoaded      bool
+	maintenance     *protocol.MaintenanceAlerts
+	restoreReport   RestoreReport
+	epoch           string          // epoch of the meeting list
+	known           map[string]bool // meetings that the replica may have state for
+	subscribed      map[string]bool
+	followers       map[string]Followers
+	viewports       map[string]Viewport
+	reading         map[string]bool // last reported follow status, by item stream
+	persist         persistState
+	retry           retryState
+	fetches         fetchState
+	editions        renderEditions
+	ink             inkState
+	tasksSubscribed bool
+}
+
+// Start creates a session from the cached state and starts connecting. The caller must call Close.
+func Start(o Options) *Session {
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+	if o.Outbox == "" {
+		o.Outbox = RecordOutbox
+	}
+	if o.Dial == nil {
+		o.Dial = o.Server.Dial
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	signal := func() chan struct{} { return make(chan struct{}, 1) }
+	s := &Session{
+		opt: o, ctx: ctx, cancel: cancel, connState: Connecting,
+		wakeDial: signal(), wakePersist: signal(), wakeFetch: signal(), wakeList: signal(), wakeOrphans: signal(),
+		replica: replica.New(replica.Options{Person: o.Me.ID, Client: o.Client, Program: o.Program}),
+		known:   map[string]bool{}, subscribed: map[string]bool{}, followers: map[string]Followers{}, viewports: map[string]Viewport{},
+		reading: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
+	}
+	s.loadFromCache()
+	s.mu.Lock()
+	s.rebuildView()
+	s.mu.Unlock()
+	s.wg.Go(s.connectLoop)
+	s.wg.Go(s.persistLoop)
+	s.wg.Go(s.prefetchLoop)
+	s.wg.Go(s.meetingListLoop)
+	s.wg.Go(s.watchNetwork)
+	s.wg.Go(s.reportLoop)
+	if o.Claim != nil {
+		s.wg.Go(s.orphanLoop)
+	}
+	return s
+}
+
+// Close ends the session and waits until the pending commands are saved.
+func (s *Session) Close() {
+	s.cancel()
+	s.mu.Lock()
+	if s.conn != nil {
+		s.conn.socket.Close()
+	}
+	s.mu.Unlock()
+	s.wg.Wait()
+}
+
+// View returns a snapshot of the session's state.
+func (s *Session) View() View {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.view
+}
+
+// Server returns the session's HTTP client.
+func (s *Session) Server() *Server { return s.opt.Server }
+
+// Wake retries immediately if the session is disconnected, and probes the connection otherwise.
+func (s *Session) Wake() {
+	s.mu.Lock()
+	if s.conn != nil {
+		s.conn.socket.Probe()
+	}
+	s.mu.Unlock()
+	trySignal(s.wakeDial)
+	trySignal(s.wakeOrphans)
+}
+
+// Redial abandons the current connection or attempt and reconnects. Call it after the device has slept.
+func (s *Session) Redial() {
+	s.mu.Lock()
+	if s.conn != nil {
+		s.conn.socket.Close()
+	}
+	if s.cancelDial != nil {
+		s.cancelDial()
+	}
+	s.mu.Unlock()
+	trySignal(s.wakeDial)
+}
+
+// SubscribeMeetings subscribes to meetings in addition to the current ones.
+func (s *Session) SubscribeMeetings(ids ...string) {
+	s.update(func(e *effects) {
+		for _, id := range ids {
+			s.known[id], s.subscribed[id] = true, true
+			e.add(s.replica.Open(id))
+			e.add(s.replica.OpenNotes(id))
+		}
+	})
+	trySignal(s.wakeFetch) // count the cached pages, which works offline too
+}
+
+// UnsubscribeMeeting unsubscribes from a meeting. Its state stays cached.
+func (s *Session) UnsubscribeMeeting(id string) {
+	s.update(func(e *effects) {
+		delete(s.subscribed, id)
+		delete(s.ink.layers, id)
+		e.add(s.replica.CloseNotes(id))
+		e.add(s.replica.Close(id))
+	})
+}
+
+// CachedMeetingPhases returns the last known phase of each cached meeting, by ID.
+func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	out := map[string]meeting.Phase{}
+	for id := range s.known {
+		if m, ok := s.replica.Confirmed(id); ok {
+			out[id] = m.Phase
+		}
+	}
+	return out
+}
+
+// CachedMeeting returns a meeting's last confirmed state, whether or not it is subscribed.
+func (s *Session) CachedMeeting(id string) (meeting.State, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.replica.Confirmed(id)
+}
+
+// Submit validates a command locally and queues it for the item's stream, or for the meeting's stream if item is "".
+// It returns a *meeting.Refusal or an *Error.
+func (s *Session) Submit(id string, item meeting.ItemID, c meeting.Command) error {
+	stream := protocol.MeetingStream(id)
+	if item != "" {
+		stream = protocol.ItemStream(id, string(item))
+	}
+	var failure error
+	s.update(func(e *effects) {
+		now := s.opt.Now()
+		if failure = s.replica.Try(now, id, c); failure != nil {
+			return
+		}
+		failure = s.enqueue(e, id, stream, c)
+	})
+	return failure
+}
+
+// SetFollowing tells the item's subscribers whether the user follows the presenter. The status is resent after each
+// reconnection.
+func (s *Session) SetFollowing(id string, item meeting.ItemID, following bool) {
+	stream := protocol.ItemStream(id, string(item))
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if was, reported := s.reading[stream]; reported && was == following {
+		return
+	}
+	clear(s.reading) // a user reads only one item at a time
+	s.reading[stream] = following
+	s.sendFollowing()
+}
+
+func (s *Session) sendFollowing() {
+	for stream, following := range s.reading {
+		s.sendPresence(stream, protocol.Presence{Kind: protocol.PresenceReading, Following: following})
+	}
+}
+
+// SendViewport broadcasts the presenter's viewport to the item's subscribers. Only the latest one is sent.
+func (s *Session) SendViewport(id string, item meeting.ItemID, p Viewport) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.sendPresence(protocol.ItemStream(id, string(item)), protocol.Presence{Kind: protocol.PresenceView, Document: string(p.Place.Document),
+		Version: p.Place.Version, Page: p.Place.Page, Top: p.Top, Height: p.Height})
+}
+
+// effects collects the follow-up actions of a state change.
+type effects struct {
+	replica.Effects
+}
+
+func (e *effects) add(o replica.Effects) {
+	e.Send = append(e.Send, o.Send...)
+	e.Changed = append(e.Changed, o.Changed...)
+	e.Refused = append(e.Refused, o.Refused...)
+	e.SaveOutbox = e.SaveOutbox || o.SaveOutbox
+	if o.RetryCode != "" {
+		e.RetryCode = o.RetryCode
+	}
+	e.Done = append(e.Done, o.Done...)
+	e.Lost = append(e.Lost, o.Lost...)
+	e.Missing = append(e.Missing, o.Missing...)
+	e.Presence = append(e.Presence, o.Presence...)
+}
+
+// update runs step under s.mu, applies its effects, and then calls the callbacks without the lock.
+func (s *Session) update(step func(e *effects)) {
+	var e effects
+	s.mu.Lock()
+	step(&e)
+	s.resendLostNotes(&e)
+	s.recordMissing(e.Missing...)
+	s.apply(e.Effects)
+	putOff := s.scheduleRetry(e.RetryCode)
+	s.rebuildView()
+	s.mu.Unlock()
+	if putOff && s.opt.OnDeferred != nil {
+		s.opt.OnDeferred(e.RetryCode)
+	}
+	if s.opt.OnRefused != nil {
+		for _, r := range e.Refused {
+			s.opt.OnRefused(r)
+		}
+	}
+	s.notifyChanged()
+}
+
+func (s *Session) notifyChanged() {
+	if s.opt.OnChange != nil {
+		s.opt.OnChange()
+	}
+}
+
+// apply carries out the effects requested by the replica.
+func (s *Session) apply(e replica.Effects) {
+	s.send(e.Send...)
+	for _, stream := range e.Changed {
+		s.persist.markDirty(stream)
+		if _, held := s.replica.Position(stream); !held {
+			s.persist.urgent = true // the user may have lost access
+		}
+	}
+	for _, l := range e.Lost {
+		s.persist.markDirty(l.Stream)
+		s.persist.urgent = true
+	}
+	for _, p := range e.Presence {
+		s.receivePresence(p)
+	}
+	if len(e.Done) > 0 {
+		s.retry.tries = 0
+	}
+	if len(e.Done)+len(e.Refused) > 0 || s.replica.SettledCount() > 0 {
+		s.persist.hasFinished = true
+	}
+	if e.SaveOutbox {
+		s.persist.markOutboxDirty()
+	}
+	if len(e.Changed)+len(e.Lost)+len(e.Done)+len(e.Refused) > 0 {
+		trySignal(s.wakePersist)
+		trySignal(s.wakeFetch)
+	}
+}
+
+func (s *Session) receivePresence(p replica.Presence) {
+	switch p.Kind {
+	case protocol.PresenceFollowers:
+		s.followers = withEntry(s.followers, p.Stream, Followers{max(p.Followers, 0), max(p.Independent, 0)})
+	case protocol.PresenceView:
+		top := min(max(p.Top, 0), 1)
+		s.viewports = withEntry(s.viewports, p.Stream, Viewport{
+			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			Top:   top, Height: min(max(p.Height, 0), 1-top),
+		})
+	case protocol.PresenceInk:
+		s.receiveStrokeSegments(p.Stream, p.Strokes)
+	case protocol.PresenceLaser:
+		s.ink.lasers = withEntry(s.ink.lasers, p.Stream, Laser{
+			Place: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			X:     p.X, Y: p.Y, Off: p.Off, UpdatedAt: s.opt.Now(),
+		})
+	case protocol.PresenceMeetings:
+		trySignal(s.wakeList)
+	}
+}
+
+func trySignal(signal chan struct{}) {
+	select {
+	case signal <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,340 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+func TestResumesStreamsAfterDisconnect(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		if v := s.View(); v.ConnState != Live || v.Meetings[testMeeting].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
+			t.Fatalf("%s, offset %s", v.ConnState, v.ClockOffset)
+		}
+		f.dropConnections(0)
+		synctest.Wait()
+		if v := s.View(); v.ConnState != Live {
+			t.Fatalf("after a cut of no length: %s", v.ConnState)
+		}
+		var query []protocol.Position
+		f.configure(func() { query = f.helloPositions })
+		for _, p := range query {
+			if p.Epoch != "e1" && p.Stream != protocol.RoomStream {
+				t.Errorf("%s is asked for from the beginning", p.Stream)
+			}
+		}
+		// The device keeps retrying during an outage and reconnects soon after it.
+		f.configure(func() { f.down = true })
+		f.dropConnections(0)
+		time.Sleep(10 * time.Minute)
+		if v := s.View(); v.ConnState != Offline || len(v.Meetings[testMeeting].Agenda) != 1 {
+			t.Fatalf("without a network: %s", v.ConnState)
+		}
+		f.execute(meeting.Actor{Person: "van", Admin: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
+		f.configure(func() { f.down = false })
+		time.Sleep(maxBackoff)
+		synctest.Wait()
+		if v := s.View(); v.ConnState != Live || len(v.Meetings[testMeeting].Agenda) != 2 {
+			t.Errorf("%s after the network's return: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeeting].Agenda))
+		}
+		tries := f.dialCount()
+		if tries < 200 || tries > 700 {
+			t.Errorf("%d tries in ten minutes", tries)
+		}
+	})
+}
+
+// A user who sends a command on a silently failed network finds out within seconds.
+func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer()
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		f.configure(func() { f.silent, f.down = true, true })
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
+		synctest.Wait()
+		if v := s.View(); v.ConnState != Offline || v.Pending != 1 {
+			t.Errorf("%s, %d wishes wait", v.ConnState, v.Pending)
+		}
+		f.configure(func() { f.silent, f.down = false, false })
+		time.Sleep(maxBackoff)
+		synctest.Wait()
+		if v := s.View(); v.ConnState != Live || v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("back: %s, %d wishes wait", v.ConnState, v.Pending)
+		}
+	})
+}
+
+func TestWakeReconnectsImmediately(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer()
+		f.dialErr = &Error{Code: protocol.CodeUnavailable}
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		time.Sleep(time.Minute)
+		f.configure(func() { f.dialErr = nil })
+		s.Wake()
+		synctest.Wait()
+		if got := s.View().ConnState; got != Live {
+			t.Errorf("after Wake: %s", got)
+		}
+	})
+}
+
+// The close code does not carry the wipe instruction, so the session asks until the server responds.
+func TestSignOutFetchesWipeInstruction(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer()
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		synctest.Wait()
+		f.configure(func() { f.wipe, f.down = protocol.WipeAll, true })
+		f.dropConnections(protocol.CloseSignIn)
+		time.Sleep(time.Minute)
+		if v := s.View(); v.ConnState != Offline {
+			t.Errorf("while nobody answers: %s %v", v.ConnState, v.EndErr)
+		}
+		f.configure(func() { f.down, f.dialErr = false, &CloseError{protocol.CloseSignIn} })
+		time.Sleep(time.Minute)
+		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != protocol.CodeSignIn || v.EndErr.Wipe != protocol.WipeAll {
+			t.Errorf("%s %+v", v.ConnState, v.EndErr)
+		}
+	})
+}
+
+func TestCloseCodeDeterminesRetry(t *testing.T) {
+	for name, c := range map[string]struct {
+		code int
+		link ConnState
+		why  string
+	}{
+		"slow":     {protocol.CloseSlow, Live, ""},
+		"restart":  {protocol.CloseRestart, Live, ""},
+		"busy":     {protocol.CloseBusy, Offline, ""},
+		"sign-in":  {protocol.CloseSignIn, Ended, protocol.CodeSignIn},
+		"version":  {protocol.CloseVersion, Ended, protocol.CodeVersion},
+		"invalid":  {protocol.CloseInvalid, Ended, CodeBadResponse},
+		"abnormal": {1006, Live, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				f := newFakeServer()
+				s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+				time.Sleep(time.Minute)
+				f.dropConnections(c.code)
+				synctest.Wait()
+				v := s.View()
+				if v.ConnState != c.link || v.EndErr == nil != (c.why == "") || v.EndErr != nil && v.EndErr.Code != c.why {
+					t.Fatalf("%s %v, want %s %q", v.ConnState, v.EndErr, c.link, c.why)
+				}
+				before := f.dialCount()
+				time.Sleep(time.Hour)
+				if after := f.dialCount(); c.link == Ended && after != before || c.link != Ended && s.View().ConnState != Live {
+					t.Errorf("an hour later: %s, %d tries more", s.View().ConnState, after-before)
+				}
+			})
+		})
+	}
+}
+
+func TestKeyChangeEndsSession(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer()
+		f.dialErr = wrapTransportError(context.Background(), errors.Join(errors.New("tls"), &keypin.KeyChangedError{}))
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		time.Sleep(time.Hour)
+		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != CodeKeyChanged || f.dialCount() != 1 || len(f.requested()) != 0 {
+			t.Errorf("%s %v after %d tries, %d requests", v.ConnState, v.EndErr, f.dialCount(), len(f.requested()))
+		}
+	})
+}
+
+func TestRepeatedClosesBackOff(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer()
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		_ = s
+		for range 1000 {
+			f.dropConnections(protocol.CloseSlow)
+			time.Sleep(10 * time.Millisecond)
+		}
+		if n := f.dialCount(); n > 30 {
+			t.Errorf("%d tries in ten seconds", n)
+		}
+	})
+}
+
+func TestCommandsAreSavedBeforeSending(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		f.silent = true
+		area := cache.NewMemory(1 << 20).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			t.Fatal(err)
+		}
+		if v := s.View(); v.Pending != 1 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("not shown at once: %d pending, %s", v.Pending, v.Meetings[testMeeting].Phase)
+		}
+		synctest.Wait()
+		if len(f.commands()) != 1 {
+			t.Fatalf("%d commands came", len(f.commands()))
+		}
+		if data, ok := area.Load(RecordOutbox); !ok || !strings.Contains(string(data), f.commands()[0].Command) {
+			t.Error("it was sent without being kept")
+		}
+		s.Close()
+
+		f.configure(func() { f.silent = false })
+		s = startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		if v := s.View(); v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("after the restart: %d pending, %s", v.Pending, v.Meetings[testMeeting].Phase)
+		}
+		if len(f.commands()) != 2 || f.commands()[0].Command != f.commands()[1].Command {
+			t.Errorf("sent again under another id: %v", f.commands())
+		}
+		time.Sleep(time.Second)
+		time.Sleep(2 * stateSaveDelay) // removed on the next save
+		synctest.Wait()
+		if _, ok := area.Load(RecordOutbox); ok {
+			t.Error("the outbox is still kept")
+		}
+	})
+}
+
+func TestRefusalIsReportedAndRolledBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		f.refuseCode = "bad_state"
+		reported := make(chan replica.Refused, 1)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), func(r replica.Refused) { reported <- r })
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			t.Fatal(err)
+		}
+		if r := <-reported; r.Code != "bad_state" {
+			t.Errorf("code %s", r.Code)
+		}
+		if v := s.View(); v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Published {
+			t.Errorf("still shown: %s", v.Meetings[testMeeting].Phase)
+		}
+		var refused *meeting.Refusal
+		if err := s.Submit(testMeeting, "", meeting.PauseSitting{}); !errors.As(err, &refused) {
+			t.Errorf("what makes no sense here is sent: %v", err)
+		}
+	})
+}
+
+// While the server's disk is full, commands stay pending and visible, survive a restart, and later run in order.
+func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		f.refuseCode = protocol.CodeStorageFull
+		area := cache.NewMemory(1 << 20).Area("a")
+		refused := func(r replica.Refused) { t.Errorf("given up: %+v", r) }
+		s := startSession(t, f, area, refused)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.PauseSitting{}} {
+			if err := s.Submit(testMeeting, "", c); err != nil {
+				t.Fatal(err)
+			}
+		}
+		time.Sleep(time.Minute)
+		if n := len(f.commands()); n < 10 || n > 40 {
+			t.Errorf("given %d times in a minute", n)
+		}
+		s.Close()
+		s = startSession(t, f, area, refused)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Minute)
+		if v := s.View(); v.Pending != 2 || v.Meetings[testMeeting].Phase != meeting.Paused {
+			t.Fatalf("%d wait, %s is shown", v.Pending, v.Meetings[testMeeting].Phase)
+		}
+		f.configure(func() { f.refuseCode = "" })
+		time.Sleep(maxRetryDelay + time.Second)
+		if v := s.View(); v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Paused {
+			t.Errorf("%d wait, %s", v.Pending, v.Meetings[testMeeting].Phase)
+		}
+	})
+}
+
+func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		area := cache.Open("/dev/null/nowhere", 0).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(2 * time.Second)
+		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		if v := s.View(); !v.CacheFailing || v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
+			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.Pending, v.Meetings[testMeeting].Phase)
+		}
+		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 1, 800); err != nil || len(data) == 0 {
+			t.Errorf("a page: %v", err)
+		}
+	})
+}
+
+func TestCacheOfAnotherRoomIsIgnored(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		area := cache.NewMemory(1 << 20).Area("a")
+		s := startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(2 * time.Second)
+		s.Close()
+		f.configure(func() { f.room = "room-2" })
+		s = startSession(t, f, area, nil)
+		s.SubscribeMeetings(testMeeting)
+		time.Sleep(time.Hour)
+		if v := s.View(); v.ConnState != Ended || len(v.Meetings[testMeeting].Agenda) != 1 {
+			t.Errorf("%s with %d items", v.ConnState, len(v.Meetings[testMeeting].Agenda))
+		}
+	})
+}
+
+func TestPresenceUpdatesView(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(1)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
+		s.SubscribeMeetings(testMeeting)
+		synctest.Wait()
+		f.configure(func() {
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: stream("item-1"), Body: []byte(`{"kind":"followers","follow":3,"apart":-4}`)})
+			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: stream("item-1"), Body: []byte(`{"kind":"view","document":"doc","version":1,"page":2,"top":0.5,"height":7}`)})
+		})
+		synctest.Wait()
+		v := s.View()
+		if got := v.Followers[stream("item-1")]; got != (Followers{3, 0}) {
+			t.Errorf("followers %+v", got)
+		}
+		want := Viewport{meeting.PageRef{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}
+		if got := v.Viewports[stream("item-1")]; got != want {
+			t.Errorf("part %+v", got)
+		}
+	})
+}

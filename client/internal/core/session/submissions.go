@@ -1,0 +1,27 @@
+package session
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// SendCommand sends a command over HTTP to a meeting that the session is not subscribed to, and waits for the result.
+// It is idempotent for a given command ID.
+func (s *Server) SendCommand(ctx context.Context, id, command string, c meeting.Command) error {
+	body, err := meeting.EncodeCommand(c)
+	if err != nil {
+		return &Error{Code: CodeOther, Err: err}
+	}
+	return s.call(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(id)+"/commands",
+		protocol.CommandRequest{Client: command, Command: command, Body: body}, nil)
+}
+
+// PageImage fetches the image of a page (1-based) without caching it.
+func (s *Server) PageImage(ctx context.Context, r DocumentRef, page, width int) ([]byte, error) {
+	return s.fetch(ctx, r.path()+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), maxImageBytes)
+}

@@ -1,0 +1,96 @@
+package session
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"github.com/google/uuid"
+
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// SubscribeTasks subscribes to the user's tasks for the rest of the session.
+func (s *Session) SubscribeTasks() {
+	s.mu.Lock()
+	follows := s.tasksSubscribed
+	s.mu.Unlock()
+	if follows {
+		return
+	}
+	s.update(func(e *effects) {
+		s.tasksSubscribed = true
+		e.add(s.replica.OpenTasks())
+	})
+}
+
+// SubmitTask validates a task command locally, applies it optimistically and queues it. It returns an error if the
+// command is rejected.
+func (s *Session) SubmitTask(c task.Command) error {
+	var failure error
+	s.update(func(e *effects) {
+		now := s.opt.Now()
+		if failure = s.replica.TryTask(now, c); failure == nil {
+			got, err := s.replica.SubmitTask(now, uuid.NewString(), c)
+			failure = s.afterEnqueue(e, got, err)
+		}
+	})
+	return failure
+}
+
+// TaskFilter selects the tasks of a list.
+type TaskFilter struct {
+	Meeting         string // source meeting, or "" for all
+	IncludeFinished bool
+	Review          bool // only tasks that a meeting of this Kind may review openly
+	Kind            string
+}
+
+func (l TaskFilter) query() string {
+	q := url.Values{}
+	for name, value := range map[string]string{"meeting": l.Meeting, "kind": l.Kind} {
+		if value != "" {
+			q.Set(name, value)
+		}
+	}
+	for name, set := range map[string]bool{"over": l.IncludeFinished, "review": l.Review} {
+		if set {
+			q.Set(name, "1")
+		}
+	}
+	return q.Encode()
+}
+
+// TaskList fetches the tasks visible to the user as "xlsx", "pdf" or "docx".
+func (s *Server) TaskList(ctx context.Context, format string, look TaskFilter) ([]byte, error) {
+	return s.fetch(ctx, "/v1/tasks?form="+url.QueryEscape(format)+"&"+look.query(), maxReportBytes)
+}
+
+// TaskStatistics returns task counts by unit and month.
+func (s *Server) TaskStatistics(ctx context.Context, look TaskFilter) ([]task.Stats, error) {
+	var out protocol.TaskStats
+	err := s.call(ctx, http.MethodGet, "/v1/task-figures?"+look.query(), nil, &out)
+	return out.Stats, err
+}
+
+// TaskCalendar returns the URL of the user's calendar feed of task deadlines, or "" if there is none. With renew set,
+// it creates a new URL and revokes the old one.
+func (s *Server) TaskCalendar(ctx context.Context, renew bool) (address string, err error) {
+	method := http.MethodGet
+	if renew {
+		method = http.MethodPost
+	}
+	var out protocol.TaskCalendar
+	if err = s.call(ctx, method, taskCalendarPath, nil, &out); err == nil && out.Path != "" {
+		address = s.BaseURL() + out.Path
+	}
+	return address, err
+}
+
+// RevokeTaskCalendar revokes the URL of the task calendar feed.
+func (s *Server) RevokeTaskCalendar(ctx context.Context) error {
+	return s.call(ctx, http.MethodDelete, taskCalendarPath, nil, nil)
+}
+
+const taskCalendarPath = "/v1/task-calendar"

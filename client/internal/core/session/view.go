@@ -1,0 +1,113 @@
+package session
+
+import (
+	"maps"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// ConnState is the state of a session's connection to the server.
+type ConnState string
+
+// Connection states.
+const (
+	Connecting ConnState = "connecting" // no response since the session started
+	Live       ConnState = "live"       // every subscribed stream is up to date
+	Offline    ConnState = "offline"    // unreachable; reconnecting automatically
+	Ended      ConnState = "ended"      // not reconnecting; see View.EndErr
+)
+
+// Followers counts the people who do and do not follow the presenter of an item. It is shown to the presenter and the
+// chair.
+type Followers struct{ Following, NotFollowing int }
+
+// Viewport is the part of the page that the presenter sees. Top and Height are fractions (0 to 1) of the page height.
+type Viewport struct {
+	Place       meeting.PageRef
+	Top, Height float64
+}
+
+// DownloadProgress counts a document's pages that are cached in low resolution (Ready) out of all its pages.
+type DownloadProgress struct{ Ready, Pages int }
+
+// Complete reports whether every page can be read offline.
+func (l DownloadProgress) Complete() bool { return l.Pages > 0 && l.Ready >= l.Pages }
+
+// View is an immutable snapshot of a session's state. Nothing that it refers to is ever modified.
+type View struct {
+	ConnState ConnState
+	// EndErr is the reason when ConnState is Ended.
+	EndErr *Error
+	// Room is the room's ID. Me is the signed-in user.
+	Room string
+	Me   roster.Person
+	// Address is the host:port at which other devices reach the room, if it differs from the one this device uses.
+	Address string
+	// Standby is the host:port of the server that takes over if the primary fails.
+	Standby string
+	// ClockOffset is the server's clock minus the device's.
+	ClockOffset time.Duration
+
+	Roster roster.State
+	// List holds the user's meetings. ListLoaded is false until the list has been loaded from the server or the cache.
+	List       []protocol.MeetingSummary
+	ListLoaded bool
+	// SubmissionsDue lists the agenda items for which the user must submit documents.
+	SubmissionsDue []protocol.SubmissionRequest
+	// Reassignable lists the meetings that a secretary of the room can take over.
+	Reassignable []protocol.TakeoverCandidate
+	// OtherRoomMeetings lists the user's meetings in other rooms of the installation.
+	OtherRoomMeetings []protocol.OtherRoomMeeting
+	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
+	Maintenance *protocol.MaintenanceAlerts
+	// RecoveryPage is the URL of the recovery sheet while Upkeep asks for it to be stored.
+	RecoveryPage string
+	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
+	Meetings map[string]meeting.State
+	// Unavailable maps subscribed meetings that the server denied to the error code.
+	Unavailable map[string]string
+
+	// Notes holds the user's private notes by meeting ID. NotesLoaded marks those confirmed by the server.
+	Notes       map[string]notes.State
+	NotesLoaded map[string]bool
+	// LiveStrokes holds other users' in-progress strokes, by layer stream.
+	LiveStrokes map[string][]LiveStroke
+	Lasers      map[string]Laser // by item stream
+
+	// Tasks holds the user's tasks. TasksLoaded is false until they are loaded from the server or the cache.
+	Tasks       task.List
+	TasksLoaded bool
+
+	Followers map[string]Followers // by item stream
+	Viewports map[string]Viewport  // by item stream
+
+	// RestoreReport describes what was lost when the server was restored from a backup.
+	RestoreReport RestoreReport
+	// Pending counts the user's commands that the server has not answered. Outbox lists them, along with background
+	// commands such as reading positions.
+	Pending int
+	Outbox  []replica.Pending
+	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
+	// while online.
+	CacheFailing bool
+
+	// Documents holds the download progress of the subscribed meetings' documents, by hash.
+	Documents map[string]DownloadProgress
+}
+
+// Now converts the device's time to server time.
+func (v View) Now(device time.Time) time.Time { return device.Add(v.ClockOffset) }
+
+// withEntry returns a copy of m with k set to v.
+func withEntry[K comparable, V any](m map[K]V, k K, v V) map[K]V {
+	out := make(map[K]V, len(m)+1)
+	maps.Copy(out, m)
+	out[k] = v
+	return out
+}

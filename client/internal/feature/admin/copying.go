@@ -1,0 +1,128 @@
+package admin
+
+import (
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+)
+
+// CopySummary counts what copying a meeting would include.
+type CopySummary struct {
+	People, Items, Documents int
+	// Skipped counts what cannot be copied: people no longer on the roster and items hidden from the user.
+	Skipped int
+}
+
+// PreviewCopy counts what CopyMeeting would copy. ok is false if the meeting is not loaded yet.
+func (c *MeetingAdminService) PreviewCopy(from string) (n CopySummary, ok bool) {
+	v := c.device.SessionView()
+	s := v.Meetings[from]
+	if !s.Exists() {
+		return n, false
+	}
+	for id := range s.People {
+		if _, known := v.Roster.People[id]; known {
+			n.People++
+		} else {
+			n.Skipped++
+		}
+	}
+	for _, id := range s.Agenda {
+		switch _, readable := itemDetails(s, id); {
+		case s.Items[id].State == meeting.Withdrawn:
+		case !readable:
+			n.Skipped++
+		default:
+			n.Items++
+			n.Documents += len(s.Contents[id].Documents)
+		}
+	}
+	return n, true
+}
+
+// CopyMeeting creates a draft with the people, agenda and optionally the documents of an earlier meeting. It does not
+// copy results, votes, used times, stand-ins or withdrawn items. It uses cached state, so it works offline. If a step
+// is rejected, the partial draft remains and code gives the reason.
+func (c *MeetingAdminService) CopyMeeting(from string, f MeetingForm, documents bool) (id, code string) {
+	v := c.device.SessionView()
+	s := v.Meetings[from]
+	if !s.Exists() {
+		return "", string(meeting.NotFound)
+	}
+	if id, code = c.CreateMeeting(f); code != "" {
+		return "", code
+	}
+	return id, c.copyContents(id, v, s, documents)
+}
+
+func (c *MeetingAdminService) copyContents(id string, v session.View, s meeting.State, documents bool) string {
+	in := map[meeting.PersonID]bool{v.Me.ID: true}
+	for _, p := range agenda.ByPrecedence(s) {
+		if _, known := v.Roster.People[p.Person]; !known {
+			continue
+		}
+		p.StandInFor = ""
+		if p.Person == v.Me.ID && !p.Has(meeting.Secretary) {
+			p.Roles = append([]meeting.Role{meeting.Secretary}, p.Roles...)
+		}
+		if code := c.device.Submit(id, "", meeting.SetParticipant{Participant: p}); code != "" {
+			return code
+		}
+		in[p.Person] = true
+	}
+	copies := map[meeting.ItemID]meeting.ItemID{}
+	for _, old := range s.Agenda {
+		brief, readable := itemDetails(s, old)
+		if !readable || s.Items[old].State == meeting.Withdrawn {
+			continue
+		}
+		item, code := c.copyItem(id, s, old, copies[s.Items[old].Parent], brief, in, documents)
+		if code != "" {
+			return code
+		}
+		copies[old] = item
+	}
+	return ""
+}
+
+// copyItem copies one item, placing it under its parent's copy. Its reporter and audience are limited to participants
+// of the new meeting.
+func (c *MeetingAdminService) copyItem(id string, s meeting.State, old, parent meeting.ItemID, brief meeting.ItemDetails, in map[meeting.PersonID]bool, documents bool) (meeting.ItemID, string) {
+	i := s.Items[old]
+	if !in[brief.Reporter] {
+		brief.Reporter = ""
+	}
+	var audience []meeting.PersonID
+	for _, p := range i.Audience {
+		if in[p] {
+			audience = append(audience, p)
+		}
+	}
+	item := meeting.ItemID(uuid.NewString())
+	code := c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: brief, Minutes: i.Minutes,
+		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
+	if code != "" || !documents {
+		return item, code
+	}
+	for _, d := range s.Contents[old].Documents {
+		last := d.Latest()
+		code := c.device.Submit(id, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
+			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes})
+		if code != "" {
+			return item, code
+		}
+	}
+	return item, ""
+}
+
+// itemDetails returns an item's details, or false if they are restricted and not available.
+func itemDetails(s meeting.State, id meeting.ItemID) (meeting.ItemDetails, bool) {
+	i := s.Items[id]
+	if !i.Restricted {
+		return i.Details, true
+	}
+	content, ok := s.Contents[id]
+	return content.Details, ok && content.Details.Title != ""
+}

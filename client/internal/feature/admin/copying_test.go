@@ -1,0 +1,42 @@
+//go:build !js
+
+package admin
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+// A copy is a series of commands: people first, then the remaining items.
+func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.AddItem("2", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
+	d := devicetest.New(t, m.View("van"), agendatest.Noon)
+	c := New(d)
+	d.Enter()
+	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{People: 3, Items: 1, Documents: 1}) {
+		t.Errorf("copyable: %+v", n)
+	}
+	if _, code := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, true); code != "" {
+		t.Fatalf("refused: %q", code)
+	}
+	count := map[string]int{}
+	for _, w := range d.TakeCommands() {
+		count[w.Kind()]++
+	}
+	for _, want := range []struct {
+		of meeting.Command
+		n  int
+	}{{meeting.Create{}, 1}, {meeting.SetParticipant{}, 3}, {meeting.AddItem{}, 1}, {meeting.AttachDocument{}, 1}} {
+		if count[want.of.Kind()] != want.n {
+			t.Errorf("%s: %d, want %d", want.of.Kind(), count[want.of.Kind()], want.n)
+		}
+	}
+}

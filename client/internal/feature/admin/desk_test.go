@@ -1,0 +1,97 @@
+//go:build !js
+
+package admin
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestDraftPublishChecks(t *testing.T) {
+	m := agendatest.New(t)
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường"}})
+	keys := func(uploads ...Upload) (all []string) {
+		for _, c := range buildEditorView(m.View("van"), "m", uploads, agendatest.Noon).Checks {
+			all = append(all, c.Key)
+		}
+		return all
+	}
+	if got, want := keys(), []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
+		t.Errorf("empty: %v, want %v", got, want)
+	}
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
+	m.AddItem("1", 0)
+	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
+		t.Errorf("an item without documents: %v, want %v", got, want)
+	}
+	if v := buildEditorView(m.View("van"), "m", nil, agendatest.Noon); !v.CanPublish {
+		t.Error("what only lacks documents cannot be sent")
+	}
+	busy := Upload{ID: "u", Item: "1", Stage: UploadSending}
+	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.Noon); v.CanPublish || v.Checks[0].Key != "desk.lacking_uploads" {
+		t.Error("sent while a file is on its way")
+	}
+	if v := buildEditorView(m.View("ngan"), "m", nil, agendatest.Noon); v.CanPublish || v.CanEdit {
+		t.Error("a delegate prepares the meeting")
+	}
+}
+
+func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
+	m := agendatest.New(t)
+	for _, id := range []meeting.PersonID{"khach", "moi"} {
+		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
+	}
+	m.AddItem("1", 3)
+	m.AddItem("2", 3)
+	invited := func() int {
+		for _, c := range buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks {
+			if c.Key == "desk.lacking_invitation" && !c.Blocks {
+				return c.N
+			}
+		}
+		return 0
+	}
+	if n := invited(); n != 2 {
+		t.Errorf("nobody is invited: %d told", n)
+	}
+	m.Do("van", meeting.SetAudience{ID: "2", Audience: []meeting.PersonID{"moi"}})
+	if n := invited(); n != 1 {
+		t.Errorf("one is invited to an item: %d told", n)
+	}
+	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"khach", "tuong"}})
+	if n := invited(); n != 0 {
+		t.Errorf("both see an item: %d told", n)
+	}
+}
+
+func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
+	m := agendatest.New(t)
+	v := buildEditorView(m.View("van"), "m", nil, agendatest.Noon)
+	if v.Members != 1 || v.Delegates != 1 || v.Guests != 0 {
+		t.Errorf("a member, and a chair who is none: %d members, %d delegates, %d guests", v.Members, v.Delegates, v.Guests)
+	}
+	m.Do("van", meeting.RemoveParticipant{Person: "ngan"})
+	lacks := func() bool {
+		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks, func(c PublishCheck) bool { return c.Key == "desk.lacking_people" })
+	}
+	if !lacks() {
+		t.Error("a chair and a secretary alone are told to be enough")
+	}
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tam", Name: "Tám"}})
+	if lacks() {
+		t.Error("a delegate is nobody")
+	}
+}
+
+func TestCheckWarnsOfFailedUploads(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	v := buildEditorView(m.View("van"), "m", []Upload{{ID: "u", Item: "1", Stage: UploadFailed}}, agendatest.Noon)
+	at := slices.IndexFunc(v.Checks, func(c PublishCheck) bool { return c.Key == "desk.failed_files" })
+	if at < 0 || v.Checks[at].N != 1 || v.Checks[at].Items[0] != "1" || !v.CanPublish {
+		t.Errorf("a failed file: %+v, can be sent: %t", v.Checks, v.CanPublish)
+	}
+}

@@ -1,0 +1,71 @@
+package admin
+
+import (
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+)
+
+// Working days before a regular or an extraordinary meeting by which its documents are due.
+const (
+	dueDays              = 3
+	dueDaysExtraordinary = 1
+)
+
+// dueDay returns the document deadline for a meeting (midnight in the zone of starts) and how many working days it
+// lies before the start. The day is zero if starts is zero.
+func dueDay(off workday.Calendar, kind string, starts time.Time) (day time.Time, days int) {
+	if starts.IsZero() {
+		return day, 0
+	}
+	days = dueDays
+	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
+		days = dueDaysExtraordinary
+	}
+	y, m, d := starts.Date()
+	for n := days; n > 0; {
+		d--
+		if off.Is(time.Date(y, m, d, 12, 0, 0, 0, workday.Zone)) {
+			n--
+		}
+	}
+	return time.Date(y, m, d, 0, 0, 0, 0, starts.Location()), days
+}
+
+// isAfterDay reports whether t is later than the end of day.
+func isAfterDay(t, day time.Time) bool {
+	return !day.IsZero() && !t.Before(day.AddDate(0, 0, 1))
+}
+
+// checkLateDocuments counts the documents whose latest version arrived after the deadline.
+func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
+	out := PublishCheck{Key: "desk.late_documents"}
+	for _, i := range v.Items {
+		n := 0
+		for _, d := range c.State.Contents[i.ID].Documents {
+			if i.Readable && isAfterDay(d.Latest().At, v.Due) {
+				n++
+			}
+		}
+		if n > 0 {
+			out.N += n
+			out.Items = append(out.Items, i.ID)
+		}
+	}
+	return out
+}
+
+// checkMissingReporters counts the waiting items without a reporter. Items of kind Other, such as conclusions, need
+// none.
+func checkMissingReporters(v EditorView) PublishCheck {
+	out := PublishCheck{Key: "desk.lacking_reporter"}
+	for _, i := range v.Items {
+		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
+			out.N++
+			out.Items = append(out.Items, i.ID)
+		}
+	}
+	return out
+}

@@ -1,0 +1,202 @@
+package admin
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+)
+
+func buildEditorView(v session.View, id string, uploads []Upload, clock time.Time) EditorView {
+	c := newMeetingContext(v, id, clock)
+	out := EditorView{MeetingView: agenda.NewMeetingView(v, id, clock), Uploads: uploads}
+	if !out.Exists {
+		return out
+	}
+	s := c.State
+	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, Address: s.Address}
+	out.CanAttach = out.IsSecretary && !s.IsDiscarded()
+	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
+	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
+	if d := s.Discarded; s.IsDiscarded() {
+		out.Discarded = Discarded{d.Reason, c.Name(d.By), d.At}
+	}
+	for _, p := range agenda.ByPrecedence(s) {
+		_, known := v.Roster.People[p.Person]
+		out.People = append(out.People, ParticipantRow{Participant: p, RoleKey: roleKey(p), InRoster: known})
+		switch {
+		case p.Has(meeting.Projector):
+		case p.Has(meeting.Guest):
+			out.Guests++
+		case p.Member:
+			out.Members++
+		case p.Has(meeting.Secretary):
+			// secretaries do not count as delegates
+		default:
+			out.Delegates++
+		}
+	}
+	for _, p := range v.Roster.Sorted() {
+		if _, in := s.People[p.ID]; !in {
+			out.NonParticipants = append(out.NonParticipants, device.NewPersonRow(p))
+		}
+	}
+	for _, i := range out.Items {
+		out.Documents += len(i.Documents)
+		out.Minutes += int(i.Planned / time.Minute)
+	}
+	if !s.Starts.IsZero() {
+		out.Due, out.DueDays = dueDay(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
+		out.Overdue = isAfterDay(c.Now.Local(), out.Due)
+		out.DueUncertain = !v.Roster.DaysOff.HasSchedule(out.Due) || !v.Roster.DaysOff.HasSchedule(s.Starts)
+	}
+	out.Answers = c.answers()
+	out.Submissions = c.submissions(out.Items)
+	out.Checks = c.publishChecks(out)
+	out.CanPublish = s.Phase == meeting.Draft && c.Can(meeting.Publish{})
+	for _, k := range out.Checks {
+		out.CanPublish = out.CanPublish && !k.Blocks
+	}
+	return out
+}
+
+// roleKey returns the translation key of a participant's most important role.
+func roleKey(p meeting.Participant) string {
+	switch {
+	case p.Has(meeting.Projector):
+		return "role.projector"
+	case p.Has(meeting.Chair):
+		return "role.chair"
+	case p.Has(meeting.Secretary):
+		return "role.secretary"
+	case p.Has(meeting.Guest):
+		return "role.guest"
+	case p.StandInFor != "":
+		return "role.stand_in"
+	case p.Member:
+		return "role.member"
+	}
+	return "role.delegate"
+}
+
+// publishChecks lists the problems to fix before publishing, blocking ones first.
+func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
+	if v.Phase != meeting.Draft || c.State.IsDiscarded() {
+		return nil
+	}
+	var out []PublishCheck
+	chairs := 0
+	for _, p := range c.State.People {
+		if p.Has(meeting.Chair) {
+			chairs++
+		}
+	}
+	if chairs == 0 {
+		out = append(out, PublishCheck{Key: "desk.lacking_chair", Blocks: true})
+	}
+	if len(v.Items) == 0 {
+		out = append(out, PublishCheck{Key: "desk.lacking_items", Blocks: true})
+	}
+	busy, failed := checkUploads(v.Uploads)
+	noDocuments, tinyAudience := checkItems(v.Items)
+	for _, k := range []PublishCheck{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v)} {
+		if k.N > 0 {
+			out = append(out, k)
+		}
+	}
+	if v.Starts.IsZero() {
+		out = append(out, PublishCheck{Key: "desk.lacking_time"})
+	}
+	if v.Members > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
+		out = append(out, PublishCheck{Key: "desk.lacking_chairman"})
+	}
+	if v.Members > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Admin {
+		out = append(out, PublishCheck{Key: "desk.lacking_rules"})
+	}
+	if !c.hasDelegates() {
+		out = append(out, PublishCheck{Key: "desk.lacking_people"})
+	}
+	return out
+}
+
+// checkUploads counts the running and the failed uploads.
+func checkUploads(all []Upload) (busy, failed PublishCheck) {
+	busy = PublishCheck{Key: "desk.lacking_uploads", Blocks: true}
+	failed = PublishCheck{Key: "desk.failed_files"}
+	for _, u := range all {
+		switch u.Stage {
+		case UploadDone:
+		case UploadFailed:
+			failed.N++
+			failed.Items = append(failed.Items, u.Item)
+		default:
+			busy.N++
+			busy.Items = append(busy.Items, u.Item)
+		}
+	}
+	return busy, failed
+}
+
+// checkItems counts the items without documents and the restricted items with fewer than two people in the audience.
+func checkItems(all []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck) {
+	noDocuments = PublishCheck{Key: "desk.lacking"}
+	tinyAudience = PublishCheck{Key: "desk.lacking_audience"}
+	for _, i := range all {
+		if i.Readable && len(i.Documents) == 0 {
+			noDocuments.N++
+			noDocuments.Items = append(noDocuments.Items, i.ID)
+		}
+		if i.Restricted && len(i.Audience) < 2 {
+			tinyAudience.N++
+			tinyAudience.Items = append(tinyAudience.Items, i.ID)
+		}
+	}
+	return noDocuments, tinyAudience
+}
+
+// checkGuestsWithoutItems counts the guests who would see no item, since guests see only the items they are invited
+// to.
+func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishCheck {
+	out := PublishCheck{Key: "desk.lacking_invitation"}
+	if len(v.Items) == 0 {
+		return out
+	}
+	for _, p := range c.State.People {
+		if p.Has(meeting.Guest) && !slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
+			out.N++
+		}
+	}
+	return out
+}
+
+// hasDelegates reports whether the meeting has participants besides chairs, secretaries and projectors.
+func (c meetingContext) hasDelegates() bool {
+	for _, p := range c.State.People {
+		if !p.Has(meeting.Chair) && !p.Has(meeting.Secretary) && !p.Has(meeting.Projector) {
+			return true
+		}
+	}
+	return false
+}
+
+func (f MeetingForm) description() meeting.Description {
+	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.Address}
+}
+
+func (f ItemForm) details() meeting.ItemDetails {
+	return meeting.ItemDetails{Title: f.Title, Unit: f.Unit, Reporter: f.Reporter}
+}
+
+// ItemFormOf returns the editable fields of an item.
+func ItemFormOf(i agenda.ItemRow) ItemForm {
+	return ItemForm{Title: i.Title, Unit: i.Unit, Reporter: i.ReporterID, Kind: i.Kind, Minutes: int(i.Planned / time.Minute),
+		Parent: i.Parent, Restricted: i.Restricted, Audience: i.Audience, Wider: i.WiderThanParent}
+}
+
+// MeetingEditor returns the view model of the secretary's screen for one meeting.
+func (c *MeetingAdminService) MeetingEditor(id string) EditorView {
+	return buildEditorView(c.device.SessionView(), id, c.uploadsOf(id, false), c.device.Now())
+}

@@ -1,0 +1,98 @@
+package admin
+
+import (
+	"context"
+	"strings"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// PINBatch is the progress of setting new PINs for many people. The PINs exist only in this value and are never saved.
+type PINBatch struct {
+	Done, Total int
+	// Failed lists the people whose PIN could not be set. Code is the last such error, or the error from generating
+	// the handouts.
+	Failed []meeting.PersonID
+	Code   string
+	// HandoutPDF has one handout for each person whose PIN was set.
+	HandoutPDF []byte
+	// Finished means that no more updates follow. If Done > 0 but HandoutPDF is nil, PrintPINs can retry.
+	Finished bool
+
+	handouts []protocol.PINHandout
+}
+
+// Retry limits: a new PIN is generated if the server rejects one as weak, and the same PIN is resent after a network
+// error.
+const (
+	maxWeakPINRetries = 8
+	maxNetworkRetries = 3
+)
+
+// SetPINs sets new PINs one by one and then generates the handouts. onProgress is called on a background goroutine
+// after each person and at the end. A person whose update failed keeps the old PIN, unless only the response was lost;
+// they then need another new PIN.
+func (c *RoomAdminService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
+	all := append([]meeting.PersonID(nil), people...)
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		p := PINBatch{Total: len(all)}
+		for _, who := range all {
+			pin, err := setPIN(ctx, s, who, newPIN)
+			switch code := device.ErrorCode(err); code {
+			case "":
+				p.Done++
+				p.handouts = append(p.handouts, protocol.PINHandout{Person: string(who), PIN: pin})
+			default:
+				p.Failed, p.Code = append(p.Failed, who), code
+			}
+			if ctx.Err() != nil {
+				return
+			}
+			onProgress(p)
+		}
+		c.generateHandouts(ctx, s, p, onProgress)
+	}, func(code string) { onProgress(PINBatch{Total: len(all), Failed: all, Code: code, Finished: true}) })
+}
+
+// setPIN sets one PIN, retrying with a new PIN if it is too weak and with the same one (which is idempotent) after a
+// network error.
+func setPIN(ctx context.Context, s *session.Server, who meeting.PersonID, newPIN func() string) (pin string, err error) {
+	pin = newPIN()
+	for weak, net := 0, 0; ; {
+		err = s.SetPIN(ctx, who, "", pin)
+		switch code := session.CodeOf(err); {
+		case code == protocol.CodeWeakPIN && weak < maxWeakPINRetries:
+			weak++
+			pin = newPIN()
+		case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && net < maxNetworkRetries:
+			net++
+		default:
+			return pin, err
+		}
+	}
+}
+
+// PrintPINs retries generating the handouts.
+func (c *RoomAdminService) PrintPINs(p PINBatch, onProgress func(PINBatch)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) { c.generateHandouts(ctx, s, p, onProgress) },
+		func(code string) {
+			p.Code = code
+			onProgress(p)
+		})
+}
+
+func (c *RoomAdminService) generateHandouts(ctx context.Context, s *session.Server, p PINBatch, onProgress func(PINBatch)) {
+	p.Finished = true
+	if p.Done > 0 {
+		paper, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(c.device.JoinInfo().URL, "https://"), Handouts: p.handouts})
+		if err != nil {
+			p.Code = device.ErrorCode(err)
+		} else {
+			p.HandoutPDF = paper
+		}
+	}
+	onProgress(p)
+}

@@ -1,0 +1,36 @@
+//go:build !js
+
+package admin
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+func TestTaskReviewIsUploadedOnce(t *testing.T) {
+	m := agendatest.New(t)
+	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
+	c := New(devicetest.New(t, m.View("van"), agendatest.Noon))
+	list := File{Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle}
+	last := ""
+	for _, x := range []struct {
+		before UploadStage
+		again  bool // replaced by a new upload
+	}{{UploadWaiting, true}, {UploadWaiting, true}, {UploadSending, false}, {UploadProcessing, false}, {UploadFailed, true}} {
+		if len(c.uploads) > 0 {
+			c.uploads[0].Stage = x.before
+		}
+		if item, code := c.attachTaskReview("m", list); item != "1" || code != "" {
+			t.Fatalf("%s: on item %q, %s", x.before, item, code)
+		}
+		all := c.uploadsOf("m", false)
+		if len(all) != 1 || (all[0].ID != last) != x.again {
+			t.Fatalf("after one that is %s: %+v", x.before, all)
+		}
+		last = all[0].ID
+	}
+}

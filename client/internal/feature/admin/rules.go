@@ -1,0 +1,113 @@
+package admin
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+)
+
+// RuleRow describes a voting rule.
+type RuleRow struct {
+	// Rule is the committee's custom rule, or zero for a built-in one.
+	Rule roster.Rule
+	// Name is the rule's display name. Source cites where the rule is defined.
+	Name, Source poll.Phrase
+	// Threshold is the required share of votes. Examples shows it as vote counts.
+	Threshold poll.Phrase
+	Examples  []poll.Phrase
+}
+
+// RulesView is the view model of the room's voting rules and working-day calendar.
+type RulesView struct {
+	Status  agenda.Status
+	Custom  []RuleRow // sorted by name
+	BuiltIn []RuleRow // with their legal sources
+	// Years holds this year, next year, and later years whose days off were entered.
+	Years []YearRow
+	// CanEdit means that the user may edit the rules.
+	CanEdit bool
+}
+
+// YearRow holds one year's days off.
+type YearRow struct {
+	Year int
+	workday.Schedule
+	// Entered means that the office entered the year's days off. Known means that they are available, whether entered
+	// or built in.
+	Entered, Known bool
+}
+
+// yearRows lists the current and future years of the calendar.
+func yearRows(off workday.Calendar, now time.Time) (out []YearRow) {
+	this := now.In(workday.Zone).Year()
+	years := []int{this, this + 1}
+	for year := range off {
+		if year > this+1 {
+			years = append(years, year)
+		}
+	}
+	slices.Sort(years)
+	for _, year := range years {
+		_, entered := off[year]
+		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.Zone)
+		out = append(out, YearRow{Year: year, Schedule: off.ScheduleFor(year), Entered: entered, Known: off.HasSchedule(day)})
+	}
+	return out
+}
+
+// exampleSizes are the committee sizes used in examples. "More than half" works out differently for odd and even
+// sizes.
+var exampleSizes = []int{19, 20}
+
+// Rules returns the view model of the voting rules and days off.
+func (c *RoomAdminService) Rules() RulesView {
+	v := c.device.SessionView()
+	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Admin}
+	out.Years = yearRows(v.Roster.DaysOff, v.Now(c.device.Now()))
+	for _, r := range v.Roster.SortedRules() {
+		out.Custom = append(out.Custom, RuleRowOf(r))
+	}
+	for _, r := range poll.BuiltinRules() {
+		if r.Need != (poll.Share{}) {
+			out.BuiltIn = append(out.BuiltIn, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleSizes...)})
+		}
+	}
+	return out
+}
+
+// RuleRowOf describes a rule, including one that is still being edited.
+func RuleRowOf(r roster.Rule) RuleRow {
+	p := poll.RuleFromRoster(r)
+	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleSizes...)}
+}
+
+// SetRule creates a rule if its ID is "", and updates it otherwise.
+func (c *RoomAdminService) SetRule(r roster.Rule, done func(code string)) {
+	if r.ID == "" {
+		r.ID = roster.RuleID(uuid.NewString())
+	}
+	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
+}
+
+// RemoveRule deletes a rule. Existing votes are not affected.
+func (c *RoomAdminService) RemoveRule(id roster.RuleID, done func(code string)) {
+	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
+}
+
+// SetDaysOff stores the official list of days off for a year.
+func (c *RoomAdminService) SetDaysOff(year int, n workday.Schedule, done func(code string)) {
+	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, n) })
+}
+
+// RemoveDaysOff deletes the list of days off for a year.
+func (c *RoomAdminService) RemoveDaysOff(year int, done func(code string)) {
+	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
+}

@@ -1,0 +1,47 @@
+package admin
+
+import (
+	"context"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// TakeoverCandidate is a meeting that other secretaries manage.
+type TakeoverCandidate struct {
+	ID, Title string
+	PhaseKey  string
+	Starts    time.Time // zero if not scheduled
+	// Secretaries holds the names of its secretaries.
+	Secretaries []string
+}
+
+// TakeoverCandidates lists the meetings that a room secretary can take over, by start time and with finished ones
+// last.
+func (c *MeetingAdminService) TakeoverCandidates() (out []TakeoverCandidate) {
+	v := c.device.SessionView()
+	for _, m := range v.Reassignable {
+		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts}
+		for _, id := range m.Secretaries {
+			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {
+				row.Secretaries = append(row.Secretaries, p.Name)
+			}
+		}
+		out = append(out, row)
+	}
+	return out
+}
+
+// TakeOverMeeting makes the user a secretary of the meeting. done receives the error code, on any goroutine.
+func (c *MeetingAdminService) TakeOverMeeting(id string, done func(code string)) {
+	command := uuid.NewString()
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		done(device.ErrorCode(s.SendCommand(ctx, id, command, meeting.TakeOver{})))
+	}, done)
+}

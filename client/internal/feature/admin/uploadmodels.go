@@ -1,0 +1,39 @@
+package admin
+
+import (
+	"phonghop/shared/domain/meeting"
+)
+
+// Upload is the status of one file upload.
+type Upload struct {
+	ID    string
+	Item  meeting.ItemID
+	Name  string
+	Sent  int64
+	Bytes int64
+	Stage UploadStage
+	// Code is the error code if Stage is UploadFailed.
+	Code string
+	// LacksLetters means that the upload succeeded but some characters do not render correctly. The upload stays
+	// listed until CancelUpload.
+	LacksLetters bool
+	// Pages is the page count once Stage is UploadDone. Replaced lists the fonts that were substituted; if there are
+	// any, the upload also stays listed.
+	Pages    int
+	Replaced []string
+}
+
+// HasWarnings reports whether a successful upload has warnings for the user.
+func (u Upload) HasWarnings() bool { return u.LacksLetters || len(u.Replaced) > 0 }
+
+// UploadStage is the state of an upload.
+type UploadStage string
+
+// Upload stages.
+const (
+	UploadWaiting    UploadStage = "waiting"
+	UploadSending    UploadStage = "sending"
+	UploadProcessing UploadStage = "reading" // the server is processing the file
+	UploadDone       UploadStage = "done"
+	UploadFailed     UploadStage = "failed"
+)

@@ -1,0 +1,141 @@
+package admin
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"io"
+	"path"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/unicode/norm"
+)
+
+// Limits for ZIP archives. Entries are streamed during upload and never extracted all at once.
+const (
+	maxZipEntries       = 5_000   // files and folders
+	maxUnzippedBytes    = 4 << 30 // total size
+	maxBufferedZipBytes = 256 << 20
+	maxCompressionRatio = 200 // applies above ratioCheckThreshold bytes
+	ratioCheckThreshold = 100 << 20
+)
+
+// IsZip reports whether name has the .zip extension.
+func IsZip(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
+
+// ListZip lists an archive's files, which are read lazily during upload. code is "" on success, or the error code that
+// the server would use. It can be slow, so do not call it on the UI goroutine.
+func ListZip(archive File) (files []File, code string) {
+	z, end, err := openZip(archive)
+	if err != nil {
+		return nil, "pdf_broken"
+	}
+	defer end()
+	total, packed := uint64(0), uint64(0)
+	for _, f := range z.File {
+		total, packed = total+f.UncompressedSize64, packed+f.CompressedSize64
+	}
+	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > ratioCheckThreshold && total/maxCompressionRatio > packed {
+		return nil, "pdf_too_large"
+	}
+	for n, f := range z.File {
+		name := zipName(f)
+		if strings.HasSuffix(name, "/") || f.Mode().IsDir() || isJunkFile(name) {
+			continue
+		}
+		if f.Flags&1 != 0 {
+			return nil, "pdf_encrypted"
+		}
+		folder, base := path.Split(name)
+		files = append(files, File{Name: base, Folder: strings.Trim(folder, "/"), Size: int64(f.UncompressedSize64), //nolint:gosec // bounded above
+			Open: func() (io.ReadCloser, error) { return openZipEntry(archive, n) }})
+	}
+	return files, ""
+}
+
+// isJunkFile reports whether an entry is a hidden, system or temporary file.
+func isJunkFile(name string) bool {
+	base := path.Base(name)
+	return strings.HasPrefix(name, "__MACOSX/") || strings.HasPrefix(base, ".") || strings.HasPrefix(base, "~$") || strings.EqualFold(base, "thumbs.db") || strings.EqualFold(base, "desktop.ini")
+}
+
+var errBadArchive = errors.New("archive is unreadable or has changed")
+
+// openZip opens an archive. The caller must call end when done.
+func openZip(f File) (z *zip.Reader, end func(), err error) {
+	r, err := f.Open()
+	if err != nil {
+		return nil, nil, err
+	}
+	end = func() { _ = r.Close() } // read-only
+	at, random := r.(io.ReaderAt)
+	size := f.Size
+	if !random || size < 0 { // some platforms offer only sequential reads
+		data, err := io.ReadAll(io.LimitReader(r, maxBufferedZipBytes+1))
+		if err != nil || len(data) > maxBufferedZipBytes {
+			end()
+			return nil, nil, errors.Join(errBadArchive, err)
+		}
+		at, size = bytes.NewReader(data), int64(len(data))
+	}
+	if z, err = zip.NewReader(at, size); err != nil {
+		end()
+		return nil, nil, err
+	}
+	return z, end, nil
+}
+
+// zipEntryReader reads one entry and closes the archive with it.
+type zipEntryReader struct {
+	io.ReadCloser
+	end func()
+}
+
+// Close implements io.Closer.
+func (z zipEntryReader) Close() error {
+	defer z.end()
+	return z.ReadCloser.Close()
+}
+
+func openZipEntry(archive File, n int) (io.ReadCloser, error) {
+	z, end, err := openZip(archive)
+	if err != nil {
+		return nil, err
+	}
+	if n >= len(z.File) {
+		end()
+		return nil, errBadArchive
+	}
+	r, err := z.File[n].Open()
+	if err != nil {
+		end()
+		return nil, err
+	}
+	return zipEntryReader{r, end}, nil
+}
+
+// zipName returns an entry's name in NFC with forward slashes, decoding legacy Windows code pages if needed.
+func zipName(f *zip.File) string {
+	name := f.Name
+	if f.NonUTF8 && !utf8.ValidString(name) {
+		name = decodeLegacyName(name)
+	}
+	return norm.NFC.String(strings.ReplaceAll(strings.ToValidUTF8(name, "_"), `\`, "/"))
+}
+
+// decodeLegacyName decodes a name as Windows-1258 (Vietnamese), or as CP437 if it has a byte in 0x80-0xa5, which are
+// not Vietnamese letters.
+func decodeLegacyName(name string) string {
+	from := charmap.Windows1258
+	if slices.ContainsFunc([]byte(name), func(c byte) bool { return c >= 0x80 && c <= 0xa5 }) {
+		from = charmap.CodePage437
+	}
+	out, err := from.NewDecoder().String(name)
+	if err != nil {
+		return name
+	}
+	return out
+}

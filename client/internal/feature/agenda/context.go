@@ -1,0 +1,297 @@
+package agenda
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+	"phonghop/shared/text"
+)
+
+// Translation keys that are shown in place of data.
+const (
+	keyRestricted = "state.restricted"
+	keyDiscarded  = "meetings.discarded"
+)
+
+// PhaseKeys maps meeting phases to translation keys.
+var PhaseKeys = map[meeting.Phase]string{
+	meeting.Draft: "meetings.draft", meeting.Published: "meetings.published", meeting.Open: "meetings.open",
+	meeting.Paused: "meetings.paused", meeting.Adjourned: "meetings.adjourned", meeting.Closed: "meetings.closed",
+}
+
+var stateKeys = map[meeting.ItemState]string{
+	meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
+	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn",
+}
+
+// MeetingContext is a snapshot of one meeting as one user sees it. View models are computed from it.
+type MeetingContext struct {
+	View  session.View
+	ID    string
+	State meeting.State
+	Me    meeting.PersonID
+	Now   time.Time // server time
+}
+
+// NewMeetingContext returns the context of meeting id in v. device is the device's local time.
+func NewMeetingContext(v session.View, id string, device time.Time) MeetingContext {
+	return MeetingContext{View: v, ID: id, State: v.Meetings[id], Me: v.Me.ID, Now: v.Now(device)}
+}
+
+// Can reports whether the command would be accepted.
+func (c MeetingContext) Can(cmd meeting.Command) bool {
+	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Admin: c.View.Me.Admin}, cmd, c.Now)
+	return err == nil
+}
+
+// WouldChange reports whether the command would be accepted and produce events.
+func (c MeetingContext) WouldChange(cmd meeting.Command) bool {
+	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, Admin: c.View.Me.Admin}, cmd, c.Now)
+	return err == nil && len(events) > 0
+}
+
+// Status returns the header status, including this meeting's download progress.
+func (c MeetingContext) Status() Status {
+	st := StatusOf(c.View)
+	for _, content := range c.State.Contents {
+		for _, d := range content.Documents {
+			st.Documents++
+			if c.View.Documents[d.Latest().Hash].Complete() {
+				st.Ready++
+			}
+		}
+	}
+	return st
+}
+
+// maxMissingTitlesShown is the number of titles that fit in a phone's footer.
+const maxMissingTitlesShown = 3
+
+// StatusOf returns the header status for a screen without a meeting.
+func StatusOf(v session.View) Status {
+	st := Status{Link: v.ConnState, Pending: v.Pending, Unkept: v.CacheFailing}
+	lacks := v.RestoreReport.Missing
+	few := min(len(lacks), maxMissingTitlesShown)
+	st.Restored, st.Lacks, st.More = v.RestoreReport.Notes, strings.Join(lacks[:few], "; "), len(lacks)-few
+	if v.EndErr != nil {
+		st.WhyCode = device.UICode(v.EndErr.Code)
+	}
+	return st
+}
+
+// Name returns a person's name from the meeting or the room's roster.
+func (c MeetingContext) Name(who meeting.PersonID) string {
+	if p, ok := c.State.Person(who); ok {
+		return p.Name
+	}
+	return c.View.Roster.People[who].Name
+}
+
+// Document builds the row of one document of an item.
+func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) DocumentRow {
+	v := d.Latest()
+	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, Name: v.Name, Hash: v.Hash, Version: v.Number,
+		Pages: v.Pages, Bytes: v.Bytes, Progress: c.View.Documents[v.Hash]}
+	row.Progress.Pages = v.Pages
+	row.UploadedAt, row.AddedAfterClose = v.At, d.Afterwards
+	if p, ok := c.View.Notes[c.ID].Position(meeting.LayerID{Item: item, Document: d.ID}); ok {
+		row.ReadPage, row.ReadVersion = p.Page, p.Version
+	}
+	if at := PresentedPosition(c.State); at.Item == item && at.Place.Document == d.ID {
+		row.PresentedPage = at.Place.Page
+	}
+	return row
+}
+
+// Item builds the row of one agenda item.
+func (c MeetingContext) Item(id meeting.ItemID) ItemRow {
+	return c.itemWithNumber(id, c.State.Number(id))
+}
+
+func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow {
+	i := c.State.Items[id]
+	b := c.State.ItemDetails(id)
+	row := ItemRow{ID: id, Number: number, Parent: i.Parent, WiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.Name(b.Reporter), ReporterID: b.Reporter,
+		Kind: i.Kind, State: i.State, StateKey: stateKeys[i.State], Current: c.State.Current == id, Restricted: i.Restricted,
+		Readable: c.State.MaySee(c.Me, id), Audience: i.Audience, Planned: time.Duration(i.Minutes) * time.Minute, Used: i.Elapsed(c.Now)}
+	if row.Title == "" {
+		row.TitleKey = keyRestricted
+	}
+	row.Overtime = row.Planned > 0 && row.Used > row.Planned
+	row.AddedLate, row.New = !i.Added.IsZero(), i.Added.After(c.lastViewed()) && !c.lastViewed().IsZero()
+	content := c.State.Contents[id]
+	row.Reason = content.Reason
+	for _, d := range content.Documents {
+		row.Documents = append(row.Documents, c.Document(id, d))
+	}
+	row.Votes, row.Conclusion = c.itemVotes(id), c.currentConclusion(id)
+	return row
+}
+
+// Redacted returns the row with only its public fields: number, state and timing, but no text.
+func (i ItemRow) Redacted() ItemRow {
+	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateKey: i.StateKey, Current: i.Current,
+		Restricted: i.Restricted, Planned: i.Planned, Used: i.Used, Overtime: i.Overtime, TitleKey: keyRestricted}
+}
+
+func (c MeetingContext) items() []ItemRow {
+	out := make([]ItemRow, 0, len(c.State.Agenda))
+	numbers, at := c.State.Numbers(), map[meeting.ItemID]int{}
+	for n, id := range c.State.Agenda {
+		row := c.itemWithNumber(id, numbers[id])
+		at[id] = n
+		out = append(out, row)
+		if p, ok := at[row.Parent]; ok {
+			out[p].Children++
+		}
+	}
+	return out
+}
+
+// RestrictedNow reports whether the running item is hidden from the user.
+func (c MeetingContext) RestrictedNow() bool {
+	return c.State.Current != "" && !c.State.MaySee(c.Me, c.State.Current)
+}
+
+// Presenting returns the current presentation, as far as the user may see it.
+func (c MeetingContext) Presenting() PresentingView {
+	at := PresentedPosition(c.State)
+	content := c.State.Contents[c.State.Current]
+	if c.State.Current == "" || c.RestrictedNow() {
+		return PresentingView{}
+	}
+	out := PresentingView{Position: at, Presenter: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
+	if d, ok := content.Document(at.Place.Document); ok {
+		v, _ := d.Version(at.Place.Version)
+		out.Document, out.Pages, out.Outdated = d.Title, v.Pages, d.Latest().Number > v.Number
+	}
+	out.Unsent = out.IsMe && c.hasUnsentPageTurn()
+	return out
+}
+
+// unsentThreshold is how long a command may be unacknowledged before it is shown as unsent.
+const unsentThreshold = 2 * time.Second
+
+// hasUnsentPageTurn reports whether the user's page turn is visible only on this device, because the server is
+// unreachable or slow.
+func (c MeetingContext) hasUnsentPageTurn() bool {
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+		show, ok := p.Command.(meeting.ShowPage)
+		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.Live || c.Now.Sub(p.At) > unsentThreshold)
+	})
+}
+
+// ControlsPresentation reports whether the user turns the pages for everyone: as the presenter, or as a secretary
+// acting for a presenting chair.
+func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
+	if content.Presenter == "" {
+		return false
+	}
+	if content.Presenter == c.Me {
+		return true
+	}
+	return content.Presenter == c.State.Presiding && slices.Contains(c.State.Acting, c.Me)
+}
+
+// NewMeetingView builds the agenda view of a meeting.
+func NewMeetingView(v session.View, id string, clock time.Time) MeetingView {
+	c := NewMeetingContext(v, id, clock)
+	out := MeetingView{Status: c.Status(), ID: id, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.Unavailable[id]), Now: c.Now}
+	if !out.Exists {
+		return out
+	}
+	s := c.State
+	me := s.People[c.Me]
+	out.Title, out.Kind, out.Place, out.Address = s.Title, s.Description.Kind, s.Place, s.Address
+	out.Phase, out.PhaseKey = s.Phase, c.phaseKey()
+	out.Starts, out.Ends, out.Resumes = s.Starts, s.Ends, s.Resumes
+	out.Presiding = c.Name(s.Presiding)
+	out.Items, out.Current = c.items(), s.Current
+	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
+		out.OpenedAt = s.Sittings[n-1].Started
+	}
+	out.Me = me
+	out.IsChair = s.MayChair(c.Me) || me.Has(meeting.Chair)
+	out.IsSecretary = me.Has(meeting.Secretary)
+	out.IsProjector = me.Has(meeting.Projector)
+	out.Invitation, out.CheckIn = c.invitation(), c.checkIn()
+	out.RestrictedNow = c.RestrictedNow()
+	out.Presenting = c.Presenting()
+	return out
+}
+
+// phaseKey returns the translation key of the meeting's phase. A meeting is shown as "publishing" until the server
+// acknowledges the command.
+func (c MeetingContext) phaseKey() string {
+	waits := c.State.Phase == meeting.Published && slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+		_, sends := p.Command.(meeting.Publish)
+		return sends && !p.Acknowledged && p.Stream == protocol.MeetingStream(c.ID)
+	})
+	if waits {
+		return "meetings.publishing"
+	}
+	if c.State.IsDiscarded() {
+		return keyDiscarded
+	}
+	return PhaseKeys[c.State.Phase]
+}
+
+// PersonRowOf converts a participant to a PersonRow.
+func PersonRowOf(p meeting.Participant) device.PersonRow {
+	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Has(meeting.Projector), Order: p.Order}
+}
+
+// ByPrecedence returns a meeting's participants sorted by precedence, name and ID.
+func ByPrecedence(s meeting.State) []meeting.Participant {
+	out := make([]meeting.Participant, 0, len(s.People))
+	for _, p := range s.People {
+		out = append(out, p)
+	}
+	text.SortPeople(out, func(p meeting.Participant) (int, string, string) { return p.Order, p.Name, string(p.Person) })
+	return out
+}
+
+// InSitting reports whether a sitting is in progress, including breaks.
+func InSitting(p meeting.Phase) bool { return p == meeting.Open || p == meeting.Paused }
+
+// isMissed reports whether a published meeting's scheduled day passed without a sitting. Adjourned meetings never
+// count, because their next date is unknown.
+func isMissed(m MeetingRow, now time.Time) bool {
+	end := m.Ends
+	if end.IsZero() {
+		end = m.Starts
+	}
+	return m.Phase == meeting.Published && !end.IsZero() && now.Sub(end) > 24*time.Hour
+}
+
+// maxSittingDuration is the longest plausible sitting, including one that runs into the night.
+const maxSittingDuration = 12 * time.Hour
+
+// IsStaleSitting reports whether a sitting was left open: it began long ago and the meeting is not scheduled for
+// today.
+func IsStaleSitting(m protocol.MeetingSummary, now time.Time) bool {
+	began := m.Since
+	if began.IsZero() {
+		began = m.Starts
+	}
+	return InSitting(meeting.Phase(m.Phase)) && !IsScheduledToday(m, now) && !began.IsZero() && now.Sub(began) > maxSittingDuration
+}
+
+// IsScheduledToday reports whether today, in local time, is one of the meeting's scheduled days.
+func IsScheduledToday(m protocol.MeetingSummary, now time.Time) bool {
+	day := func(t time.Time) string { return t.Local().Format(time.DateOnly) }
+	return !m.Starts.IsZero() && day(m.Starts) <= day(now) && day(now) <= max(day(m.Starts), day(m.Ends))
+}
+
+// sameDay compares dates in the device's time zone, which is assumed to be the room's.
+func sameDay(a, b time.Time) bool {
+	ay, am, ad := a.Local().Date()
+	by, bm, bd := b.Local().Date()
+	return ay == by && am == bm && ad == bd
+}

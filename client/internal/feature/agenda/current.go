@@ -1,0 +1,27 @@
+package agenda
+
+import (
+	"slices"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/shared/domain/meeting"
+)
+
+// SubmitToCurrentItem builds and submits a command for the meeting's running item.
+func SubmitToCurrentItem(d device.Host, id string, cmd func(meeting.ItemID) meeting.Command) (code string) {
+	item := d.SessionView().Meetings[id].Current
+	if item == "" {
+		return string(meeting.BadState)
+	}
+	return d.Submit(id, item, cmd(item))
+}
+
+// MoveReporterFirst moves the item's designated reporter to the front of people.
+func MoveReporterFirst(people []device.PersonRow, reporter meeting.PersonID) {
+	at := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == reporter })
+	if at > 0 {
+		named := people[at]
+		copy(people[1:at+1], people[:at])
+		people[0] = named
+	}
+}

@@ -1,0 +1,45 @@
+package agenda
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+)
+
+// DocumentRow is the view model of one document of an item.
+type DocumentRow struct {
+	Item     meeting.ItemID
+	ID       meeting.DocumentID
+	Title    string
+	Kind     string // e.g. "Tờ trình"
+	Name     string // file name
+	Hash     string
+	Version  int // number of the newest version
+	Pages    int
+	Bytes    int64
+	Progress session.DownloadProgress
+	// PresentedPage is the presenter's page in this document, or 0 if it is not being presented.
+	PresentedPage int
+	// ReadPage is the last page of ReadVersion that the user read on any device, or 0 if they never opened the
+	// document.
+	ReadPage, ReadVersion int
+	// UploadedAt is when the latest version was added.
+	UploadedAt time.Time
+	// AddedAfterClose means that the document was added after the meeting closed.
+	AddedAfterClose bool
+}
+
+// HasOpenedLatest reports whether the user has opened the latest version.
+func (d DocumentRow) HasOpenedLatest() bool { return d.ReadPage > 0 && d.ReadVersion >= d.Version }
+
+// HasUnreadVersion reports whether the user has opened only an older version.
+func (d DocumentRow) HasUnreadVersion() bool { return d.ReadPage > 0 && d.ReadVersion < d.Version }
+
+// openedRank is a sort key: 1 if the latest version was opened, otherwise 0.
+func (d DocumentRow) openedRank() int {
+	if d.HasOpenedLatest() {
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,48 @@
+package agenda
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Invitation is a person's response to a meeting invitation.
+type Invitation struct {
+	// Asks means that the person can still respond.
+	Asks bool
+	// Answer is the latest response. Its Reply is "" if there is none.
+	Answer meeting.RSVP
+	// Reminded means that the secretaries sent a reminder for the missing response.
+	Reminded bool
+}
+
+// AnswerInvitation records whether a person will attend. An empty a.Person means the user; only secretaries may answer
+// for others.
+func (c *AgendaService) AnswerInvitation(id string, a meeting.GiveRSVP) (code string) {
+	return c.device.Submit(id, "", a)
+}
+
+func (c MeetingContext) invitation() Invitation {
+	out := Invitation{Asks: c.State.MayRSVP(c.Me), Answer: c.State.AnswerOf(c.Me)}
+	out.Reminded = out.NeedsAnswer() && !c.State.Reminded.IsZero()
+	return out
+}
+
+// invitationFromSummary builds the invitation from the meeting list, for a meeting that is not loaded.
+func invitationFromSummary(m protocol.MeetingSummary) Invitation {
+	switch m.RSVP {
+	case "", protocol.RSVPPending:
+		return Invitation{}
+	}
+	return Invitation{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
+}
+
+// rowInvitation prefers the loaded meeting state, which includes a response that was just given.
+func rowInvitation(v session.View, m protocol.MeetingSummary, device time.Time) Invitation {
+	if c := NewMeetingContext(v, m.ID, device); c.State.Exists() {
+		return c.invitation()
+	}
+	return invitationFromSummary(m)
+}

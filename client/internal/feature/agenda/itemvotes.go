@@ -1,0 +1,104 @@
+package agenda
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/replica"
+)
+
+// ItemVote is a vote as the agenda shows it: an announced result, or a request for a written opinion before the
+// meeting.
+type ItemVote struct {
+	VoteRef
+	Question string
+	// Announced means that Verdict and Sentence hold the result.
+	Announced bool
+	Verdict   poll.Verdict
+	Sentence  poll.Phrase
+	// NeedsOpinion means that the user has yet to give an opinion. Answered means that it was given or is queued on
+	// this device.
+	NeedsOpinion, Answered bool
+	Deadline               time.Time // zero if the vote is closed manually
+}
+
+// itemVotes lists the announced results and the written opinions that are open to the user.
+func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
+	if !c.State.MaySee(c.Me, item) {
+		return nil
+	}
+	for _, v := range c.State.Contents[item].Votes {
+		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
+		switch {
+		case v.State == meeting.Announced && len(v.Result.Options) > 0:
+			row.Announced, row.Verdict, row.Sentence = true, v.Result.Verdict, v.Result.Sentence(v.Plan.Poll)
+		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
+			row.Answered = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
+			row.NeedsOpinion, row.Deadline = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline
+		default:
+			continue
+		}
+		out = append(out, row)
+	}
+	return out
+}
+
+// pendingOpinions counts the written opinions that the user has yet to give in the meeting.
+func (c MeetingContext) pendingOpinions() (n int) {
+	for _, item := range c.State.Agenda {
+		for _, v := range c.itemVotes(item) {
+			if v.NeedsOpinion {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// VoteRef identifies a vote within a meeting and agenda item.
+type VoteRef = session.VoteRef
+
+// VoteRef returns the reference to a vote of this meeting.
+func (c MeetingContext) VoteRef(item meeting.ItemID, v meeting.Voting) VoteRef {
+	return VoteRef{Meeting: c.ID, Item: item, Vote: v.ID}
+}
+
+// HasPendingBallot reports whether the user's non-secret ballot is waiting to be sent.
+func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteID) bool {
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+		cast, ok := p.Command.(meeting.CastVote)
+		return ok && !p.Acknowledged && cast.Item == item && cast.Vote == vote && (cast.Person == "" || cast.Person == c.Me)
+	})
+}
+
+// HasPendingVoteCommand reports whether a command that changes the vote's state is waiting for the server. Such
+// commands are not applied optimistically.
+func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.VoteID) bool {
+	at := struct {
+		item meeting.ItemID
+		vote meeting.VoteID
+	}{item, vote}
+	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
+		of := at
+		switch cmd := p.Command.(type) {
+		case meeting.PoseVote:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		case meeting.OpenVote:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		case meeting.CloseVote:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		case meeting.AnnounceVote:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		case meeting.EnterManualTally:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		case meeting.CorrectManualTally:
+			of.item, of.vote = cmd.Item, cmd.Vote
+		default:
+			return false
+		}
+		return of == at
+	})
+}

@@ -1,0 +1,101 @@
+package agenda
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+func meetingsView(v session.View, clock time.Time) MeetingsView {
+	now := v.Now(clock)
+	out := MeetingsView{Status: StatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.ListLoaded, CanCreate: v.Me.Admin, Upkeep: maintenanceAlerts(v)}
+	for _, row := range meetingRows(v, clock) {
+		switch {
+		case row.PhaseKey == keyDiscarded:
+			out.Past = append(out.Past, row)
+		case InSitting(row.Phase):
+			out.Running = append(out.Running, row)
+		case isMissed(row, now):
+			row.Missed, row.PhaseKey = true, "meetings.not_opened"
+			out.Past = append(out.Past, row)
+		case row.Phase == meeting.Closed:
+			out.Past = append(out.Past, row)
+		default:
+			out.Coming = append(out.Coming, row)
+		}
+	}
+	byStart := func(a, b MeetingRow) int {
+		return cmp.Or(cmp.Compare(a.Starts.Unix(), b.Starts.Unix()), cmp.Compare(a.ID, b.ID))
+	}
+	slices.SortFunc(out.Running, byStart)
+	slices.SortFunc(out.Coming, byStart)
+	slices.SortFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
+	out.Direct = autoOpenMeeting(out)
+	return out
+}
+
+// meetingRows returns the meetings of this room and the other rooms, unsorted.
+func meetingRows(v session.View, clock time.Time) []MeetingRow {
+	out := make([]MeetingRow, 0, len(v.List)+len(v.OtherRoomMeetings))
+	now := v.Now(clock)
+	for _, m := range v.List {
+		row, at := meetingRow(m, now), NewMeetingContext(v, m.ID, clock)
+		row.Asked, row.Invitation = at.pendingOpinions(), rowInvitation(v, m, clock)
+		row.TakenOver = recentTakeover(v, m, now)
+		row.New = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewed().IsZero()
+		out = append(out, row)
+	}
+	for _, e := range v.OtherRoomMeetings {
+		row := meetingRow(e.Meeting, now)
+		row.Elsewhere, row.Invitation = e.Room, invitationFromSummary(e.Meeting)
+		if !strings.Contains(row.Place, e.Room.Name) {
+			row.Place = strings.TrimPrefix(row.Place+", "+e.Room.Name, ", ")
+		}
+		out = append(out, row)
+	}
+	return out
+}
+
+// takeoverNoticeDuration is how long the list mentions a takeover.
+const takeoverNoticeDuration = 14 * 24 * time.Hour
+
+func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Takeover {
+	by, known := v.Roster.People[roster.PersonID(m.TakenOver.By)]
+	if !known || by.ID == v.Me.ID || now.Sub(m.TakenOver.At) > takeoverNoticeDuration {
+		return Takeover{}
+	}
+	return Takeover{by.Name, m.TakenOver.At}
+}
+
+// autoOpenMeeting returns the meeting to open automatically: the only running one, or else today's only one. It
+// ignores stale sittings and never picks a meeting in another room.
+func autoOpenMeeting(v MeetingsView) string {
+	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.Forgotten })
+	if len(at) == 0 {
+		at = slices.DeleteFunc(slices.Clone(v.Coming), func(m MeetingRow) bool { return m.Phase == meeting.Draft || !m.Today })
+	}
+	if len(at) != 1 || !at[0].IsInCurrentRoom() {
+		return ""
+	}
+	return at[0].ID
+}
+
+func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
+	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
+		PhaseKey: PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, Items: m.Items,
+		Today: sameDay(m.Starts, now), Forgotten: IsStaleSitting(m, now)}
+	if m.Discarded != "" {
+		row.PhaseKey = keyDiscarded
+	}
+	for _, f := range m.Roles {
+		row.Functions = append(row.Functions, meeting.Role(f))
+	}
+	return row
+}

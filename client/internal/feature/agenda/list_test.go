@@ -1,0 +1,51 @@
+package agenda
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/protocol"
+)
+
+// Meetings of other rooms are sorted into the list by time, and their place names the room.
+func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
+	ward := protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
+	at := func(id, place string, after time.Duration) protocol.MeetingSummary {
+		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.Noon.Add(after), RSVP: "coming"}
+	}
+	v := session.View{
+		List:              []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
+		OtherRoomMeetings: []protocol.OtherRoomMeeting{{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)}, {Room: ward, Meeting: at("fourth", "", 96*time.Hour)}},
+	}
+	seen := func() (ids, places []string, all MeetingsView) {
+		all = meetingsView(v, agendatest.Noon)
+		for _, m := range all.Coming {
+			ids, places = append(ids, m.ID), append(places, m.Place)
+		}
+		return ids, places, all
+	}
+	ids, places, all := seen()
+	if !slices.Equal(ids, []string{"first", "second", "third", "fourth"}) {
+		t.Errorf("listed: %v", ids)
+	}
+	if want := []string{"", "Hội trường tầng 2, UBND phường Đông Sơn", "Phòng họp A", "UBND phường Đông Sơn"}; !slices.Equal(places, want) {
+		t.Errorf("places: %q", places)
+	}
+	if m := all.Coming[1]; m.IsInCurrentRoom() || m.Elsewhere != ward || !m.Today || m.Invitation.Answer.Reply != "coming" || !all.Coming[0].IsInCurrentRoom() {
+		t.Errorf("elsewhere: %+v", m)
+	}
+	if all.Direct != "" {
+		t.Errorf("two are today, and it opens %q", all.Direct)
+	}
+	v.List = nil // a meeting in another room is never opened automatically
+	if _, _, all := seen(); all.Direct != "" {
+		t.Errorf("it opens %q, which is in another room", all.Direct)
+	}
+	v.OtherRoomMeetings[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
+	if _, places, _ := seen(); places[0] != v.OtherRoomMeetings[0].Meeting.Place {
+		t.Errorf("the room is said twice: %q", places[0])
+	}
+}

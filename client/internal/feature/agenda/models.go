@@ -1,0 +1,186 @@
+package agenda
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// View models are plain values that are recomputed on every change. A screen shows them and holds no state except text
+// being typed. Strings that are not user data are translation keys.
+
+// Status is the connection and sync status shown in every screen's header.
+type Status struct {
+	Link session.ConnState
+	// WhyCode is the error code to show when Link is session.Ended.
+	WhyCode string
+	// Pending counts the commands that the server has not answered.
+	Pending int
+	// Unkept means that the cache cannot save data, e.g. because the disk is full.
+	Unkept bool
+	// Restored counts the user's notes that were resent after the server was restored from a backup. Lacks joins the
+	// first few titles of lost items and More counts the rest; MaintenanceAlerts has them all. DismissRestoreReport
+	// clears these fields.
+	Restored int
+	Lacks    string
+	More     int
+	// Documents counts the current meeting's documents, and Ready those that are fully available offline.
+	Documents, Ready int
+}
+
+// ConfirmationKey returns the message key that confirms an accepted command: the given key when online, otherwise the
+// "will be sent" key.
+func (s Status) ConfirmationKey(said string) (key string) {
+	if s.Link != session.Live {
+		return "state.will_send"
+	}
+	return said
+}
+
+// MeetingRow is one row of the meeting list.
+type MeetingRow struct {
+	ID           string
+	Title        string
+	Kind         string
+	Place        string
+	Phase        meeting.Phase
+	PhaseKey     string
+	Starts, Ends time.Time // zero if not scheduled
+	Items        int
+	Functions    []meeting.Role
+	// Asked counts the written opinions that the user has yet to give. It is known only for subscribed meetings.
+	Asked int
+	// Missed means that the scheduled day has passed and no sitting was opened.
+	Missed bool
+	// Forgotten means that the sitting began on an earlier day and was never ended.
+	Forgotten bool
+	// Today means that it starts today. New means that the user has never viewed it.
+	Today, New bool
+	// Invitation is the user's response. It is read-only if the meeting is not loaded.
+	Invitation Invitation
+	// TakenOver is shown to the meeting's earlier secretaries.
+	TakenOver Takeover
+	// Elsewhere is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
+	// goes there.
+	Elsewhere protocol.OtherRoom
+}
+
+// IsInCurrentRoom reports whether the meeting belongs to the room that the user is signed in to.
+func (m MeetingRow) IsInCurrentRoom() bool { return m.Elsewhere == protocol.OtherRoom{} }
+
+// Takeover names the secretary who took over a meeting, and when. It is zero if there is nothing to show.
+type Takeover struct {
+	Name string
+	At   time.Time
+}
+
+// MeetingsView is the view model of the meeting list, including the installation's other rooms. Running and Coming are
+// sorted by start time, and Past newest first.
+type MeetingsView struct {
+	Status  Status
+	Me      device.PersonRow
+	Running []MeetingRow
+	Coming  []MeetingRow
+	Past    []MeetingRow
+	// Loaded is false until the list has been loaded once.
+	Loaded bool
+	// Direct is the ID of the meeting to open automatically: the running one, or else today's only one. It is "" if
+	// there is none.
+	Direct string
+	// CanCreate means that the user may create meetings.
+	CanCreate bool
+	Upkeep    MaintenanceAlerts
+}
+
+// ItemRow is one row of the agenda.
+type ItemRow struct {
+	ID     meeting.ItemID
+	Number string
+	// Parent is the parent of a sub-item, or "". Sub-items follow their parent in the agenda. Children counts this
+	// item's sub-items.
+	Parent   meeting.ItemID
+	Children int
+	// Title is empty if the user may not see this restricted item. Show the message TitleKey instead.
+	Title      string
+	TitleKey   string
+	Unit       string
+	Reporter   string // name, "" if none
+	ReporterID meeting.PersonID
+	Kind       meeting.ItemKind
+	State      meeting.ItemState
+	StateKey   string
+	Current    bool
+	Restricted bool
+	// Readable means that the user may read the item's documents.
+	Readable bool
+	Audience []meeting.PersonID
+	// WiderThanParent marks a sub-item with a larger audience than its restricted parent.
+	WiderThanParent bool
+	Planned         time.Duration // 0 if not planned
+	Used            time.Duration
+	// Overtime means that Used exceeds Planned.
+	Overtime bool
+	Reason   string // why it was postponed or withdrawn
+	// AddedLate means that it was added after the invitation. New means that the user has not seen it yet.
+	AddedLate, New bool
+	Documents      []DocumentRow
+	Votes          []ItemVote
+	// Conclusion is the item's current conclusion.
+	Conclusion Conclusion
+}
+
+// MeetingView is the view model of a meeting's agenda screen.
+type MeetingView struct {
+	Status Status
+	ID     string
+	// Exists is false if the meeting is not loaded yet or the user has no access. UnavailableCode is "" in the first
+	// case and the error code in the second.
+	Exists          bool
+	UnavailableCode string
+
+	Title        string
+	Kind         string
+	Place        string
+	Address      meeting.FormOfAddress
+	Phase        meeting.Phase
+	PhaseKey     string
+	Starts, Ends time.Time
+	Presiding    string // name
+	Items        []ItemRow
+	Current      meeting.ItemID
+	// OpenedAt is the start of the current sitting, or zero between sittings.
+	OpenedAt time.Time
+	// Resumes is the planned end of the break, or zero if unknown.
+	Resumes time.Time
+	Now     time.Time // server time
+	Me      meeting.Participant
+	// The user's roles in this meeting.
+	IsChair     bool // acts as chair now, or is eligible to preside
+	IsSecretary bool
+	IsProjector bool
+	// Invitation is the user's response to the invitation.
+	Invitation Invitation
+	// CheckIn is the user's attendance status.
+	CheckIn CheckIn
+	// RestrictedNow means that the running item is hidden from the user.
+	RestrictedNow bool
+	// Presenting is the current presentation, as far as the user may see it.
+	Presenting PresentingView
+}
+
+// PresentingView describes what the presenter is showing.
+type PresentingView struct {
+	Position  Position
+	Document  string // title
+	Pages     int
+	Presenter string // name
+	// IsMe means that the user controls the presentation.
+	IsMe bool
+	// Outdated means that the document has a newer version than the presented one.
+	Outdated bool
+	// Unsent means that the user's last page turn has not reached the server.
+	Unsent bool
+}

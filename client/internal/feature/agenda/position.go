@@ -1,0 +1,47 @@
+package agenda
+
+import (
+	"phonghop/shared/domain/meeting"
+)
+
+// Position is a location in a meeting's documents: an agenda item and a page of a document version.
+type Position struct {
+	Item  meeting.ItemID
+	Place meeting.PageRef
+}
+
+// IsZero reports whether the position is unset.
+func (s Position) IsZero() bool { return s.Place.Page == 0 }
+
+// PresentedPosition returns the page presented in the running item, or zero if it is unknown.
+func PresentedPosition(s meeting.State) Position {
+	c, ok := s.Contents[s.Current]
+	if !ok || s.Current == "" || c.Shown.Page == 0 {
+		return Position{}
+	}
+	return ResolvePosition(s, Position{s.Current, c.Shown})
+}
+
+// ResolvePosition returns the position with its page clamped to the document, or zero if the document is not
+// available.
+func ResolvePosition(s meeting.State, at Position) Position {
+	d, ok := s.Contents[at.Item].Document(at.Place.Document)
+	if !ok || at.IsZero() {
+		return Position{}
+	}
+	v, ok := d.Version(at.Place.Version)
+	if !ok || v.Pages < 1 {
+		return Position{}
+	}
+	at.Place.Version = v.Number
+	at.Place.Page = min(max(at.Place.Page, 1), v.Pages)
+	return at
+}
+
+// LayerAt returns the annotation layer ID of the document at a position.
+func LayerAt(at Position) meeting.LayerID {
+	if at.IsZero() {
+		return meeting.LayerID{}
+	}
+	return meeting.LayerID{Item: at.Item, Document: at.Place.Document}
+}

@@ -1,0 +1,72 @@
+//go:build !js
+
+package agenda
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+func TestMeetingListOrder(t *testing.T) {
+	row := func(id string, phase meeting.Phase, starts time.Time) protocol.MeetingSummary {
+		return protocol.MeetingSummary{ID: id, Phase: string(phase), Starts: starts}
+	}
+	list := []protocol.MeetingSummary{
+		row("closed", meeting.Closed, agendatest.Noon), row("old", meeting.Published, agendatest.Noon.Add(-72*time.Hour)),
+		row("next week", meeting.Published, agendatest.Noon.Add(7*24*time.Hour)), row("today", meeting.Published, agendatest.Noon.Add(time.Minute)),
+		row("draft", meeting.Draft, time.Time{}), row("adjourned", meeting.Adjourned, agendatest.Noon.Add(-72*time.Hour)),
+	}
+	ids := func(rows []MeetingRow) (out []string) {
+		for _, r := range rows {
+			out = append(out, r.ID)
+		}
+		return out
+	}
+	v := meetingsView(session.View{List: list}, agendatest.Noon)
+	if got := ids(v.Coming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
+		t.Errorf("coming: %v", got)
+	}
+	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.Direct != "today" {
+		t.Errorf("past: %v, direct %q", got, v.Direct)
+	}
+	if v.Past[0].Missed || !v.Past[1].Missed || v.Past[1].PhaseKey != "meetings.not_opened" {
+		t.Errorf("which one nobody opened: %+v", v.Past)
+	}
+	list = append(list, row("forgotten", meeting.Open, agendatest.Noon.Add(-27*time.Hour)))
+	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.Direct != "today" || len(v.Running) != 1 {
+		t.Errorf("yesterday's was not ended: %+v, direct %q", v.Running, v.Direct)
+	}
+	list = append(list, row("now", meeting.Paused, agendatest.Noon.Add(-time.Hour)))
+	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.Direct != "now" || len(v.Running) != 2 {
+		t.Errorf("running: %+v, direct %q", v.Running, v.Direct)
+	}
+}
+
+func TestPendingCommandIsNotShownAsSent(t *testing.T) {
+	m := agendatest.New(t)
+	m.Do("van", meeting.Publish{})
+	v := m.View("van")
+	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
+		t.Errorf("sent: %q", got)
+	}
+	v.Outbox = []replica.Pending{{Stream: protocol.MeetingStream("m"), Command: meeting.Publish{}}}
+	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.publishing" {
+		t.Errorf("waiting: %q", got)
+	}
+	v.Outbox[0].Stream = protocol.MeetingStream("other")
+	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
+		t.Errorf("another one waits: %q", got)
+	}
+	for link, want := range map[session.ConnState]string{session.Live: "answer.thanks", session.Offline: "state.will_send", session.Connecting: "state.will_send"} {
+		if got := (Status{Link: link}).ConfirmationKey("answer.thanks"); got != want {
+			t.Errorf("%s: %q", link, got)
+		}
+	}
+}

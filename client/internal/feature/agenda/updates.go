@@ -1,0 +1,194 @@
+package agenda
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+)
+
+// maxReadingListLen limits each list of a ToReadView.
+const maxReadingListLen = 60
+
+// UpdateKind is the kind of change to a meeting.
+type UpdateKind string
+
+// Update kinds.
+const (
+	UpdateSchedule UpdateKind = "time"     // the time or place changed
+	UpdateItem     UpdateKind = "item"     // an item was added
+	UpdateDocument UpdateKind = "document" // a document was added
+	UpdateVersion  UpdateKind = "version"  // a document was replaced
+)
+
+// ToReadEntry is a link to a meeting, item or document that needs the user's attention.
+type ToReadEntry struct {
+	Meeting string // meeting ID
+	Title   string // meeting title
+	Starts  time.Time
+	// Item and Document are empty if the entry concerns the whole meeting. Number and ItemTitle describe the item, and
+	// are "" if the user may not see them.
+	Item              meeting.ItemID
+	Number, ItemTitle string
+	Document          DocumentRow
+	// Kind and When are set for updates.
+	Kind UpdateKind
+	When time.Time
+	// Duty is the reason why a document has priority.
+	Duty Duty
+}
+
+// Duty is the user's responsibility for an item.
+type Duty string
+
+// Duties.
+const (
+	DutyReport Duty = "report" // reports on it
+	DutyVote   Duty = "vote"   // votes on it
+	DutyDecide Duty = "decide" // decides with the others
+)
+
+// ToReadView lists what is new to the user in all loaded upcoming meetings, and what to read first.
+type ToReadView struct {
+	// Updates lists the changes since the user last viewed each meeting, earliest meeting first.
+	Updates []ToReadEntry
+	// Priority lists unfinished documents of items on which the user reports, decides or votes. They are sorted by
+	// meeting start, with unopened latest versions first.
+	Priority []ToReadEntry
+}
+
+// ToRead returns the user's reading list for upcoming meetings.
+func (c *AgendaService) ToRead() ToReadView {
+	return toReadView(c.device.SessionView(), c.device.Now())
+}
+
+// MarkMeetingSeen records, for all the user's devices, that they have viewed the meeting's current state. It sends
+// nothing if nothing was new.
+func (c *AgendaService) MarkMeetingSeen(id string) {
+	v := c.device.SessionView()
+	at := NewMeetingContext(v, id, c.device.Now())
+	if v.NotesLoaded[id] && at.isUpcoming() && (at.lastViewed().IsZero() || len(at.updates()) > 0) {
+		// This fails only if the outbox is full. The updates then stay marked as new.
+		_ = c.device.SubmitInk(id, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
+	}
+}
+
+func toReadView(v session.View, device time.Time) ToReadView {
+	var out ToReadView
+	for _, m := range v.List {
+		c := NewMeetingContext(v, m.ID, device)
+		if !c.isUpcoming() {
+			continue
+		}
+		out.Updates = append(out.Updates, c.updates()...)
+		out.Priority = append(out.Priority, c.priorityDocuments()...)
+	}
+	byMeeting := func(a, b ToReadEntry) int {
+		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.Meeting, b.Meeting))
+	}
+	slices.SortStableFunc(out.Updates, byMeeting)
+	slices.SortStableFunc(out.Priority, func(a, b ToReadEntry) int {
+		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.openedRank(), b.Document.openedRank()))
+	})
+	out.Updates, out.Priority = out.Updates[:min(len(out.Updates), maxReadingListLen)], out.Priority[:min(len(out.Priority), maxReadingListLen)]
+	return out
+}
+
+// isUpcoming reports whether the meeting is published and not over.
+func (c MeetingContext) isUpcoming() bool {
+	return c.State.Exists() && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed && !isMissed(MeetingRow{Phase: c.State.Phase, Starts: c.State.Starts, Ends: c.State.Ends}, c.Now)
+}
+
+// lastViewed returns when the user last viewed the meeting, or zero if never.
+func (c MeetingContext) lastViewed() time.Time { return c.View.Notes[c.ID].Seen() }
+
+// updates lists the changes since the user last viewed the meeting. It returns nil for a meeting that was never
+// viewed, because the whole meeting is then marked as new.
+func (c MeetingContext) updates() []ToReadEntry {
+	since := c.lastViewed()
+	if since.IsZero() {
+		return nil
+	}
+	var out []ToReadEntry
+	tell := func(kind UpdateKind, when time.Time, e ToReadEntry) {
+		e.Kind, e.When = kind, when
+		out = append(out, e)
+	}
+	if c.State.Rescheduled.At.After(since) {
+		tell(UpdateSchedule, c.State.Rescheduled.At, c.newEntry(""))
+	}
+	for _, id := range c.State.Agenda {
+		i := c.State.Items[id]
+		if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
+			continue
+		}
+		if i.Added.After(since) {
+			tell(UpdateItem, i.Added, c.newEntry(id))
+			continue // the entry covers the item's documents too
+		}
+		if !c.State.MaySee(c.Me, id) {
+			continue
+		}
+		for _, d := range c.State.Contents[id].Documents {
+			row := c.Document(id, d)
+			if !d.Latest().At.After(since) || row.HasOpenedLatest() {
+				continue
+			}
+			e := c.newEntry(id)
+			e.Document = row
+			kind := UpdateVersion
+			if v, _ := d.Version(1); v.At.After(since) && row.ReadPage == 0 {
+				kind = UpdateDocument
+			}
+			tell(kind, d.Latest().At, e)
+		}
+	}
+	return out
+}
+
+func (c MeetingContext) newEntry(item meeting.ItemID) ToReadEntry {
+	e := ToReadEntry{Meeting: c.ID, Title: c.State.Title, Starts: c.State.Starts}
+	if item != "" {
+		e.Item, e.Number, e.ItemTitle = item, c.State.Number(item), c.State.ItemDetails(item).Title
+	}
+	return e
+}
+
+// priorityDocuments lists the unfinished documents that the user needs for their duties in the meeting.
+func (c MeetingContext) priorityDocuments() []ToReadEntry {
+	var out []ToReadEntry
+	for _, id := range c.State.Agenda {
+		i := c.State.Items[id]
+		duty := c.duty(id)
+		if duty == "" || !c.State.MaySee(c.Me, id) || i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
+			continue
+		}
+		for _, d := range c.State.Contents[id].Documents {
+			row := c.Document(id, d)
+			if row.HasOpenedLatest() && row.ReadPage >= row.Pages-1 { // the last two pages may be shown side by side
+				continue
+			}
+			e := c.newEntry(id)
+			e.Document, e.Duty = row, duty
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+func (c MeetingContext) duty(item meeting.ItemID) Duty {
+	i, me := c.State.Items[item], c.State.People[c.Me]
+	switch {
+	case c.State.ItemDetails(item).Reporter == c.Me && c.Me != "":
+		return DutyReport
+	case !me.Member && !me.Has(meeting.Chair):
+		return ""
+	case i.Kind == meeting.ItemVote:
+		return DutyVote
+	case i.Kind == meeting.ItemDecision:
+		return DutyDecide
+	}
+	return ""
+}

@@ -1,0 +1,30 @@
+package agenda
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Server codes map to translation keys, and damaged documents to their titles where known.
+func TestMaintenanceAlerts(t *testing.T) {
+	if got := maintenanceAlerts(session.View{}); got.BackupKey != "" || got.Damaged > 0 || got.Ballots {
+		t.Errorf("where all is well: %+v", got)
+	}
+	a, b := strings.Repeat("a", 64), strings.Repeat("b", 64)
+	content := meeting.Content{Documents: []meeting.Document{{Title: "Tờ trình", Versions: []meeting.Version{{Hash: a}, {Hash: "newer"}}}, {Title: "Phụ lục", Versions: []meeting.Version{{Hash: "c"}}}}}
+	last := time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC)
+	v := session.View{
+		Meetings:    map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{"i": content}}},
+		Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
+	}
+	got := maintenanceAlerts(v)
+	if got.BackupKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.Certificate.Equal(last) || got.Damaged != 2 || !slices.Equal(got.Names, []string{"Tờ trình"}) {
+		t.Errorf("%+v", got)
+	}
+}

@@ -1,0 +1,157 @@
+package annotations
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/protocol"
+)
+
+// Folder is the destination for downloaded documents.
+type Folder interface {
+	// Create creates a file without overwriting an existing one.
+	Create(name string) (OutputFile, error)
+}
+
+// OutputFile is a file being written. Exactly one of Close and Discard is called.
+type OutputFile interface {
+	io.WriteCloser
+	// Discard deletes the incomplete file.
+	Discard()
+}
+
+// DownloadProgress is the progress of DownloadAll.
+type DownloadProgress struct {
+	Total int // number of documents
+	Done  int // number attempted
+	// Failed holds the titles of the documents that were not saved. Code is the last error.
+	Failed   []string
+	Code     string
+	Finished bool // this is the final update
+}
+
+// Saved returns the number of documents saved.
+func (t DownloadProgress) Saved() int { return t.Done - len(t.Failed) }
+
+type downloadItem struct {
+	ref         session.DocumentRef
+	title, name string
+}
+
+// DownloadAll saves every document of the meeting that has private annotations to a folder, with those annotations. A
+// failed document does not stop the rest, but repeated network errors do. onProgress is called on any goroutine: at
+// the start, after each document, and at the end with Finished set.
+func (c *AnnotationService) DownloadAll(id string, to Folder, onProgress func(DownloadProgress)) {
+	docs := c.annotatedDocuments(id)
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		if len(docs) == 0 {
+			onProgress(DownloadProgress{Code: protocol.CodeNotFound, Finished: true})
+			return
+		}
+		onProgress(downloadEach(ctx, docs, to, s.Download, onProgress))
+	}, func(code string) { onProgress(DownloadProgress{Code: code, Finished: true}) })
+}
+
+// annotatedDocuments lists the documents with private annotations in agenda order: the latest version, and each
+// earlier one with annotations that could not be re-anchored.
+func (c *AnnotationService) annotatedDocuments(id string) []downloadItem {
+	var out []downloadItem
+	m := c.device.SessionView().Meetings[id]
+	seen := map[string]bool{}
+	for _, row := range c.MyNotes(id) {
+		sheet := agenda.LayerAt(row.Position)
+		d, _ := m.Contents[sheet.Item].Document(sheet.Document)
+		v, ok := d.Version(row.Position.Place.Version)
+		if !ok || seen[string(sheet.Item)+"/"+v.Hash] {
+			continue
+		}
+		seen[string(sheet.Item)+"/"+v.Hash] = true
+		name := d.Title
+		if row.OnOldVersion {
+			name += fmt.Sprintf(" (bản %d)", v.Number)
+		}
+		out = append(out, downloadItem{session.DocumentRef{Meeting: id, Item: sheet.Item, Hash: v.Hash}, name, copyFileName(row.Number, name)})
+	}
+	return out
+}
+
+// downloadEach downloads the documents in order and returns the final progress.
+func downloadEach(ctx context.Context, docs []downloadItem, to Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
+	const maxNetworkFailures = 2 // consecutive failures before giving up
+	t, networkFailures := DownloadProgress{Total: len(docs)}, 0
+	for _, d := range docs {
+		onProgress(t)
+		code := t.Code
+		if networkFailures < maxNetworkFailures {
+			code = device.ErrorCode(downloadOne(ctx, d, to, fetch))
+		}
+		t.Done++
+		switch code {
+		case "":
+			networkFailures = 0
+			continue
+		case session.CodeNetwork:
+			networkFailures++
+		}
+		t.Code = code
+		t.Failed = append(t.Failed[:len(t.Failed):len(t.Failed)], d.title)
+	}
+	t.Finished = true
+	return t
+}
+
+func downloadOne(ctx context.Context, d downloadItem, to Folder, fetch func(context.Context, session.DocumentRef, session.DownloadVariant, io.Writer) error) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	file, err := to.Create(d.name)
+	if err != nil {
+		return &session.Error{Code: session.CodeFile, Detail: d.name, Err: err}
+	}
+	if err := fetch(ctx, d.ref, session.WithPrivateNotes, file); err != nil {
+		file.Discard()
+		return err
+	}
+	if err := file.Close(); err != nil {
+		return &session.Error{Code: session.CodeFile, Detail: d.name, Err: err}
+	}
+	return nil
+}
+
+// copySuffix marks a file name as an annotated copy.
+const copySuffix = " (bản sao kèm ghi chú)"
+
+// copyFileName returns the file name of a document's annotated copy.
+func copyFileName(number, title string) string {
+	return SanitizeFileName(number+" "+title) + copySuffix + ".pdf"
+}
+
+// SanitizeFileName converts a title such as "Tờ trình 12/TTr-UBND" to a file name that is valid on every platform. The
+// result plus copySuffix fits in 150 bytes.
+func SanitizeFileName(title string) string {
+	const most = 150 - len(copySuffix)
+	name := strings.Map(func(r rune) rune {
+		switch {
+		case strings.ContainsRune(`/\:|`, r):
+			return '-'
+		case strings.ContainsRune(`<>"?*`, r), r == utf8.RuneError, !unicode.IsGraphic(r):
+			return -1
+		}
+		return r
+	}, title)
+	for len(name) > most {
+		_, size := utf8.DecodeLastRuneInString(name)
+		name = name[:len(name)-size]
+	}
+	if name = strings.Trim(name, " ."); name == "" {
+		return "document"
+	}
+	return name
+}

@@ -1,0 +1,107 @@
+package annotations
+
+import (
+	"sync"
+	"time"
+
+	"phonghop/client/internal/core/cache"
+)
+
+// recordDraft is the prefix of the cache records with unsent text.
+const recordDraft = "typed/"
+
+// draftSaveDelay is the longest delay before typed text is saved.
+const draftSaveDelay = 200 * time.Millisecond
+
+// draftStore saves unsent text, so that it survives a reload, a closed tab or an empty battery. Drafts are in the
+// user's cache area and are wiped with it.
+type draftStore struct {
+	area    *cache.Area
+	writeMu sync.Mutex // held while flushing
+
+	mu      sync.Mutex
+	unsaved map[string]string // "" deletes the draft
+	timer   *time.Timer
+	closed  bool
+}
+
+func (t *draftStore) set(name, text string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.closed {
+		return
+	}
+	if t.unsaved == nil {
+		t.unsaved = map[string]string{}
+	}
+	t.unsaved[name] = text
+	if t.timer == nil {
+		t.timer = time.AfterFunc(draftSaveDelay, t.flush)
+	}
+}
+
+func (t *draftStore) get(name string) string {
+	t.writeMu.Lock()
+	defer t.writeMu.Unlock()
+	t.mu.Lock()
+	text, ok := t.unsaved[name]
+	t.mu.Unlock()
+	if !ok {
+		data, _ := t.area.Load(recordDraft + name)
+		text = string(data)
+	}
+	return text
+}
+
+// flush saves the unsaved drafts. Errors are ignored: the text is still on screen and is saved again on the next
+// keystroke.
+func (t *draftStore) flush() {
+	t.writeMu.Lock()
+	defer t.writeMu.Unlock()
+	t.mu.Lock()
+	texts := t.unsaved
+	t.unsaved, t.timer = nil, nil
+	t.mu.Unlock()
+	for name, text := range texts {
+		if text == "" {
+			_ = t.area.Delete(recordDraft + name)
+		} else {
+			_ = t.area.SaveAsync(recordDraft+name, []byte(text))
+		}
+	}
+}
+
+// close flushes the drafts and ignores later changes.
+func (t *draftStore) close() {
+	t.mu.Lock()
+	t.closed = true
+	if t.timer != nil {
+		t.timer.Stop()
+	}
+	t.mu.Unlock()
+	t.flush()
+}
+
+// SaveDraft saves the text of the named input field without blocking. An empty text deletes the draft.
+func (c *AnnotationService) SaveDraft(name, text string) {
+	if t := c.currentDrafts(); t != nil {
+		t.set(name, text)
+	}
+}
+
+// LoadDraft returns the saved text of the named input field, even from an earlier run.
+func (c *AnnotationService) LoadDraft(name string) string {
+	if t := c.currentDrafts(); t != nil {
+		return t.get(name)
+	}
+	return ""
+}
+
+func (c *AnnotationService) currentDrafts() *draftStore {
+	if c.device.CurrentLogin() == nil {
+		return nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.drafts
+}

@@ -1,0 +1,148 @@
+package annotations
+
+import (
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+)
+
+// Tool is an annotation tool.
+type Tool string
+
+// Tools. The drawing tools have the same values as in package ink.
+const (
+	ToolPen                = Tool(ink.Pen)
+	ToolHighlighter        = Tool(ink.Highlighter)
+	ToolMark               = Tool(ink.TextHighlight)
+	ToolLine               = Tool(ink.Line)
+	ToolArrow              = Tool(ink.Arrow)
+	ToolRect               = Tool(ink.Rect)
+	ToolEllipse            = Tool(ink.Ellipse)
+	ToolNote               = Tool(ink.Note)
+	ToolEraser        Tool = "eraser" // erases whole strokes
+	ToolPartialEraser Tool = "rubber" // erases only the parts that it touches
+	ToolLasso         Tool = "lasso"  // moves or deletes a selection
+	ToolLaser         Tool = "laser"  // points without drawing
+)
+
+// InkTool returns the stroke type that the tool draws, or false if it does not draw.
+func (t Tool) InkTool() (tool ink.Tool, ok bool) {
+	switch t {
+	case ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser, "":
+		return "", false
+	}
+	return ink.Tool(t), true
+}
+
+var tools = []Tool{ToolPen, ToolHighlighter, ToolMark, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
+
+// PenSettings is the selected tool and its style. It is saved per device.
+type PenSettings struct {
+	Tool Tool `json:"tool"`
+	// Colour and Width apply to pens, shapes and notes. MarkColour and MarkWidth apply to highlighters.
+	Colour     int `json:"colour"`
+	Width      int `json:"width"`
+	MarkColour int `json:"mark_colour"`
+	MarkWidth  int `json:"mark_width"`
+	// Pressure lets stylus pressure vary the stroke width.
+	Pressure bool `json:"pressure,omitempty"`
+}
+
+// Style returns the colour and width of the selected tool.
+func (h PenSettings) Style() (colour, width int) {
+	if t, _ := h.Tool.InkTool(); t.Multiplied() {
+		return h.MarkColour, h.MarkWidth
+	}
+	return h.Colour, h.Width
+}
+
+// WithColour returns the settings with the selected tool's colour changed.
+func (h PenSettings) WithColour(colour int) PenSettings {
+	if t, _ := h.Tool.InkTool(); t.Multiplied() {
+		h.MarkColour = colour
+	} else {
+		h.Colour = colour
+	}
+	return h
+}
+
+// WithWidth returns the settings with the selected tool's width changed.
+func (h PenSettings) WithWidth(width int) PenSettings {
+	if t, _ := h.Tool.InkTool(); t.Multiplied() {
+		h.MarkWidth = width
+	} else {
+		h.Width = width
+	}
+	return h
+}
+
+// InkTarget is the page and layer that a stroke goes to. The UI captures it on pen down and passes it back with the
+// stroke, so a page turn in between cannot misplace the stroke.
+type InkTarget struct {
+	Sheet   meeting.LayerID
+	Page    int
+	Version int
+	Shared  bool
+}
+
+// InkView is the view model of the current page's annotations and the user's permissions.
+type InkView struct {
+	// Target is where a new stroke would go. Its Sheet is zero if no document is open.
+	Target InkTarget
+	Me     meeting.PersonID
+	// Private and Shared are the document's layers. A hidden layer is empty.
+	Private, Shared ink.Layer
+	LiveStrokes     []session.LiveStroke // on this page
+	// Laser is the presenter's pointer on this page, or nil.
+	Laser *session.Laser
+
+	Pen PenSettings
+	// MayShare means that the user may write on the shared layer. Otherwise ShareDeniedKey is the translation key of
+	// the reason.
+	MayShare       bool
+	ShareDeniedKey string
+	// CanEraseAny means that the user may erase anyone's shared strokes.
+	CanEraseAny      bool
+	CanUndo, CanRedo bool
+	CanPoint         bool // others can see the user's laser pointer
+
+	OpenToAll, Locked, Hidden bool
+	// Enabled chair actions.
+	CanOpenToAll, CanLock, CanHide, CanClear bool
+	// OldVersion is the oldest version that strokes on this page were written on, or 0 if all belong to the displayed
+	// version.
+	OldVersion int
+	// Unanchored lists the corresponding pages of earlier versions whose strokes could not be re-anchored, private
+	// ones first.
+	Unanchored []UnanchoredPage
+	// AnnotatedPages lists the document's pages that have private strokes.
+	AnnotatedPages []int
+	// Authors lists who has strokes on this page's shared layer.
+	Authors []Author
+	// Pending counts all commands, including strokes, that the server has not acknowledged.
+	Pending int
+}
+
+// PrivateCount returns the number of private strokes on the page.
+func (v InkView) PrivateCount() int { return v.Private.Count(v.Target.Page) }
+
+// SharedCount returns the number of shared strokes on the page.
+func (v InkView) SharedCount() int { return v.Shared.Count(v.Target.Page) }
+
+// Author is a person and their number of strokes on a page.
+type Author struct {
+	Name    string
+	Strokes int
+}
+
+// NoteRow is a page with private annotations.
+type NoteRow struct {
+	Position     agenda.Position
+	Number       string // item number
+	Item         string // item title
+	Document     string
+	Strokes      int
+	Text         string // the first text note on it
+	OnOldVersion bool   // the strokes could not be re-anchored to the latest version
+}

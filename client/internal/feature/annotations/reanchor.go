@@ -1,0 +1,127 @@
+package annotations
+
+import (
+	"cmp"
+	"slices"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/reanchor"
+)
+
+// UnanchoredPage is a page of an earlier version whose strokes have no certain position in the displayed version. They
+// remain readable in the earlier one.
+type UnanchoredPage struct {
+	Position agenda.Position // in the earlier version
+	Strokes  int
+	Text     string // the first text note among them
+	near     int    // closest page in the displayed version
+}
+
+type anchoredKey struct {
+	meeting string
+	sheet   meeting.LayerID
+	version int
+	shared  bool
+}
+
+// anchoredLayer caches a layer re-anchored to one version of its document.
+type anchoredLayer struct {
+	source         ink.Layer
+	anchorMapCount int
+	anchored       ink.Layer
+	unanchored     []UnanchoredPage
+	strokes        map[string]anchoredStroke // strokes of earlier versions, by ID
+}
+
+type anchoredStroke struct {
+	source, anchored ink.Stroke
+	certain          bool
+}
+
+// reanchor maps a layer to one version. on holds the strokes written on that version and those that map to it with
+// certainty from earlier ones. left lists the pages of the rest.
+func (c *AnnotationService) reanchor(id string, sheet meeting.LayerID, version int, shared bool, layer ink.Layer) (on ink.Layer, left []UnanchoredPage) {
+	if layer.Len() == 0 || c.device.CurrentLogin() == nil {
+		return layer, nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	key := anchoredKey{id, sheet, version, shared}
+	was := c.anchored[key]
+	if was != nil && was.source.Same(layer) {
+		for _, l := range was.unanchored { // triggers the download of missing maps
+			c.agenda.AnchorMap(id, sheet, l.Position.Place.Version, version)
+		}
+		if was.anchorMapCount == c.agenda.AnchorMapCount() {
+			return was.anchored, was.unanchored
+		}
+	}
+	now := &anchoredLayer{source: layer, strokes: map[string]anchoredStroke{}, anchorMapCount: c.agenda.AnchorMapCount()}
+	pages := map[meeting.PageRef]*UnanchoredPage{}
+	from := map[int]*anchorMap{}
+	now.anchored = layer.Relocate(func(s ink.Stroke) (ink.Stroke, bool) {
+		if s.Version >= version {
+			return s, s.Version == version
+		}
+		m := from[s.Version]
+		if m == nil {
+			m = &anchorMap{}
+			m.Map, m.known = c.agenda.AnchorMap(id, sheet, s.Version, version)
+			from[s.Version] = m
+		}
+		one, before := was.cachedStroke(s)
+		if !before && m.known {
+			one.source = s
+			one.anchored, one.certain = m.Stroke(s, version)
+		}
+		if m.known {
+			now.strokes[s.ID] = one
+		}
+		if !one.certain {
+			addUnanchored(pages, sheet, s, *m)
+		}
+		return one.anchored, one.certain
+	})
+	for _, p := range pages {
+		now.unanchored = append(now.unanchored, *p)
+	}
+	slices.SortFunc(now.unanchored, func(a, b UnanchoredPage) int {
+		return cmp.Or(cmp.Compare(a.Position.Place.Version, b.Position.Place.Version), cmp.Compare(a.Position.Place.Page, b.Position.Place.Page))
+	})
+	c.anchored[key] = now
+	return now.anchored, now.unanchored
+}
+
+// anchorMap maps positions from an earlier version to the displayed one, if known is set.
+type anchorMap struct {
+	reanchor.Map
+	known bool
+}
+
+// cachedStroke returns the earlier result for s, if s is unchanged.
+func (l *anchoredLayer) cachedStroke(s ink.Stroke) (anchoredStroke, bool) {
+	if l == nil {
+		return anchoredStroke{}, false
+	}
+	before, ok := l.strokes[s.ID]
+	return before, ok && before.source == s
+}
+
+// addUnanchored counts a stroke that stays on its own version. Until the anchor map is loaded, it is reported on the
+// page with the same number.
+func addUnanchored(pages map[meeting.PageRef]*UnanchoredPage, sheet meeting.LayerID, s ink.Stroke, m anchorMap) {
+	at := meeting.PageRef{Document: sheet.Document, Version: s.Version, Page: s.Page}
+	p := pages[at]
+	if p == nil {
+		p = &UnanchoredPage{Position: agenda.Position{Item: sheet.Item, Place: at}, near: s.Page}
+		if m.known {
+			p.near = m.NearestPage(s.Page)
+		}
+		pages[at] = p
+	}
+	if p.Strokes++; p.Text == "" {
+		p.Text = s.Text
+	}
+}

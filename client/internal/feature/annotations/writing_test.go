@@ -1,0 +1,65 @@
+//go:build !js
+
+package annotations
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestUndoAndRedo(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	d := devicetest.New(t, m.View("ngan"), agendatest.Noon)
+	a := agenda.New(d)
+	r := reader.New(d, a)
+	c := New(d, a, r)
+	d.Enter()
+	if code := r.OpenDocument("m", "1", "doc", 0, 2); code != "" {
+		t.Fatalf("the document: %q", code)
+	}
+	to := c.Ink("m").Target
+	if to.Page != 2 || to.Shared || c.Ink("m").CanUndo {
+		t.Fatalf("to write on: %+v", to)
+	}
+	kinds := func() (out []string) {
+		for _, w := range d.TakeCommands() {
+			out = append(out, w.Kind())
+		}
+		return out
+	}
+	add, erase := meeting.AddStroke{}.Kind(), meeting.EraseStrokes{}.Kind()
+	d.TakeCommands()
+	for _, step := range []struct {
+		name string
+		do   func() string
+		want []string
+	}{
+		{"one", func() string { return c.AddStroke("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
+		{"two", func() string { return c.AddStroke("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
+		{"undo", func() string { return c.UndoInk("m") }, []string{erase}},
+		{"undo again", func() string { return c.UndoInk("m") }, []string{erase}},
+		{"nothing left", func() string { return c.UndoInk("m") }, nil},
+		{"redo", func() string { return c.RedoInk("m") }, []string{add}},
+	} {
+		if code := step.do(); code != "" {
+			t.Errorf("%s: %q", step.name, code)
+		}
+		if got := kinds(); !slices.Equal(got, step.want) {
+			t.Errorf("%s: wished %v, want %v", step.name, got, step.want)
+		}
+	}
+	if v := c.Ink("m"); !v.CanUndo || !v.CanRedo {
+		t.Errorf("in the middle: %+v", v)
+	}
+}

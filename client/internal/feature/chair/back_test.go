@@ -1,0 +1,37 @@
+//go:build !js
+
+package chair
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+// A command queued offline may arrive after others have moved the meeting on.
+func TestCommandsCarryPreconditions(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.AddItem("2", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	d := devicetest.New(t, m.View("tuong"), agendatest.Noon)
+	c := New(d, nil, nil, nil)
+	c.StartItem("m", "2")
+	c.PerformStep("m", chairView(m.View("tuong"), "m", agendatest.Noon).Next)
+	c.PassChair("m", "ngan")
+	c.Pause("m", agendatest.Noon)
+	c.EndSitting("m")
+	c.CloseMeeting("m")
+	next := meeting.SetItemState{Item: "2", To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: "1"}
+	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", ExpectedChair: "tuong"},
+		meeting.PauseSitting{Until: agendatest.Noon, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}
+	if diff := cmp.Diff(want, d.TakeCommands()); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -1,0 +1,208 @@
+package chair
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/protocol"
+)
+
+func chairView(v session.View, id string, clock time.Time) ChairView {
+	c := newMeetingContext(v, id, clock)
+	out := ChairView{MeetingView: agenda.NewMeetingView(v, id, clock)}
+	if !out.Exists {
+		return out
+	}
+	s := c.State
+	if s.MayChair(c.Me) && s.Presiding != c.Me {
+		out.OnBehalf, out.IsCovering = c.Name(s.Presiding), slices.Contains(s.Covering, c.Me)
+	} else if len(s.Covering) > 0 && s.Presiding == c.Me {
+		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.Covering[0]])
+	}
+	out.Next, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
+	out.Followers = v.Followers[protocol.ItemStream(id, string(s.Current))]
+	for _, who := range s.Contents[s.Current].PresenterRequests {
+		p := s.People[who]
+		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.Name(who), Position: p.Position})
+	}
+	for _, p := range agenda.ByPrecedence(s) {
+		if p.Has(meeting.Chair) && p.Person != s.Presiding {
+			out.Chairs = append(out.Chairs, agenda.PersonRowOf(p))
+		}
+		if p.Has(meeting.Secretary) {
+			out.Secretaries = append(out.Secretaries, agenda.PersonRowOf(p))
+		}
+		if s.Current != "" && c.WouldChange(meeting.GivePresenter{Item: s.Current, To: p.Person}) {
+			out.Presenters = append(out.Presenters, agenda.PersonRowOf(p))
+		}
+	}
+	if s.Current != "" {
+		agenda.MoveReporterFirst(out.Presenters, s.ItemDetails(s.Current).Reporter)
+		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
+	}
+	out.Acting = s.Acting
+	out.CanTakeChair = s.People[c.Me].Has(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
+	out.CanPause = c.WouldChange(meeting.PauseSitting{})
+	out.CanExtendBreak = s.Phase == meeting.Paused && c.Can(meeting.PauseSitting{})
+	out.CanResume = c.WouldChange(meeting.ResumeSitting{})
+	out.CanEndSitting = c.WouldChange(meeting.EndSitting{})
+	out.CanUndoOpening = c.WouldChange(meeting.EndSitting{Undo: true})
+	out.CanClose = c.WouldChange(meeting.Close{})
+	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.Can(meeting.SetProjectorView{}), s.Seating.Shape != seating.None
+	_, number := s.Contents[s.Current].Conclusion()
+	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: s.Current, Number: number})
+	out.CanRecall = s.Current != "" && c.WouldChange(meeting.RecallFollowers{Item: s.Current})
+	out.FollowersHeld = s.Current != "" && s.Contents[s.Current].FollowersHeld
+	out.CanHoldFollowers = s.Current != "" && c.WouldChange(meeting.HoldFollowers{Item: s.Current, On: !out.FollowersHeld})
+	out.CanPassChair = slices.ContainsFunc(out.Chairs, func(p device.PersonRow) bool { return c.WouldChange(meeting.PassChair{To: p.ID}) })
+	out.PlannedTotal, out.UsedTotal = agendaTotals(out.Items)
+	return out
+}
+
+// agendaTotals returns the planned and used time of an agenda.
+func agendaTotals(items []agenda.ItemRow) (planned, used time.Duration) {
+	for _, i := range items {
+		if i.State != meeting.Postponed && i.State != meeting.Withdrawn {
+			planned += i.Planned
+		}
+		used += i.Used
+	}
+	return planned, used
+}
+
+// isHiddenFromProjector reports whether an item is restricted and no projector is in its audience.
+func (c meetingContext) isHiddenFromProjector(item meeting.ItemID) bool {
+	if !c.State.Items[item].Restricted {
+		return false
+	}
+	for _, p := range c.State.People {
+		if p.Has(meeting.Projector) && c.State.MaySee(p.Person, item) {
+			return false
+		}
+	}
+	return true
+}
+
+// nextStep returns the chair's next step (open the sitting, start an item, go to the next, end the last, close) and
+// whether it is enabled.
+func (c meetingContext) nextStep() Step {
+	st := c.stepForPhase()
+	if st.command != nil {
+		st.Enabled = !st.Pending && c.Can(st.command)
+	}
+	return st
+}
+
+func (c meetingContext) stepForPhase() Step {
+	s := c.State
+	switch s.Phase {
+	case meeting.Draft:
+		return Step{Kind: StepPublish, Key: "desk.publish", Confirm: true, command: meeting.Publish{}}
+	case meeting.Published:
+		return Step{Kind: StepOpen, Key: "chair.open_meeting", command: meeting.OpenSitting{}}
+	case meeting.Adjourned:
+		if c.itemAfter("") == "" && len(s.Agenda) > 0 {
+			return Step{Kind: StepClose, Key: "chair.close_meeting", Confirm: true, command: meeting.Close{}}
+		}
+		return Step{Kind: StepOpen, Key: "chair.open_meeting", command: meeting.OpenSitting{}}
+	case meeting.Paused:
+		return Step{Kind: StepResume, Key: "chair.resume", command: meeting.ResumeSitting{}}
+	case meeting.Open:
+		return c.stepInSitting()
+	}
+	return Step{}
+}
+
+func (c meetingContext) stepInSitting() Step {
+	cur := c.State.Current
+	if st := c.voteStep(cur); st.Kind != "" {
+		return st
+	}
+	to := c.itemAfter(cur)
+	switch {
+	case cur == "" && to == "":
+		return Step{Kind: StepClose, Key: "chair.close_meeting", Confirm: true, command: meeting.Close{}}
+	case to == "":
+		return Step{Kind: StepEnd, Key: "chair.end_item", Args: []string{c.State.Number(cur)}, Item: cur,
+			command: meeting.SetItemState{Item: cur, To: meeting.Done}}
+	}
+	st := Step{Kind: StepStart, Key: "chair.start_item", Args: []string{c.State.Number(to)}, Item: to,
+		command: meeting.SetItemState{Item: to, To: meeting.Running}}
+	if cur != "" {
+		st.Kind, st.Key = StepNext, "chair.next_item"
+	}
+	return st
+}
+
+// itemAfter returns the next item still to be discussed, wrapping around to skipped ones. If after is "", it starts at
+// the beginning. A parent item is skipped if after is its last open sub-item.
+func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
+	open := func(id meeting.ItemID) bool {
+		st := c.State.Items[id].State
+		return id != after && (st == meeting.Waiting || st == meeting.Suspended && !c.endsWithSubItem(id, after))
+	}
+	at := slices.Index(c.State.Agenda, after)
+	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {
+		if open(id) {
+			return id
+		}
+	}
+	return ""
+}
+
+// endsWithSubItem reports whether last is the only remaining sub-item of id.
+func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
+	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.Children(id), func(x meeting.ItemID) bool {
+		st := c.State.Items[x].State
+		return x != last && (st == meeting.Waiting || st == meeting.Suspended)
+	})
+}
+
+// Chair returns the view model of the chair's console.
+func (c *ChairService) Chair(id string) ChairView {
+	v := c.device.SessionView()
+	out := chairView(v, id, c.device.Now())
+	if item := c.undoableItem(v, id); item != "" {
+		out.Undo = UndoTarget{item, v.Meetings[id].Number(item)}
+	}
+	out.HasPresented = c.agenda.HasPresented(id, out.Current)
+	return out
+}
+
+// voteStep returns the next step for the item's votes. A vote in progress has priority over a posed one, and that over
+// a prepared one.
+func (c meetingContext) voteStep(item meeting.ItemID) Step {
+	var posed, prepared Step
+	for _, v := range c.State.Contents[item].Votes {
+		st := Step{Item: item, Vote: v.ID, Pending: c.HasPendingVoteCommand(item, v.ID)}
+		switch {
+		case v.Plan.InAdvance:
+			continue
+		case v.State == meeting.Polling:
+			st.Kind, st.Key, st.Confirm, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
+			return st
+		case v.State == meeting.PollClosed:
+			st.Kind, st.Key = StepCounting, "vote.chair.counting"
+			return st
+		case v.State == meeting.Tallied:
+			st.Kind, st.Key, st.Confirm, st.command = StepAnnounce, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
+			return st
+		case v.State == meeting.Posed && posed.Kind == "":
+			st.Kind, st.Key, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
+			posed = st
+		case v.State == meeting.Prepared && prepared.Kind == "":
+			st.Kind, st.Key, st.command = StepPose, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
+			prepared = st
+		}
+	}
+	if posed.Kind != "" {
+		return posed
+	}
+	return prepared
+}

@@ -1,0 +1,15 @@
+package chair
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+)
+
+// meetingContext extends the shared meeting context with this package's methods.
+type meetingContext struct{ agenda.MeetingContext }
+
+func newMeetingContext(v session.View, id string, clock time.Time) meetingContext {
+	return meetingContext{agenda.NewMeetingContext(v, id, clock)}
+}

@@ -1,0 +1,164 @@
+package chair
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/shared/domain/meeting"
+)
+
+// Step is the chair's next step, shown as the console's main button.
+type Step struct {
+	Kind StepKind // "" if there is none
+	// Key and Args are the translation key and arguments of the button's label.
+	Key  string
+	Args []string
+	Item meeting.ItemID
+	Vote meeting.VoteID // set for vote steps
+	// Confirm means that the user must confirm first.
+	Confirm bool
+	// Enabled means that the server would accept the step now.
+	Enabled bool
+	// Pending means that the step was submitted and the server has not answered yet.
+	Pending bool
+
+	command meeting.Command
+}
+
+// StepKind is the action of a Step.
+type StepKind string
+
+// Step kinds.
+const (
+	StepPublish StepKind = "publish"
+	StepOpen    StepKind = "open"
+	StepResume  StepKind = "resume"
+	StepStart   StepKind = "start" // start an item while none is running
+	StepNext    StepKind = "next"  // end the running item and start the next
+	StepEnd     StepKind = "end"   // end the last item
+	StepClose   StepKind = "close"
+
+	StepPose      StepKind = "pose"     // show a question to the room
+	StepOpenVote  StepKind = "poll"     // start accepting ballots
+	StepCloseVote StepKind = "poll_end" // stop accepting ballots
+	StepCounting  StepKind = "counting" // wait while the server counts
+	StepAnnounce  StepKind = "announce" // show the result to the room
+)
+
+// PresenterRequest is a person who asked to present.
+type PresenterRequest struct {
+	Person   meeting.PersonID
+	Name     string
+	Position string
+}
+
+// UndoTarget is an item that ReturnToItem can go back to.
+type UndoTarget struct {
+	ID     meeting.ItemID // "" for none
+	Number string
+}
+
+// ChairView is the view model of the chair's console. Acting secretaries use it too.
+type ChairView struct {
+	agenda.MeetingView
+	// OnBehalf is the name of the chair for whom the user acts, or "".
+	OnBehalf string
+	// IsCovering means that the user acts without the chair's consent. CoveringSecretary names such a secretary to the
+	// chair after they return.
+	IsCovering        bool
+	CoveringSecretary device.PersonRow
+	Next              Step
+	// CanUndoOpening means that opening the sitting can still be undone.
+	CanUndoOpening bool
+	// Undo is the item that the user left a moment ago.
+	Undo UndoTarget
+	// CanTakeChair means that the user is eligible to preside and can take the chair.
+	CanTakeChair bool
+	// Quorum is the members' attendance against the quorum rule.
+	Quorum rollcall.Quorum
+	// Guests lists the running item's guests.
+	Guests            rollcall.GuestsView
+	Followers         session.Followers
+	PresenterRequests []PresenterRequest
+	// Chairs lists the others who are eligible to preside.
+	Chairs []device.PersonRow
+	// Presenters lists who can be made the presenter.
+	Presenters                                   []device.PersonRow
+	CanPause, CanResume, CanEndSitting, CanClose bool
+	// CanExtendBreak means that the user can change when the break ends.
+	CanExtendBreak          bool
+	CanRecall, CanPassChair bool
+	// ProjectorMode is what the chair chose to show on the projectors.
+	ProjectorMode       meeting.ProjectorView
+	CanSetProjectorMode bool
+	// CanApprove means that the running item has an unapproved conclusion that the user can approve.
+	CanApprove bool
+	// HasSeats means that there is a seating plan for the projectors to show.
+	HasSeats bool
+	// FollowersHeld means that readers may not go ahead of the presenter. CanHoldFollowers means that the user can
+	// toggle this.
+	FollowersHeld, CanHoldFollowers bool
+	// Acting lists the secretaries who may act for the chair. Secretaries lists all of them.
+	Acting      []meeting.PersonID
+	Secretaries []device.PersonRow
+	// HiddenFromProjector means that the projector shows only a neutral message, because the running item is
+	// restricted.
+	HiddenFromProjector bool
+	// HasPresented means that the user has presented in the running item.
+	HasPresented bool
+	// PlannedTotal excludes postponed and withdrawn items. UsedTotal covers all items.
+	PlannedTotal, UsedTotal time.Duration
+}
+
+// ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.
+type ProjectorView struct {
+	Status   agenda.Status
+	Room     string // room name
+	KeyCode  string // short key fingerprint for users to compare
+	JoinURL  string // the address to type
+	JoinLink string // content of the QR code
+	// Meeting is the meeting's ID, or "" if there is none to show.
+	Meeting  string
+	Title    string
+	Phase    meeting.Phase
+	PhaseKey string
+	Item     agenda.ItemRow // zero if no item is running
+	Position agenda.Position
+	Document agenda.DocumentRow
+	Hash     string
+	Page     int
+	Pages    int
+	Viewport *session.Viewport
+	// Presenter is the presenter's name. PresenterIsReporter means that the agenda names them as the reporter.
+	Presenter           string
+	PresenterIsReporter bool
+	// Speaker is the name of the person who has the floor.
+	Speaker string
+	// Vote is the item's current vote or its last announced result.
+	Vote *votes.ProjectedVote
+	// RestrictedNow means that only the message state.restricted_now may be shown.
+	RestrictedNow bool
+	// AwaitingSitting means that the next sitting has not started. Expected and Guests then describe who is coming.
+	AwaitingSitting bool
+	Starts          time.Time
+	Place           string
+	Expected        []ExpectedAttendee
+	Guests          int
+	// Items is the remaining agenda, starting with the running or next item. It is set between items and when the
+	// chair selects the agenda mode.
+	Items []agenda.ItemRow
+	// Resumes is the planned end of the break, or zero if unknown.
+	Resumes time.Time
+	// Mode is what the chair chose to show.
+	Mode meeting.ProjectorView
+	// Seats is the seating plan, if that mode is selected.
+	Seats rollcall.SeatsView
+	Now   time.Time
+}
+
+// ExpectedAttendee is a person who is expected at a meeting. For names the person they stand in for, if any.
+type ExpectedAttendee struct{ Name, Position, For string }

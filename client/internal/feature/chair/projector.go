@@ -1,0 +1,192 @@
+package chair
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Projector returns the view model of the projector. It depends only on the current state, and shows the meeting in
+// sitting, or else one that just ended, or else today's next one.
+func (c *ChairService) Projector() ProjectorView {
+	v, clock := c.device.SessionView(), c.device.Now()
+	out := ProjectorView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Now: v.Now(clock)}
+	if m, awaited, ok := meetingToProject(v.List, out.Now); ok {
+		out = projectorView(v, m.ID, clock)
+		if out.Meeting == "" { // not loaded, or no longer subscribed
+			p := meeting.Phase(m.Phase)
+			out.Meeting, out.Title, out.Phase, out.PhaseKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.PhaseKeys[p], m.Starts, m.Place
+		}
+		out.AwaitingSitting = awaited && !agenda.InSitting(out.Phase)
+	}
+	d := c.device.JoinInfo()
+	out.Room, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.Room, d.Room), d.URL, d.QRLink, d.KeyCode
+	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
+		out.JoinLink += "&here=" + out.Meeting
+	}
+	return out
+}
+
+// endedDisplayDuration is how long the projector shows that a meeting or sitting has ended.
+const endedDisplayDuration = 15 * time.Minute
+
+// meetingToProject picks the meeting for the projector; awaited means that its next sitting has not started. Among
+// several sittings it prefers one that this projector takes part in, then the one opened last. A stale sitting
+// (agenda.IsStaleSitting) is the last resort.
+func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
+	var runs, forgotten, ended, next []protocol.MeetingSummary
+	for _, m := range list {
+		switch p := meeting.Phase(m.Phase); {
+		case agenda.IsStaleSitting(m, now):
+			forgotten = append(forgotten, m)
+		case agenda.InSitting(p):
+			runs = append(runs, m)
+		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endedDisplayDuration:
+			ended = append(ended, m)
+		case (p == meeting.Published || p == meeting.Adjourned) && agenda.IsScheduledToday(m, now):
+			next = append(next, m)
+		}
+	}
+	away := func(m protocol.MeetingSummary) time.Duration { return m.Starts.Sub(now).Abs() }
+	latest := func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(b.Since.Compare(a.Since), b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
+	}
+	slices.SortFunc(runs, func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(cmp.Compare(len(b.Roles), len(a.Roles)), latest(a, b))
+	})
+	slices.SortFunc(forgotten, latest)
+	slices.SortFunc(ended, latest)
+	slices.SortFunc(next, func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
+	})
+	if len(next) > 0 && away(next[0]) < endedDisplayDuration {
+		ended = nil // people are arriving for the next meeting
+	}
+	switch {
+	case len(runs) > 0:
+		return runs[0], false, true
+	case len(ended) > 0:
+		return ended[0], false, true
+	case len(next) > 0:
+		return next[0], true, true
+	case len(forgotten) > 0:
+		return forgotten[0], false, true
+	}
+	return m, false, false
+}
+
+func projectorView(v session.View, id string, device time.Time) ProjectorView {
+	c := newMeetingContext(v, id, device)
+	out := ProjectorView{Status: c.Status(), Room: v.Roster.Name, Now: c.Now}
+	s := c.State
+	if !s.Exists() {
+		return out
+	}
+	out.Meeting, out.Title, out.Phase, out.PhaseKey = id, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
+	out.Starts, out.Place, out.Resumes, out.Mode = s.Starts, s.Place, s.Resumes, s.ProjectorView
+	out.RestrictedNow = c.RestrictedNow()
+	if !agenda.InSitting(s.Phase) {
+		out.Expected, out.Guests = c.expectedAttendees()
+		return out
+	}
+	if out.RestrictedNow {
+		return out
+	}
+	if s.ProjectorView == meeting.ProjectorSeats {
+		out.Seats = rollcall.SeatsOf(c.MeetingContext)
+		out.Seats.Status = agenda.Status{}
+	}
+	if s.Current == "" || s.ProjectorView == meeting.ProjectorAgenda {
+		out.Items = c.remainingItems()
+	}
+	if s.Current == "" {
+		return out
+	}
+	out.Item = c.Item(s.Current)
+	p := c.Presenting()
+	out.Presenter, out.Position = p.Presenter, p.Position
+	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
+		out.Speaker = c.Name(who)
+	}
+	out.PresenterIsReporter = p.Presenter != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
+	out.Vote = votes.ProjectedVoteOf(v, id, device, s.Current)
+	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok {
+		shown, _ := d.Version(p.Position.Place.Version)
+		out.Document = c.Document(p.Position.Item, d)
+		out.Hash, out.Page, out.Pages = shown.Hash, p.Position.Place.Page, shown.Pages
+	}
+	if part, ok := v.Viewports[protocol.ItemStream(id, string(s.Current))]; ok && part.Place == p.Position.Place {
+		out.Viewport = &part
+	}
+	return out
+}
+
+// expectedAttendees lists the expected attendees based on their responses. Guests are only counted, because their
+// items may be restricted.
+func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests int) {
+	for _, p := range agenda.ByPrecedence(c.State) {
+		answer := c.State.RSVPs[p.Person]
+		switch {
+		case p.Has(meeting.Guest):
+			if answer.Reply != meeting.Absent {
+				guests++
+			}
+		case p.StandInFor != "":
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, For: c.Name(p.StandInFor)})
+		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
+		case answer.Reply == meeting.StandsIn:
+			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, For: p.Name})
+		default:
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position})
+		}
+	}
+	return names, guests
+}
+
+// hasStandIn reports whether another participant stands in for the person.
+func (c meetingContext) hasStandIn(who meeting.PersonID) bool {
+	for _, p := range c.State.People {
+		if p.StandInFor == who {
+			return true
+		}
+	}
+	return false
+}
+
+// remainingItems returns the open items from the running or next one onwards, followed by skipped ones. Restricted
+// items are redacted until they run, even if the projector may see them, because the whole room reads the agenda.
+func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
+	s := c.State
+	at := slices.Index(s.Agenda, c.itemAfter(s.Current))
+	if s.Current != "" {
+		at = slices.Index(s.Agenda, s.Current)
+	}
+	if at < 0 {
+		return nil // all items are done
+	}
+	for _, id := range slices.Concat(s.Agenda[at:], s.Agenda[:at]) {
+		switch s.Items[id].State {
+		case meeting.Waiting, meeting.Running, meeting.Suspended:
+			row := c.Item(id)
+			if row.Restricted && !row.Current {
+				row = row.Redacted()
+			}
+			out = append(out, row)
+		}
+	}
+	return out
+}
+
+// ProjectorInk returns the annotations for the projector, which shows only the shared layer.
+func (c *ChairService) ProjectorInk() annotations.InkView {
+	v := c.Projector()
+	return c.annotations.SharedInk(v.Meeting, v.Position)
+}

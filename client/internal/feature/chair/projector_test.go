@@ -1,0 +1,198 @@
+package chair
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/protocol"
+)
+
+// The projector picks the right one of two meetings at any time of day, even if it was just switched on.
+func TestMeetingToProject(t *testing.T) {
+	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.Local)
+	at := func(id string, p meeting.Phase, starts, since time.Duration, functions ...string) protocol.MeetingSummary {
+		return protocol.MeetingSummary{ID: id, Phase: string(p), Starts: noon.Add(starts), Ends: noon.Add(starts + 2*time.Hour), Since: noon.Add(since), Changed: noon, Roles: functions}
+	}
+	type list = []protocol.MeetingSummary
+	const day = 24 * time.Hour
+	for name, c := range map[string]struct {
+		list    list
+		want    string
+		awaited bool
+	}{
+		"nothing today":             {list{at("a", meeting.Published, day, -day), at("b", meeting.Closed, -day, -day), at("c", meeting.Published, -day, -3*day)}, "", false},
+		"today's next":              {list{at("late", meeting.Published, 6*time.Hour, -day), at("next", meeting.Published, 2*time.Hour, -day)}, "next", true},
+		"it runs":                   {list{at("next", meeting.Published, time.Minute, -day), at("runs", meeting.Open, -3*time.Hour, -time.Hour)}, "runs", false},
+		"in a break":                {list{at("runs", meeting.Paused, -3*time.Hour, -time.Hour)}, "runs", false},
+		"two halls":                 {list{at("there", meeting.Open, -3*time.Hour, -time.Hour), at("here", meeting.Open, -time.Hour, -time.Hour, "projector")}, "here", false},
+		"just ended":                {list{at("over", meeting.Closed, -3*time.Hour, -10*time.Minute), at("next", meeting.Published, 2*time.Hour, -day)}, "over", false},
+		"long ended":                {list{at("over", meeting.Closed, -3*time.Hour, -20*time.Minute), at("next", meeting.Published, 2*time.Hour, -day)}, "next", true},
+		"ended, the next is near":   {list{at("over", meeting.Closed, -3*time.Hour, -10*time.Minute), at("next", meeting.Published, 10*time.Minute, -day)}, "next", true},
+		"the morning's sitting":     {list{at("both", meeting.Adjourned, -4*time.Hour, -10*time.Minute)}, "both", false},
+		"before the afternoon's":    {list{at("both", meeting.Adjourned, -4*time.Hour, -time.Hour)}, "both", true},
+		"the second day of several": {list{{ID: "long", Phase: string(meeting.Adjourned), Starts: noon.Add(-day), Ends: noon.Add(day), Since: noon.Add(-20 * time.Hour), Changed: noon}}, "long", true},
+		"yesterday's was not ended": {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour, "projector"), at("runs", meeting.Open, -time.Hour, -time.Hour)}, "runs", false},
+		"before today's first":      {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour), at("next", meeting.Published, time.Hour, 0)}, "next", true},
+		"the morning's not ended":   {list{at("forgotten", meeting.Paused, -4*time.Hour, -4*time.Hour), at("runs", meeting.Open, -time.Hour, -time.Hour)}, "runs", false},
+		"without a planned time":    {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour), {ID: "runs", Phase: string(meeting.Open), Since: noon.Add(-time.Hour)}}, "runs", false},
+		"nothing else is on":        {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour)}, "forgotten", false},
+		"closed the day after":      {list{at("over", meeting.Closed, -27*time.Hour, -24*time.Hour), at("next", meeting.Published, 2*time.Hour, 0)}, "next", true},
+	} {
+		m, awaited, ok := meetingToProject(c.list, noon)
+		if m.ID != c.want || awaited != c.awaited || ok != (c.want != "") {
+			t.Errorf("%s: %q, awaited: %t; want %q, %t", name, m.ID, awaited, c.want, c.awaited)
+		}
+	}
+}
+
+func TestProjectorListsExpectedAttendees(t *testing.T) {
+	m := agendatest.New(t)
+	add := func(id meeting.PersonID, order int, f ...meeting.Role) {
+		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Order: order, Roles: f}})
+	}
+	add("ill", 3)
+	add("away", 4)
+	add("busy", 5)
+	add("one", 6, meeting.Guest)
+	add("two", 7, meeting.Guest)
+	add("screen", 8, meeting.Projector)
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"}})
+	m.Do("van", meeting.Publish{})
+	m.Do("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
+	m.Do("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
+	m.Do("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
+	v := projectorView(m.View("screen"), "m", agendatest.Noon)
+	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", For: "away"}, {Name: "deputy", For: "busy"}}
+	if len(v.Expected) != len(want) || v.Guests != 1 {
+		t.Fatalf("expected %+v and %d guests", v.Expected, v.Guests)
+	}
+	for i, e := range v.Expected {
+		if e != want[i] {
+			t.Errorf("%+v, want %+v", e, want[i])
+		}
+	}
+}
+
+// A projector that is not a participant shows the same as one that is, and nothing restricted.
+func TestProjectorNeedNotBeParticipant(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.AddItem("2", 3)
+	m.AddItem("3", 0)
+	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong"}})
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	see := func() ProjectorView {
+		v := m.View("van")
+		v.Me = roster.Person{ID: "screen", Kind: roster.KindProjector}
+		s := m.State
+		s.RoomProjectors = []meeting.PersonID{"screen"}
+		if !s.MaySee("screen", "2") { // its stream is not sent
+			s = s.EvictItem("2")
+		}
+		v.Meetings = map[string]meeting.State{"m": s}
+		return projectorView(v, "m", agendatest.Noon)
+	}
+	if v := see(); len(v.Items) != 3 || v.Items[0].Title != "Mục 1" || v.Items[1].Title != "" {
+		t.Errorf("before the first item: %+v", v.Items)
+	}
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	if v := see(); v.Page != 1 || v.Item.Title != "Mục 1" || v.Items != nil || v.RestrictedNow {
+		t.Errorf("the first item: %+v", v)
+	}
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	if v := see(); v.Mode != meeting.ProjectorAgenda || len(v.Items) != 3 {
+		t.Errorf("the agenda: %+v", v)
+	}
+	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	if v := see(); !v.RestrictedNow || v.Item.ID != "" || v.Page != 0 || v.Presenter != "" || v.Vote != nil || v.Items != nil {
+		t.Errorf("the restricted item: %+v", v)
+	}
+	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Done})
+	if v := see(); len(v.Items) != 1 || v.Items[0].ID != "3" {
+		t.Errorf("between two items: %+v", v.Items)
+	}
+	until := agendatest.Noon.Add(15 * time.Minute)
+	m.Do("tuong", meeting.PauseSitting{Until: until})
+	if v := see(); v.Phase != meeting.Paused || !v.Resumes.Equal(until) {
+		t.Errorf("the break: %+v", v)
+	}
+}
+
+// Seats are shown at the chair's request, but not during an item that is hidden from the projector.
+func TestProjectorShowsSeatingPlan(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}})
+	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong", "van"}})
+	m.Do("van", meeting.Publish{})
+	m.Do("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	see := func() ProjectorView { return projectorView(m.View("ngan"), "m", agendatest.Noon) }
+	if v := see(); len(v.Seats.Seats) > 0 {
+		t.Errorf("by itself the wall shows %+v", v.Seats)
+	}
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
+	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].IsSpeaking {
+		t.Errorf("seats: %+v", v.Seats)
+	}
+	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
+	if v := see(); !v.RestrictedNow || len(v.Seats.Seats) > 0 {
+		t.Errorf("while an item is restricted: %+v", v.Seats)
+	}
+}
+
+// The speaker and the presenter can be different people.
+func TestProjectorShowsSpeaker(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "Ngân" || v.Presenter != "Tường" {
+		t.Errorf("speaks %q, turns %q", v.Speaker, v.Presenter)
+	}
+	m.Do("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
+	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "" {
+		t.Errorf("%q speaks on", v.Speaker)
+	}
+}
+
+func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 3)
+	m.Do("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}}})
+	m.Do("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	withheld := func(when string, at int) {
+		t.Helper()
+		v := projectorView(m.View("screen"), "m", agendatest.Noon)
+		if len(v.Items) <= at {
+			t.Fatalf("%s: the agenda is %+v", when, v.Items)
+		}
+		if i := v.Items[at]; i.ID != "2" || i.Title != "" || i.Unit != "" || i.Reporter != "" || i.TitleKey == "" {
+			t.Errorf("%s the whole room reads %+v", when, i)
+		}
+	}
+	withheld("before the first item", 1)
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	withheld("while another one runs", 1)
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Done})
+	withheld("between two items", 0)
+	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+	if v := projectorView(m.View("screen"), "m", agendatest.Noon); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
+		t.Errorf("in its turn: %q, %+v", v.Item.Title, v.Items)
+	}
+}

@@ -1,0 +1,93 @@
+// Package conclusions lets secretaries record an agenda item's conclusion, and lets the chair show it on the projector
+// and approve it.
+package conclusions
+
+import (
+	"slices"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+)
+
+// View is the view model of an item's conclusion.
+type View struct {
+	Status agenda.Status
+	// Item includes the current conclusion. Visible means that the user may see the item.
+	Item    agenda.ItemRow
+	Visible bool
+	// Earlier lists the previous revisions, newest first.
+	Earlier []agenda.Conclusion
+	// CanWrite means that the user is a secretary or the chair of the meeting.
+	CanWrite bool
+	// CanApprove means that the user is the chair and the current text is not approved yet.
+	CanApprove bool
+	// OnProjector means that the projectors show the conclusion. CanShow means that the user can toggle this.
+	OnProjector, CanShow bool
+	// Speakers lists the reporter and the people who spoke on the item, in order.
+	Speakers []device.PersonRow
+}
+
+// ConclusionService provides the conclusion view and commands.
+type ConclusionService struct{ device device.Host }
+
+// New creates the service.
+func New(d device.Host) *ConclusionService { return &ConclusionService{device: d} }
+
+// Conclusion returns the view of an item's conclusion.
+func (c *ConclusionService) Conclusion(id string, item meeting.ItemID) View {
+	return viewOf(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()), item)
+}
+
+func viewOf(c agenda.MeetingContext, item meeting.ItemID) View {
+	out := View{Status: c.Status(), Visible: c.State.MaySee(c.Me, item)}
+	if !out.Visible {
+		return out
+	}
+	out.Item, out.CanWrite = c.Item(item), c.State.MayConclude(c.Me, item)
+	if all := c.Conclusions(item); len(all) > 0 {
+		out.Earlier = all[1:]
+	}
+	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Number})
+	out.OnProjector = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
+	out.CanShow = item == c.State.Current && c.Can(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
+	if out.CanWrite {
+		out.Speakers = speakers(c, item)
+	}
+	return out
+}
+
+// speakers returns the item's reporter and everyone who has or had the floor.
+func speakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.PersonRow) {
+	f := c.State.Contents[item].Floor
+	who := []meeting.PersonID{c.State.ItemDetails(item).Reporter}
+	for _, s := range f.History {
+		who = append(who, s.Person)
+	}
+	for _, id := range append(who, f.Speech.Person) {
+		p, known := c.State.Person(id)
+		if known && !slices.ContainsFunc(out, func(r device.PersonRow) bool { return r.ID == id }) {
+			out = append(out, agenda.PersonRowOf(p))
+		}
+	}
+	return out
+}
+
+// RecordConclusion saves a new revision of an item's conclusion. Earlier ones stay in the history.
+func (c *ConclusionService) RecordConclusion(id string, item meeting.ItemID, text string) (code string) {
+	return c.device.Submit(id, item, meeting.RecordConclusion{Item: item, Text: text})
+}
+
+// ApproveConclusion records the chair's approval of the revision with the given number.
+func (c *ConclusionService) ApproveConclusion(id string, item meeting.ItemID, number int) (code string) {
+	return c.device.Submit(id, item, meeting.ApproveConclusion{Item: item, Number: number})
+}
+
+// ShowConclusion shows or hides the running item's conclusion on the projectors.
+func (c *ConclusionService) ShowConclusion(id string, on bool) (code string) {
+	show := meeting.ProjectorAuto
+	if on {
+		show = meeting.ProjectorConclusion
+	}
+	return c.device.Submit(id, "", meeting.SetProjectorView{Show: show})
+}

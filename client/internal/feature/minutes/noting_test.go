@@ -1,0 +1,74 @@
+//go:build !js
+
+package minutes
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+// meetingInSitting returns a meeting in which ngan has the floor on the first of two items.
+func meetingInSitting(t *testing.T) *agendatest.Meeting {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.AddItem("2", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+	return m
+}
+
+func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
+	m := meetingInSitting(t)
+	d := devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Minute))
+	c := New(d)
+	if v := c.NotesTaken("m", "", 10); !v.CanTake || v.On.ID != "1" || !v.On.Running || v.Speaker != "Ngân" || !v.Begun.IsZero() {
+		t.Errorf("before anything is written: %+v", v)
+	}
+	c.UpdateNoteDraft("m", "", "Đ")
+	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
+	later := New(devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Hour)))
+	later.drafts = c.drafts
+	if v := later.NotesTaken("m", "", 10); v.On.ID != "1" || !v.Begun.Equal(agendatest.Noon.Add(time.Minute)) {
+		t.Errorf("while the next item runs: %+v", v)
+	}
+	if code := later.TakeNote("m", "", "Đồng ý"); code != "" {
+		t.Fatal(code)
+	}
+	if v := later.NotesTaken("m", "", 10); v.On.ID != "2" || !v.Begun.IsZero() {
+		t.Errorf("the next one: %+v", v)
+	}
+	if v := later.NotesTaken("m", "1", 10); v.On.ID != "1" || v.On.Running {
+		t.Errorf("on the one that has ended: %+v", v)
+	}
+}
+
+func TestOnlySecretariesHaveNotes(t *testing.T) {
+	m := meetingInSitting(t)
+	for n, item := range []meeting.ItemID{"", "1", "2", "1"} {
+		m.Do("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.Noon.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
+	}
+	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
+		v := viewOf(newMeetingContext(m.View(who), "m", agendatest.Noon), of, limit, noteDraft{})
+		for _, r := range v.Rows {
+			out += string(r.ID)
+		}
+		return out, v.Total
+	}
+	for _, c := range []struct {
+		who  meeting.PersonID
+		of   meeting.ItemID
+		most int
+		want string
+		all  int
+	}{{"van", "", 10, "dcba", 4}, {"van", "", 2, "dc", 4}, {"van", "1", 10, "db", 2}, {"tuong", "", 10, "", 0}} {
+		if got, all := order(c.who, c.of, c.most); got != c.want || all != c.all {
+			t.Errorf("%s, of %q: %s of %d", c.who, c.of, got, all)
+		}
+	}
+}

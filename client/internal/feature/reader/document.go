@@ -1,0 +1,200 @@
+package reader
+
+import (
+	"context"
+	"image"
+	"slices"
+	"sync"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// Document provides the pages of one document version, from the cache or the server. It is the data source of the page
+// view.
+type Document struct {
+	session *session.Session
+	ref     session.DocumentRef
+	info    protocol.DocumentInfo
+
+	mu              sync.Mutex
+	tileWidthLimits map[int]int // by page; set after the server rejected finer tiles
+}
+
+// documentLoad is the state of loading a document's info. Both fields are zero while it is in progress.
+type documentLoad struct {
+	doc  *Document
+	code string
+}
+
+// Document returns a document's page source. If its info is not cached, it starts a download and returns nil and "";
+// subscribers are notified when that ends. After a failure it returns the error code once, and the next call retries.
+func (c *ReaderService) Document(id string, item meeting.ItemID, hash string) (d *Document, code string) {
+	seen := c.device.SessionView()
+	may := hasVersion(seen.Meetings[id], item, hash) || isOwnSubmission(seen.SubmissionsDue, id, item, hash)
+	return c.document(session.DocumentRef{Meeting: id, Item: item, Hash: hash}, may)
+}
+
+// TaskDocument is like Document for a file attached to a task step.
+func (c *ReaderService) TaskDocument(id task.ID, hash string) (d *Document, code string) {
+	x, _ := c.device.SessionView().Tasks.Task(id)
+	may := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.Step) bool {
+		return slices.ContainsFunc(s.Files, func(f task.File) bool { return f.Hash == hash })
+	})
+	return c.document(session.DocumentRef{Task: id, Hash: hash}, may)
+}
+
+func (c *ReaderService) document(ref session.DocumentRef, may bool) (d *Document, code string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	in, key := c.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
+	if in == nil || !may {
+		delete(c.docs, key)
+		return nil, protocol.CodeNotFound
+	}
+	o, ok := c.docs[key]
+	switch {
+	case ok && o.doc != nil:
+		return o.doc, ""
+	case ok && o.code != "":
+		delete(c.docs, key)
+		return nil, o.code
+	case ok:
+		return nil, ""
+	}
+	o = &documentLoad{}
+	c.docs[key] = o
+	if info, kept := in.Session.CachedInfo(ref); kept {
+		o.doc = &Document{session: in.Session, ref: ref, info: info}
+		return o.doc, ""
+	}
+	c.device.Go(func() { c.loadInfo(in, ref, o) })
+	return nil, ""
+}
+
+// Signatures returns the digital signatures of a document version, oldest first. code is as for Document.
+func (c *ReaderService) Signatures(id string, item meeting.ItemID, hash string) (all []protocol.Signature, code string) {
+	d, code := c.Document(id, item, hash)
+	if d == nil {
+		return nil, code
+	}
+	return d.Signatures(), ""
+}
+
+func (c *ReaderService) loadInfo(in *device.Login, ref session.DocumentRef, o *documentLoad) {
+	info, err := in.Session.Info(in.Context, ref)
+	c.mu.Lock()
+	if err != nil {
+		o.code = device.ErrorCode(err)
+	} else {
+		o.doc = &Document{session: in.Session, ref: ref, info: info}
+	}
+	c.mu.Unlock()
+	c.device.MarkChanged()
+}
+
+func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
+	for _, d := range s.Contents[item].Documents {
+		for _, v := range d.Versions {
+			if v.Hash == hash {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isOwnSubmission reports whether the user submitted the file, which lets them read it before it is approved.
+func isOwnSubmission(all []protocol.SubmissionRequest, id string, item meeting.ItemID, hash string) bool {
+	return slices.ContainsFunc(all, func(x protocol.SubmissionRequest) bool {
+		return x.Meeting == id && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
+	})
+}
+
+// Hash returns the SHA-256 of the PDF.
+func (d *Document) Hash() string { return d.ref.Hash }
+
+// Pages returns the page count, which is at least 1.
+func (d *Document) Pages() int { return d.info.Pages }
+
+// PageSize returns a page's size in points, or A4 if the page does not exist.
+func (d *Document) PageSize(page int) (width, height float32) {
+	if page < 1 || page > len(d.info.Sizes) {
+		return 595, 842
+	}
+	s := d.info.Sizes[page-1]
+	return float32(s[0]), float32(s[1])
+}
+
+// Outline returns the document's table of contents, or nil.
+func (d *Document) Outline() []protocol.OutlineEntry { return d.info.Outline }
+
+// MayCopy reports whether the PDF's permissions allow copying text.
+func (d *Document) MayCopy() bool { return !d.info.NoCopy }
+
+// Signatures returns the document's digital signatures, oldest first.
+func (d *Document) Signatures() []protocol.Signature { return d.info.Signatures }
+
+// Text returns a page's words and their positions.
+func (d *Document) Text(ctx context.Context, page int) (Text, error) {
+	return d.session.Text(ctx, d.ref, page)
+}
+
+// PageImage returns a page rendered at width 200, 800 or 1600 pixels. If the download fails, it falls back to any
+// cached width. Callers must not modify the image. Use device.ErrorCode to classify errors.
+func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	if width == protocol.WidthThumb {
+		if img, ok := d.thumbnailFromCache(page); ok {
+			return img, nil
+		}
+	}
+	data, err := d.session.PageImage(ctx, d.ref, page, width)
+	if err == nil {
+		img, bad := decode(data)
+		if bad == nil {
+			return img, nil
+		}
+		d.session.EvictPageImage(d.ref, page, width)
+		err = &session.Error{Code: session.CodeBadResponse, Detail: "picture", Err: bad}
+	}
+	if ctx.Err() == nil {
+		if img, ok := d.bestCachedImage(page, width); ok {
+			return img, nil
+		}
+	}
+	return nil, err
+}
+
+// thumbnailFromCache scales down a cached larger image to avoid downloading a thumbnail.
+func (d *Document) thumbnailFromCache(page int) (*image.RGBA, bool) {
+	if _, ok := d.session.CachedPageImage(d.ref, page, protocol.WidthThumb); ok {
+		return nil, false
+	}
+	data, ok := d.session.CachedPageImage(d.ref, page, protocol.WidthSmall)
+	if !ok {
+		return nil, false
+	}
+	img, err := decode(data)
+	if err != nil {
+		return nil, false
+	}
+	return shrink(img, protocol.WidthThumb), true
+}
+
+// bestCachedImage returns the largest cached image of a page, excluding the given width.
+func (d *Document) bestCachedImage(page, width int) (*image.RGBA, bool) {
+	for _, w := range []int{protocol.WidthLarge, protocol.WidthSmall, protocol.WidthThumb} {
+		if w == width {
+			continue
+		}
+		if data, ok := d.session.CachedPageImage(d.ref, page, w); ok {
+			if img, err := decode(data); err == nil {
+				return img, true
+			}
+		}
+	}
+	return nil, false
+}

@@ -1,0 +1,33 @@
+package reader
+
+import (
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// The count must exclude an item hidden since the search, even if none of its hits was listed.
+func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
+	state := func(restricted bool) meeting.State {
+		return meeting.State{Phase: meeting.Published, People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},
+			Agenda: []meeting.ItemID{"i1", "i2"}, Items: map[meeting.ItemID]meeting.AgendaItem{"i1": {}, "i2": {Restricted: restricted}}}
+	}
+	page := func(n int) protocol.MeetingHit { return protocol.MeetingHit{In: protocol.InPage, Item: "i1", Page: n} }
+	found := protocol.MeetingMatch{Hits: []protocol.MeetingHit{page(1), page(2), page(3)}, Pages: 7}
+	for _, c := range []struct {
+		name      string
+		then, now meeting.State
+		pages     int
+	}{
+		{"closed since", state(false), state(true), 3},
+		{"closed before", state(true), state(true), 7},
+		{"never closed", state(false), state(false), 7},
+		{"closed, nobody knows when", meeting.State{}, state(true), 3},
+		{"not closed, nothing known of then", meeting.State{}, state(false), 7},
+	} {
+		if left := filterVisible(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
+			t.Errorf("%s: %d pages and %d places", c.name, left.Pages, len(left.Hits))
+		}
+	}
+}

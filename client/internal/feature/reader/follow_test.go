@@ -1,0 +1,86 @@
+//go:build !js
+
+package reader
+
+import (
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+// TestFollowStateInvariants checks the invariants under random operations.
+func TestFollowStateInvariants(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		m := agendatest.New(t)
+		m.AddItem("1", 9)
+		m.AddItem("2", 5)
+		m.Do("van", meeting.Publish{})
+		m.Do("tuong", meeting.OpenSitting{})
+		m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+		m.Do("tuong", meeting.GivePresenter{Item: "1", To: "tuong"})
+		var f FollowState
+		see := func() { f = f.Update(m.State) }
+		see()
+		rt.Repeat(map[string]func(*rapid.T){
+			"present": func(t *rapid.T) {
+				if m.State.Contents[m.State.Current].Presenter != "tuong" {
+					m.Do("tuong", meeting.GivePresenter{Item: m.State.Current, To: "tuong"})
+				}
+				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
+				m.Do("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
+				see()
+				if f.Following() && f.Position() != f.Presented() {
+					t.Fatalf("following, at %+v instead of %+v", f.Position(), f.Presented())
+				}
+			},
+			"turn": func(t *rapid.T) {
+				before := f
+				f = f.TurnTo(rapid.IntRange(1, 9).Draw(t, "page"))
+				if f.Position() != before.Position() && f.Following() {
+					t.Fatal("turned away, and following")
+				}
+				see()
+			},
+			"open": func(t *rapid.T) {
+				item := rapid.SampledFrom([]meeting.ItemID{"1", "2", "none"}).Draw(t, "item")
+				f = f.Open(agenda.Position{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
+				see()
+			},
+			"return": func(t *rapid.T) {
+				f = f.Rejoin()
+				see()
+				if !f.Following() || f.IsOffPresentedPage() {
+					t.Fatal("returned, and apart")
+				}
+			},
+			"recall": func(t *rapid.T) {
+				m.Do("tuong", meeting.RecallFollowers{Item: m.State.Current})
+				see()
+				if !f.Following() {
+					t.Fatal("recalled, and apart")
+				}
+			},
+			"next item": func(t *rapid.T) {
+				to := meeting.ItemID("2")
+				if m.State.Current == "2" {
+					to = "1"
+				}
+				m.Do("tuong", meeting.SetItemState{Item: to, To: meeting.Running, Previous: meeting.Suspended})
+				see()
+			},
+			"": func(t *rapid.T) {
+				at := f.Position()
+				if !at.IsZero() && (at.Place.Page < 1 || at.Place.Page > map[meeting.ItemID]int{"1": 9, "2": 5}[at.Item]) {
+					t.Fatalf("at %+v", at)
+				}
+				if again := f.Update(m.State); again.Position() != f.Position() || again.Following() != f.Following() {
+					t.Fatal("seeing the same again changes something")
+				}
+			},
+		})
+	})
+}

@@ -1,0 +1,38 @@
+package reader
+
+import (
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+)
+
+// codeFollowersHeld is the error code for a page turn beyond the limit set by the chair.
+const codeFollowersHeld = "together"
+
+// maxAllowedPage returns the last page of the document that the user may turn to while the chair holds the followers,
+// or 0 for no limit. There is no limit offline, because the presenter's position is unknown.
+func maxAllowedPage(v session.View, id string, at agenda.Position) int {
+	if v.ConnState != session.Live {
+		return 0
+	}
+	return v.Meetings[id].PageLimit(v.Me.ID, at.Item, at.Place.Document)
+}
+
+// ClampTo moves a reader who is beyond page last back to it; 0 means no limit. A reader who lands on the presented
+// page follows again.
+func (f FollowState) ClampTo(last int) FollowState {
+	if last < 1 || f.at.Place.Page <= last {
+		return f
+	}
+	f.at.Place.Page = last
+	f.independent = f.independent && f.at != f.presented
+	return f
+}
+
+// fillHoldState sets the fields that describe the chair's hold on followers.
+func (c meetingContext) fillHoldState(id string, out *ReaderView) {
+	cur := c.State.Current
+	out.FollowersHeld = cur != "" && c.State.Contents[cur].FollowersHeld
+	out.MaxPage = maxAllowedPage(c.View, id, out.Position)
+	out.CanHoldFollowers = cur != "" && c.WouldChange(meeting.HoldFollowers{Item: cur, On: !out.FollowersHeld})
+}

@@ -1,0 +1,65 @@
+package reader
+
+import (
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// ReaderView is the view model of the document reader.
+type ReaderView struct {
+	Status agenda.Status
+	// Position is the displayed page, or zero if there is nothing to read.
+	Position  agenda.Position
+	ItemRow   agenda.ItemRow
+	Document  agenda.DocumentRow
+	Hash      string // of the displayed version
+	Page      int    // 1-based
+	Pages     int
+	Following bool
+	// OffPresentedPage means that the user is not on the presented page and should be offered a way back. SameDocument
+	// selects the label.
+	OffPresentedPage bool
+	SameDocument     bool
+	Presenting       agenda.PresentingView
+	// Viewport is the presenter's viewport. It is nil unless the user is following and it is known.
+	Viewport *session.Viewport
+	// Followers is available only to the presenter and the chair.
+	Followers      session.Followers
+	KnowsFollowers bool
+	// Enabled actions.
+	CanPrevious, CanNext                    bool
+	CanTurnForAll                           bool // page turns apply to everyone
+	CanPresentThis                          bool // present this page to everyone
+	CanRequestPresenter, CanWithdrawRequest bool // request to become the presenter
+	CanTakePresenter                        bool // become the presenter immediately (chair only)
+	CanRecall                               bool
+	// FollowersHeld means that the chair does not let readers go ahead of the presenter. MaxPage is then the last page
+	// that the user may turn to; 0 means no limit. CanHoldFollowers means that the user, as chair, can toggle this.
+	FollowersHeld    bool
+	MaxPage          int
+	CanHoldFollowers bool
+	// Phase is the meeting's phase. Recalls counts how often the chair called everyone back to the presented page in
+	// the running item.
+	Phase   meeting.Phase
+	Recalls int
+	// PresenterRequests counts the requests to present. It is 0 unless the user can act as chair.
+	PresenterRequests int
+	// HasPresented means that the user has presented in the running item.
+	HasPresented bool
+	// HasNewerVersion means that the displayed version is not the latest.
+	HasNewerVersion bool
+	// CanGoBack and CanGoForward mean that the navigation history has entries.
+	CanGoBack, CanGoForward bool
+	// Bookmarked means that this page has a bookmark.
+	Bookmarked bool
+	// BookmarkedPages lists this document's bookmarked pages in order.
+	BookmarkedPages []int
+}
+
+// Text is a page's words and their positions.
+type Text = protocol.PageText
+
+// Outline is a document's table of contents and page sizes.
+type Outline = protocol.DocumentInfo

@@ -1,0 +1,100 @@
+//go:build !js
+
+package reader
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+// A position syncs after a pause and at most every ten seconds. Switching documents syncs immediately.
+func TestPositionSyncIsDebounced(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := device.New(device.Options{}) // not signed in
+		c := New(d, agenda.New(d))
+		at := func(doc string, page int) agenda.Position {
+			return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(doc), Version: 1, Page: page}}
+		}
+		waits := func() int {
+			c.mu.Lock()
+			defer c.mu.Unlock()
+			return len(c.navigationOf("m").unsynced)
+		}
+		turn := func(to agenda.Position) {
+			c.mu.Lock()
+			c.recordNavigation("m", agenda.Position{}, to)
+			c.mu.Unlock()
+		}
+		for page := range 30 {
+			turn(at("a", page+1))
+			time.Sleep(syncDwellTime - time.Millisecond)
+			synctest.Wait()
+			if waits() != 1 {
+				t.Fatal("kept while turning")
+			}
+		}
+		time.Sleep(time.Millisecond)
+		synctest.Wait()
+		if waits() != 0 {
+			t.Fatal("not kept at rest")
+		}
+		turn(at("a", 40))
+		time.Sleep(minSyncInterval - time.Millisecond)
+		synctest.Wait()
+		if waits() != 1 {
+			t.Error("kept again too soon")
+		}
+		time.Sleep(time.Millisecond)
+		synctest.Wait()
+		if waits() != 0 {
+			t.Error("not kept at last")
+		}
+		turn(at("a", 41))
+		turn(at("b", 1))
+		synctest.Wait()
+		if waits() != 0 {
+			t.Error("a document that was left is not kept at once")
+		}
+	})
+}
+
+// lockCheckingDevice fails the test if a position is submitted without syncMu, which could reorder positions.
+type lockCheckingDevice struct {
+	*devicetest.Device
+	t *testing.T
+	c *ReaderService
+	n int
+}
+
+func (w *lockCheckingDevice) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
+	if w.n++; w.c.syncMu.TryLock() {
+		w.c.syncMu.Unlock()
+		w.t.Error("a later place could overtake this one")
+	}
+	return w.Device.SubmitInk(id, sheet, private, cmd)
+}
+
+func TestPositionsAreSentInOrder(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 9)
+	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.Noon), t: t}
+	d.c = New(d, agenda.New(d))
+	d.Enter()
+	for page := 2; page < 5; page++ {
+		if code := d.c.OpenDocument("m", "1", "doc", 0, page); code != "" {
+			t.Fatalf("page %d: %q", page, code)
+		}
+		d.c.LeaveReader("m")
+	}
+	d.c.syncAllPositions(d.CurrentLogin())
+	if d.n != 3 {
+		t.Errorf("%d places were sent, want 3", d.n)
+	}
+}

@@ -1,0 +1,28 @@
+//go:build !js
+
+package reader
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestReaderViewCountsPresenterRequests(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.Phase != meeting.Open || r.PresenterRequests != 0 {
+		t.Errorf("%+v", r)
+	}
+	m.Do("ngan", meeting.RequestPresenter{Item: "1"})
+	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 1 {
+		t.Error("the chair who reads is not told of a wish")
+	}
+	if r := readerView(m.View("ngan"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 0 || !r.CanWithdrawRequest {
+		t.Error("who asked is told of it as if he could answer")
+	}
+}

@@ -1,0 +1,306 @@
+package reader
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+	"unicode"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// MaxSearchHits limits the listed hits. Beyond it the user should refine the search.
+const MaxSearchHits = 200
+
+// SearchScope limits a search to one item or one document version. The zero value searches the whole meeting.
+type SearchScope struct {
+	Item meeting.ItemID
+	Hash string
+}
+
+// SearchHit is one occurrence of the phrase.
+type SearchHit struct {
+	Position             agenda.Position
+	Hash                 string
+	Before, Match, After string
+	// Boxes holds one rectangle per text line: left, top, right, bottom in points.
+	Boxes [][4]float64
+}
+
+// SearchGroup holds the hits in one document.
+type SearchGroup struct {
+	Item     meeting.ItemID
+	Number   string // item number
+	Document meeting.DocumentID
+	Title    string
+	Hash     string
+	Hits     []SearchHit
+}
+
+// UnsearchableDocument is a document with scanned pages that have no searchable text.
+type UnsearchableDocument struct {
+	Item     meeting.ItemID
+	Document meeting.DocumentID
+	Title    string
+	// Whole means that no page has text. Scanned counts the pages without text.
+	Whole   bool
+	Scanned int
+}
+
+// SearchView holds the results so far of a search within a meeting.
+type SearchView struct {
+	Phrase string // "" if no search is active
+	Scope  SearchScope
+	Busy   bool
+	// Code is the error code, or "".
+	Code string
+	// Exact means that diacritics must match, because the phrase contains some.
+	Exact  bool
+	Groups []SearchGroup
+	Total  int // number of hits in Groups
+	// More means that there are more than MaxSearchHits hits.
+	More         bool
+	Unsearchable []UnsearchableDocument
+	// Offline means that only cached text was searched, and UncachedPages counts the pages skipped. UnindexedPages
+	// counts those that the server has not processed yet.
+	Offline        bool
+	UncachedPages  int
+	UnindexedPages int
+}
+
+// Hits returns the hits of all groups, in order.
+func (v SearchView) Hits() []SearchHit {
+	var out []SearchHit
+	for _, g := range v.Groups {
+		out = append(out, g.Hits...)
+	}
+	return out
+}
+
+// documentSearch is a search within one meeting. The service's mutex guards all fields except query.
+type documentSearch struct {
+	query  text.Query
+	cancel context.CancelFunc
+	view   SearchView // without Groups and Unsearchable
+	hits   []SearchHit
+	scans  []UnsearchableDocument
+}
+
+// Search starts a search in a meeting's documents, replacing the previous one. It uses the server if reachable, and
+// the cache otherwise. Results appear in SearchResults. A phrase without letters or digits ends the search, and
+// returns "invalid" unless it is empty.
+func (c *ReaderService) Search(id string, in SearchScope, phrase string) (code string) {
+	phrase = strings.TrimSpace(phrase)
+	q, ok := text.ParseQuery(phrase)
+	c.mu.Lock()
+	defer c.device.MarkChanged()
+	defer c.mu.Unlock()
+	if old := c.searches[id]; old != nil {
+		old.cancel()
+		delete(c.searches, id)
+	}
+	login := c.device.CurrentLogin()
+	if !ok || login == nil {
+		if phrase == "" {
+			return ""
+		}
+		return protocol.CodeInvalid
+	}
+	l := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: in, Busy: true, Exact: q.Exact()}}
+	ctx, cancel := context.WithCancel(login.Context)
+	l.cancel = cancel
+	c.searches[id] = l
+	s := login.Session
+	c.device.Go(func() {
+		defer cancel()
+		c.runSearch(ctx, s, id, l)
+	})
+	return ""
+}
+
+// SearchResults returns the results so far, limited to what the user may currently see.
+func (c *ReaderService) SearchResults(id string) SearchView {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	l := c.searches[id]
+	if l == nil {
+		return SearchView{}
+	}
+	v, m := l.view, c.device.SessionView().Meetings[id]
+	for _, h := range l.hits {
+		d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document)
+		if !ok || agenda.ResolvePosition(m, h.Position) != h.Position {
+			continue
+		}
+		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != d.ID || v.Groups[n-1].Hash != h.Hash {
+			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, Number: m.Number(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
+		}
+		g := &v.Groups[len(v.Groups)-1]
+		g.Hits = append(g.Hits, h)
+		v.Total++
+	}
+	for _, s := range l.scans {
+		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
+			s.Title = d.Title
+			v.Unsearchable = append(v.Unsearchable, s)
+		}
+	}
+	return v
+}
+
+// runSearch searches on the server and falls back to the cache.
+func (c *ReaderService) runSearch(ctx context.Context, s *session.Session, id string, l *documentSearch) {
+	err := c.searchServer(ctx, s, id, l)
+	kept := session.CodeOf(err) == session.CodeNetwork || session.CodeOf(err) == session.CodeNotCached
+	if kept && ctx.Err() == nil {
+		c.searchCache(ctx, s, id, l)
+		err = nil
+	}
+	c.updateSearch(ctx, id, l, func() {
+		l.view.Busy = false
+		if err != nil {
+			l.view.Code = device.ErrorCode(err)
+		}
+	})
+}
+
+// updateSearch applies change unless the search was cancelled or replaced.
+func (c *ReaderService) updateSearch(ctx context.Context, id string, l *documentSearch, change func()) {
+	c.mu.Lock()
+	if c.searches[id] == l && ctx.Err() == nil {
+		change()
+	}
+	c.mu.Unlock()
+	c.device.MarkChanged()
+}
+
+func (c *ReaderService) searchServer(ctx context.Context, s *session.Session, id string, l *documentSearch) error {
+	if link := c.device.SessionView().ConnState; link == session.Offline || link == session.Ended {
+		return &session.Error{Code: session.CodeNetwork}
+	}
+	for from, total := 0, 0; ; {
+		found, err := s.Server().Search(ctx, id, string(l.view.Scope.Item), l.view.Scope.Hash, l.view.Phrase, from)
+		if err != nil {
+			return err
+		}
+		total += len(found.Hits)
+		c.updateSearch(ctx, id, l, func() {
+			for _, h := range found.Hits {
+				l.add(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
+					Hash: h.Hash, Before: h.Before, Match: h.Match, After: h.After, Boxes: h.Boxes})
+			}
+			for _, u := range found.Unsearched {
+				l.view.UnindexedPages += u.Unread
+				if u.Scanned > 0 {
+					l.scans = append(l.scans, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
+				}
+			}
+			l.view.More = l.view.More || found.Next > 0 && total >= MaxSearchHits
+		})
+		if found.Next <= from || total >= MaxSearchHits {
+			return nil
+		}
+		from = found.Next
+	}
+}
+
+// add appends a hit unless the limit is reached.
+func (l *documentSearch) add(h SearchHit) {
+	if len(l.hits) >= MaxSearchHits {
+		l.view.More = true
+		return
+	}
+	l.hits = append(l.hits, h)
+}
+
+// searchCache searches the cached texts and publishes results after each document.
+func (c *ReaderService) searchCache(ctx context.Context, s *session.Session, id string, l *documentSearch) {
+	m := c.device.SessionView().Meetings[id]
+	c.mu.Lock()
+	l.view.Offline, l.hits, l.scans, l.view.More, l.view.UnindexedPages = true, nil, nil, false, 0
+	c.mu.Unlock()
+	seen := map[string]bool{}
+	for _, item := range m.Agenda {
+		for _, d := range m.Contents[item].Documents {
+			for _, v := range d.Versions {
+				in := l.view.Scope
+				newest := v.Number == d.Latest().Number && (in.Item == "" || in.Item == item)
+				if wanted := v.Hash == in.Hash || in.Hash == "" && newest; !wanted || seen[v.Hash] {
+					continue
+				}
+				seen[v.Hash] = true
+				at := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
+				if !c.searchCachedDocument(ctx, s, id, l, at, v) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// searchCachedDocument searches one cached document version. It returns false if the search should stop.
+func (c *ReaderService) searchCachedDocument(ctx context.Context, s *session.Session, id string, l *documentSearch, at agenda.Position, v meeting.Version) bool {
+	ref := session.DocumentRef{Meeting: id, Item: at.Item, Hash: v.Hash}
+	var hits []SearchHit
+	missing, scanned := 0, 0
+	for page := 1; page <= v.Pages && len(hits) <= MaxSearchHits; page++ {
+		if ctx.Err() != nil {
+			return false
+		}
+		data, ok := s.CachedText(ref, page)
+		if !ok {
+			missing++
+			continue
+		}
+		places, blank := searchPageText(data, l.query)
+		if blank {
+			scanned++
+		}
+		at.Place.Page = page
+		for _, p := range places {
+			hits = append(hits, SearchHit{Position: at, Hash: v.Hash, Before: p.Before, Match: p.Match, After: p.After, Boxes: p.Boxes})
+		}
+	}
+	full := false
+	c.updateSearch(ctx, id, l, func() {
+		for _, h := range hits {
+			l.add(h)
+		}
+		l.view.UncachedPages += missing
+		if scanned > 0 {
+			l.scans = append(l.scans, UnsearchableDocument{Item: at.Item, Document: at.Place.Document, Whole: scanned == v.Pages, Scanned: scanned})
+		}
+		full = l.view.More
+	})
+	return !full
+}
+
+// isGarbageRune reports whether r is a replacement or private-use character, which can fill pages that have no usable
+// text.
+func isGarbageRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
+
+// searchPageText searches a page's cached JSON text. A substring check skips most pages without decoding them.
+func searchPageText(kept []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
+	raw := string(kept)
+	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {
+		form := text.Fold(raw)
+		if q.Exact() {
+			form = text.Canonical(raw)
+		}
+		for _, word := range strings.Fields(q.Phrase()) {
+			if !strings.Contains(form, word) {
+				return nil, false
+			}
+		}
+	}
+	var page protocol.PageText
+	if json.Unmarshal(kept, &page) != nil {
+		return nil, false
+	}
+	return page.Find(q, protocol.MaxHits), !page.HasLegibleText()
+}

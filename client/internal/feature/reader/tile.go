@@ -1,0 +1,98 @@
+package reader
+
+import (
+	"context"
+	"image"
+	"slices"
+	"strings"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/protocol"
+)
+
+// Tile returns the 512-pixel tile at column x and row y (0-based) of the page rendered at width, which is 3200 times a
+// power of two, up to MaxTileWidth. It may return a low-resolution fallback image together with an error.
+func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	data, err := d.session.Tile(ctx, d.ref, page, width, x, y)
+	if err == nil {
+		img, bad := decode(data)
+		if bad == nil {
+			return img, nil
+		}
+		d.session.EvictTile(d.ref, page, width, x, y)
+		err = &session.Error{Code: session.CodeBadResponse, Detail: "tile", Err: bad}
+	}
+	if ctx.Err() != nil {
+		return nil, err
+	}
+	if isResolutionError(err) && width > protocol.TileWidthXL {
+		d.lowerTileLimit(page, width)
+		return nil, err
+	}
+	img, _ := d.fallbackTile(page, width, x, y)
+	return img, err
+}
+
+// isResolutionError reports whether a coarser tile might succeed: the server does not support this resolution, the
+// page has no such detail, or rendering was too expensive.
+func isResolutionError(err error) bool {
+	code := session.CodeOf(err)
+	return code == protocol.CodeInvalid || strings.HasPrefix(code, "pdf_") && code != "pdf_no_such_page"
+}
+
+// MaxTileWidth returns the largest page width in pixels for which tiles exist. It decreases after the server rejects a
+// width.
+func (d *Document) MaxTileWidth(page int) int {
+	w, h := d.PageSize(page)
+	finest := protocol.MaxTileWidth(float64(w), float64(h))
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if known, ok := d.tileWidthLimits[page]; ok {
+		finest = min(finest, known)
+	}
+	return finest
+}
+
+// lowerTileLimit records that a page has no tiles at this width.
+func (d *Document) lowerTileLimit(page, width int) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.tileWidthLimits == nil {
+		d.tileWidthLimits = map[int]int{}
+	}
+	coarser := protocol.TileWidths[max(slices.Index(protocol.TileWidths, width)-1, 0)]
+	if known, ok := d.tileWidthLimits[page]; !ok || coarser < known {
+		d.tileWidthLimits[page] = coarser
+	}
+}
+
+// fallbackTile builds a tile from a cached coarser tile or, failing that, from a cached page image.
+func (d *Document) fallbackTile(page, width, x, y int) (*image.RGBA, bool) {
+	for n := 1; width>>n >= protocol.TileWidth; n++ {
+		data, ok := d.session.CachedTile(d.ref, page, width>>n, x>>n, y>>n)
+		if !ok {
+			continue
+		}
+		img, err := decode(data)
+		if err != nil {
+			d.session.EvictTile(d.ref, page, width>>n, x>>n, y>>n)
+			continue
+		}
+		if tile, ok := tileFromCoarserTile(img, n, x, y, d.tileBounds(page, width, x, y)); ok {
+			return tile, true
+		}
+	}
+	img, ok := d.bestCachedImage(page, 0)
+	if !ok {
+		return nil, false
+	}
+	return tileFromPageImage(img, width, x, y)
+}
+
+// tileBounds returns a tile's pixel rectangle on the page rendered at width.
+func (d *Document) tileBounds(page, width, x, y int) image.Rectangle {
+	w, h := d.PageSize(page)
+	height := max(int(float64(width)*float64(h)/float64(w)+0.5), 1)
+	r := image.Rect(0, 0, protocol.TileSize, protocol.TileSize).Add(image.Pt(x, y).Mul(protocol.TileSize))
+	return r.Intersect(image.Rect(0, 0, width, height))
+}

@@ -1,0 +1,37 @@
+package reader
+
+import (
+	"time"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// VersionRow is one version of a document.
+type VersionRow struct {
+	Number int
+	Hash   string
+	Pages  int
+	At     time.Time // upload time
+}
+
+// Versions returns a document's title and versions, oldest first, or nothing if the user may not read it. Access to a
+// document covers all its versions.
+func (c *ReaderService) Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, out []VersionRow) {
+	d, ok := c.device.SessionView().Meetings[id].Contents[item].Document(doc)
+	if !ok {
+		return "", nil
+	}
+	for _, v := range d.Versions {
+		if v.Pages > 0 {
+			out = append(out, VersionRow{v.Number, v.Hash, v.Pages, v.At})
+		}
+	}
+	return d.Title, out
+}
+
+// PageMapping returns, for each page of version old, the page of version now that shares most of its words, or 0.
+// known is false while the map is being fetched.
+func (c *ReaderService) PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
+	m, known := c.agenda.AnchorMap(id, meeting.LayerID{Item: item, Document: doc}, old, now)
+	return m.Pages, known
+}

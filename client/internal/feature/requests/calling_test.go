@@ -1,0 +1,77 @@
+//go:build !js
+
+package requests
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+)
+
+func viewAs(m *agendatest.Meeting, who meeting.PersonID) View {
+	return viewOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
+}
+
+func TestRequestViewByRole(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	if v := viewAs(m, "van"); v.CanRequest || v.CanHandle || v.CanAnnounce {
+		t.Errorf("in a draft: %+v", v)
+	}
+	m.Do("van", meeting.Publish{})
+	m.Do("ngan", meeting.RequestService{Call: "a", Type: secretariat.Question, Text: "Ở đâu?"})
+	if v := viewAs(m, "ngan"); !v.CanRequest || v.CanHandle || v.CanAnnounce || len(v.Mine) != 1 || len(v.Waiting) != 0 {
+		t.Errorf("who called: %+v", v)
+	}
+	if v := viewAs(m, "van"); !v.CanHandle || !v.CanAnnounce || len(v.Waiting) != 1 || v.Waiting[0].Who.Name != "Ngân" || len(v.Mine) != 0 {
+		t.Errorf("a secretary: %+v", v)
+	}
+	m.Do("van", meeting.SetServiceState{Call: "a", State: secretariat.Served})
+	if v := viewAs(m, "ngan"); len(v.Mine) != 1 || v.Mine[0].State != secretariat.Served {
+		t.Errorf("who was served: %+v", v)
+	}
+	if v := viewAs(m, "van"); len(v.Waiting) != 0 {
+		t.Errorf("what is done waits: %+v", v)
+	}
+}
+
+func TestAnnouncementsShowUntilDismissed(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("van", meeting.Announce{Notice: "a", Text: "Cho tất cả"})
+	m.Do("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
+	m.Do("van", meeting.Announce{Notice: "c", To: "tuong", Text: "Riêng"})
+	texts := func(who meeting.PersonID, away ...secretariat.AnnouncementID) (out string) {
+		d := devicetest.New(t, m.View(who), agendatest.Noon)
+		c := New(d)
+		d.Enter()
+		for _, id := range away {
+			c.DismissAnnouncement("m", id)
+		}
+		for _, n := range c.Announcements("m") {
+			out += string(n.ID)
+		}
+		return out
+	}
+	if got := texts("ngan"); got != "ab" {
+		t.Errorf("a member reads %q", got)
+	}
+	if got := texts("ngan", "a"); got != "b" {
+		t.Errorf("after the first was put away: %q", got)
+	}
+	if got := texts("tuong"); got != "acb" {
+		t.Errorf("the one it is for reads %q", got)
+	}
+	if got := texts("van"); got != "" {
+		t.Errorf("who gave them reads %q", got)
+	}
+	later := devicetest.New(t, m.View("ngan"), agendatest.Noon.Add(announcementLifetime))
+	if all := New(later).Announcements("m"); len(all) != 0 {
+		t.Errorf("hours later: %+v", all)
+	}
+}

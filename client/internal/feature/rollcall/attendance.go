@@ -1,0 +1,160 @@
+// Package rollcall is the client side of attendance: check-in, roll call, quorum, guests and seating. It also fetches
+// a meeting's generated documents.
+package rollcall
+
+import (
+	"context"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// Quorum is the members' attendance measured against the quorum rule.
+type Quorum struct {
+	attendance.Quorum
+	// Source cites the rule, or is "" if the committee has not entered one.
+	Source string
+}
+
+// Attendee is one row of the attendance list.
+type Attendee struct {
+	device.PersonRow
+	Member, Guest bool
+	// StandInFor is the name of the member whom this person represents.
+	StandInFor string
+	Presence   attendance.Presence
+	Since      time.Time
+	Late       bool
+	// Answer is the invitation response. Only secretaries see its reason.
+	Answer meeting.RSVP
+}
+
+// IsExpected reports whether the person has no attendance entry yet and has not declined.
+func (a Attendee) IsExpected() bool {
+	return a.Presence == "" && a.Answer.Reply != meeting.Absent && a.Answer.Reply != meeting.StandsIn
+}
+
+// AttendanceView is the view model of the attendance list for the current or next sitting.
+type AttendanceView struct {
+	Status agenda.Status
+	Exists bool
+	Title  string
+	Quorum Quorum
+	// StandIns and Others count the present non-members.
+	StandIns, Others int
+	Rows             []Attendee // members first, by precedence
+	// HasSitting means that a sitting has been opened, so the list can be exported.
+	HasSitting bool
+	// Sitting is the number of the listed sitting, for use in attendance commands.
+	Sitting int
+	// CanRecord means that the user may record other people's attendance.
+	CanRecord bool
+}
+
+// RollCallService provides the attendance and seating views and commands.
+type RollCallService struct{ device device.Host }
+
+// New creates the service.
+func New(d device.Host) *RollCallService { return &RollCallService{d} }
+
+// QuorumOf returns the quorum of the current or next sitting.
+func QuorumOf(c agenda.MeetingContext) Quorum {
+	rule := poll.SittingQuorumRule(c.View.Roster.SortedRules())
+	out := Quorum{Quorum: c.State.Quorum(rule)}
+	if rule.Confirmed {
+		out.Source = rule.Source
+	}
+	return out
+}
+
+// Attendance returns the attendance list of a meeting.
+func (c *RollCallService) Attendance(id string) AttendanceView {
+	return attendanceView(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()))
+}
+
+func attendanceView(c agenda.MeetingContext) AttendanceView {
+	out := AttendanceView{Status: c.Status(), Exists: c.State.Exists()}
+	if !out.Exists {
+		return out
+	}
+	out.Title, out.Quorum = c.State.Title, QuorumOf(c)
+	out.HasSitting = len(c.State.Sittings) > 0
+	out.CanRecord = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
+	sheet, began := c.State.EffectiveAttendance(0), time.Time{}
+	out.Sitting = len(c.State.Sittings) + 1
+	if n := len(c.State.Sittings); n > 0 {
+		last := c.State.Sittings[n-1]
+		switch {
+		case agenda.InSitting(c.State.Phase):
+			out.Sitting, began = n, last.Started
+		case c.State.Phase == meeting.Closed || agenda.SittingJustEnded(c.State, c.Now):
+			out.Sitting, began, sheet = n, last.Started, c.State.EffectiveAttendance(n)
+			out.Quorum.Quorum = c.State.QuorumOf(sheet, poll.SittingQuorumRule(c.View.Roster.SortedRules()))
+		}
+	}
+	var members, others []Attendee
+	for _, p := range agenda.ByPrecedence(c.State) {
+		if p.Has(meeting.Projector) {
+			continue
+		}
+		last, answer := sheet.Latest(p.Person), c.State.AnswerOf(p.Person)
+		if !out.CanRecord {
+			answer.Reason = ""
+		}
+		row := Attendee{PersonRow: agenda.PersonRowOf(p), Member: p.Member, Guest: p.Has(meeting.Guest), Presence: last.As, Since: last.At,
+			Late: sheet.IsLate(p.Person, began), Answer: answer}
+		if p.StandInFor != "" {
+			row.StandInFor = c.Name(p.StandInFor)
+		}
+		switch here := row.Presence == attendance.Present; {
+		case p.Member:
+			members = append(members, row)
+			continue
+		case here && row.StandInFor != "":
+			out.StandIns++
+		case here:
+			out.Others++
+		}
+		others = append(others, row)
+	}
+	out.Rows = append(members, others...)
+	return out
+}
+
+// AttendanceReport fetches the attendance list as "pdf" or "xlsx". done is called once, on any goroutine.
+func (c *RollCallService) AttendanceReport(id, form string, done func(data []byte, code string)) {
+	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		data, err := s.AttendanceReport(ctx, id, form)
+		done(data, device.ErrorCode(err))
+	}, func(code string) { done(nil, code) })
+}
+
+// CheckIn records the user as present.
+func (c *RollCallService) CheckIn(id string) (code string) {
+	return c.device.Submit(id, "", meeting.RecordPresence{As: attendance.Present, Sitting: c.Attendance(id).Sitting})
+}
+
+// RecordPresence records a person's attendance status.
+func (c *RollCallService) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) (code string) {
+	return c.device.Submit(id, "", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as, Sitting: c.Attendance(id).Sitting})
+}
+
+// MarkAllPresent records everyone without an entry as present, except those who declined.
+func (c *RollCallService) MarkAllPresent(id string) (code string) {
+	var who []meeting.PersonID
+	list := c.Attendance(id)
+	for _, r := range list.Rows {
+		if r.IsExpected() {
+			who = append(who, r.ID)
+		}
+	}
+	if len(who) == 0 {
+		return ""
+	}
+	return c.device.Submit(id, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.Sitting, OnlyUnrecorded: true})
+}

@@ -1,0 +1,78 @@
+package rollcall
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// GuestRow is a guest of the running item. As is their status; "" and attendance.Left mean that they are outside.
+type GuestRow struct {
+	device.PersonRow
+	As    attendance.Presence
+	Since time.Time
+}
+
+// GuestsView lists the guests of the running item. Item is "" if there are none.
+type GuestsView struct {
+	Item   meeting.ItemID
+	Number string
+	Rows   []GuestRow // by precedence
+	// CanCall means that the user may call guests in and dismiss them.
+	CanCall bool
+}
+
+// GuestsOf returns the guests of the running item.
+func GuestsOf(c agenda.MeetingContext) GuestsView {
+	cur := c.State.Current
+	guests := c.State.GuestsOf(cur)
+	if len(guests) == 0 {
+		return GuestsView{}
+	}
+	out := GuestsView{Item: cur, Number: c.State.Number(cur), CanCall: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
+	for _, p := range agenda.ByPrecedence(c.State) {
+		if slices.Contains(guests, p.Person) {
+			last := c.State.Items[cur].Guests.Latest(p.Person)
+			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), As: last.As, Since: last.At})
+		}
+	}
+	return out
+}
+
+// SetGuestPresence calls in, admits or dismisses an item's guests. If who is empty, it applies to all of them.
+func (c *RollCallService) SetGuestPresence(id string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) (code string) {
+	return c.device.Submit(id, "", meeting.SetGuestPresence{Item: item, People: who, As: as})
+}
+
+// GuestCall asks the user, as a guest, to enter for an item. It has the item's number but not its title.
+type GuestCall struct {
+	Meeting string // "" if there is no call
+	Item    meeting.ItemID
+	Number  string
+	Address meeting.FormOfAddress
+	Since   time.Time
+}
+
+// PendingGuestCall returns the item for which the user has been called in.
+func (c *RollCallService) PendingGuestCall() GuestCall { return guestCallFor(c.device.SessionView()) }
+
+func guestCallFor(v session.View) GuestCall {
+	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
+		s := v.Meetings[id]
+		if last := s.Items[s.Current].Guests.Latest(v.Me.ID); last.As == attendance.Called {
+			return GuestCall{Meeting: id, Item: s.Current, Number: s.Number(s.Current), Address: s.Address, Since: last.At}
+		}
+	}
+	return GuestCall{}
+}
+
+// AcceptGuestCall records that the user has entered the room after being called.
+func (c *RollCallService) AcceptGuestCall(to GuestCall) (code string) {
+	return c.SetGuestPresence(to.Meeting, to.Item, attendance.Present, c.device.SessionView().Me.ID)
+}

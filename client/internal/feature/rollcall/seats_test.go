@@ -1,0 +1,32 @@
+package rollcall
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+)
+
+func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
+	m := agendatest.New(t)
+	see := func(who meeting.PersonID) SeatsView {
+		return SeatsOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
+	}
+	m.Do("van", meeting.Publish{})
+	if v := see("van"); v.Shape != seating.None || len(v.Seats)+len(v.Unseated) > 0 || !v.CanAssignSeats {
+		t.Errorf("before there is a plan: %+v", v)
+	}
+	m.Do("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
+	m.Do("tuong", meeting.RecordPresence{As: attendance.Present})
+	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
+	v := see("tuong")
+	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].Presence != attendance.Present || v.CanAssignSeats {
+		t.Fatalf("the chair sees %+v", v)
+	}
+	if len(v.Unseated) != 1 || v.Unseated[0].ID != "muon" {
+		t.Errorf("without a seat: %+v", v.Unseated)
+	}
+}

@@ -1,0 +1,198 @@
+package speakers
+
+import (
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+)
+
+// FloorView is the view model of the floor and speaker queue of the running item.
+type FloorView struct {
+	// Item is the running item, or "" if there is none that the user may see.
+	Item meeting.ItemID
+	// Speaker has the floor. Its ID is "" if nobody does.
+	Speaker Speaker
+	// IsSpeaking means that the user has the floor.
+	IsSpeaking bool
+	// QueuePosition is the user's 1-based place in the queue, or 0. Kind is the kind of their request.
+	QueuePosition int
+	Kind          floor.Kind
+	Waiting       int
+	// Closed means that only points of order are accepted.
+	Closed              bool
+	CanAsk, CanWithdraw bool
+	// CanRaisePointOfOrder means that the user can request a point of order.
+	CanRaisePointOfOrder bool
+	// CanAddSpeakers means that the user may queue people who raise a hand. CanGiveFloor means that the user acts as
+	// chair.
+	CanAddSpeakers, CanGiveFloor bool
+	// The remaining fields are set only if CanAddSpeakers is true.
+	Queue     []QueueEntry
+	SortOrder floor.Sorting
+	// TimeLimit is the limit for the next speech, or 0 for none.
+	TimeLimit time.Duration
+}
+
+// Speaker is the person who has the floor.
+type Speaker struct {
+	device.PersonRow
+	Elapsed time.Duration
+	// Remaining is negative once the time is up. It is valid only if Limited is set.
+	Remaining time.Duration
+	Limited   bool
+}
+
+// InLastMinute reports whether at most a minute of a limited speech remains.
+func (s Speaker) InLastMinute() bool { return s.Limited && s.Remaining <= floor.TimeWarning }
+
+// QueueEntry is a person waiting to speak, with their speaking time so far today.
+type QueueEntry struct {
+	device.PersonRow
+	Kind floor.Kind
+	floor.SpeakingStats
+}
+
+// Floor returns the floor view of a meeting.
+func (c *SpeakerService) Floor(id string) FloorView {
+	out := floorView(newMeetingContext(c.device.SessionView(), id, c.device.Now()))
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if chosen, ok := c.timeLimits[id]; ok && out.CanGiveFloor {
+		out.TimeLimit = chosen
+	}
+	return out
+}
+
+func floorView(c meetingContext) FloorView {
+	s := c.State
+	content, known := s.Contents[s.Current]
+	// A request could not be shown before the item's stream has loaded.
+	if !known || !agenda.InSitting(s.Phase) || !s.MaySee(c.Me, s.Current) {
+		return FloorView{}
+	}
+	out, f := FloorView{Item: s.Current}, content.Floor
+	if who := f.Speech.Person; who != "" {
+		p, _ := s.Person(who)
+		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
+		out.Speaker.Remaining, out.Speaker.Limited = f.Speech.Remaining(c.Now)
+		out.IsSpeaking = who == c.Me
+	}
+	out.QueuePosition, out.Waiting, out.Closed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
+	if out.QueuePosition > 0 {
+		out.Kind = f.Requests[out.QueuePosition-1].Kind
+	}
+	out.CanAsk = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
+	out.CanRaisePointOfOrder = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
+	out.CanWithdraw = out.QueuePosition > 0
+	out.CanGiveFloor = s.MayChair(c.Me)
+	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].Has(meeting.Secretary)
+	if !out.CanAddSpeakers {
+		return out
+	}
+	out.SortOrder, out.TimeLimit = f.Sorted, lastTimeLimit(s)
+	spoken := s.SpeakingStats(c.Now)
+	for _, w := range f.Requests {
+		p, _ := s.Person(w.Person)
+		out.Queue = append(out.Queue, QueueEntry{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, SpeakingStats: spoken[w.Person]})
+	}
+	return out
+}
+
+// lastTimeLimit returns the time limit of the meeting's most recent speech, which is the default for the next one.
+func lastTimeLimit(s meeting.State) time.Duration {
+	var at time.Time
+	var seconds int
+	for _, c := range s.Contents {
+		if f := c.Floor.Speech; f.Person != "" && f.Since.After(at) {
+			at, seconds = f.Since, f.Seconds
+		}
+		if n := len(c.Floor.History); n > 0 && c.Floor.History[n-1].From.After(at) {
+			at, seconds = c.Floor.History[n-1].From, c.Floor.History[n-1].Seconds
+		}
+	}
+	return time.Duration(seconds) * time.Second
+}
+
+// FloorPeople lists the people who could be given the floor and are neither speaking nor queued.
+func (c *SpeakerService) FloorPeople(id string) []device.PersonRow {
+	s := c.device.SessionView().Meetings[id]
+	f := s.Contents[s.Current].Floor
+	var out []device.PersonRow
+	for _, p := range agenda.ByPrecedence(s) {
+		if !p.Has(meeting.Projector) && s.MaySee(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
+			out = append(out, agenda.PersonRowOf(p))
+		}
+	}
+	return out
+}
+
+// RequestFloor requests to speak on the running item, for the user if who is "", or for a person who raised a hand.
+func (c *SpeakerService) RequestFloor(id string, who meeting.PersonID, kind floor.Kind) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RequestFloor{Item: i, Type: kind, Person: who} })
+}
+
+// WithdrawFloorRequest withdraws a request to speak; the user's own if who is "".
+func (c *SpeakerService) WithdrawFloorRequest(id string, who meeting.PersonID) (code string) {
+	if who == "" {
+		who = c.device.SessionView().Me.ID
+	}
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: who} })
+}
+
+// GiveFloor gives a person the floor with the current time limit. If present is set, they also become the presenter.
+// Chair only.
+func (c *SpeakerService) GiveFloor(id string, who meeting.PersonID, present bool) (code string) {
+	seconds := int(c.Floor(id).TimeLimit / time.Second)
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+		waits := c.device.SessionView().Meetings[id].Contents[i].Floor.QueuePosition(who) > 0
+		return meeting.GiveFloor{Item: i, To: who, Seconds: seconds, Present: present, IfWaiting: waits}
+	})
+}
+
+// ExtendFloor extends the speaker's time, counting from now if it has already run out.
+func (c *SpeakerService) ExtendFloor(id string, by time.Duration) (code string) {
+	s := c.Floor(id).Speaker
+	limit := s.Elapsed + max(s.Remaining, 0) + by
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+		return meeting.LimitSpeech{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}
+	})
+}
+
+// EndFloor ends a person's speech (chair only), or the user's own if who is "".
+func (c *SpeakerService) EndFloor(id string, who meeting.PersonID) (code string) {
+	if who == "" {
+		who = c.device.SessionView().Me.ID
+	}
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: who} })
+}
+
+// MoveInQueue moves a queued person before another one, or last if before is "". Chair only.
+func (c *SpeakerService) MoveInQueue(id string, who, before meeting.PersonID) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+		return meeting.MoveFloorRequest{Item: i, Person: who, Before: before}
+	})
+}
+
+// SortQueue sets the queue's order, which also applies to later requests. Chair only.
+func (c *SpeakerService) SortQueue(id string, by floor.Sorting) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: by} })
+}
+
+// CloseFloor closes or reopens the queue for new requests. Chair only.
+func (c *SpeakerService) CloseFloor(id string, on bool) (code string) {
+	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: on} })
+}
+
+// SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.
+func (c *SpeakerService) SetSpeechTimeLimit(id string, each time.Duration) {
+	c.mu.Lock()
+	if c.timeLimits == nil {
+		c.timeLimits = map[string]time.Duration{}
+	}
+	c.timeLimits[id] = each
+	c.mu.Unlock()
+	c.device.MarkChanged()
+}

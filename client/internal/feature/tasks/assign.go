@@ -1,0 +1,127 @@
+package tasks
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// maxRecentAssignees limits the list of suggested assignees.
+const maxRecentAssignees = 4
+
+// AssignOptions holds the choices available when assigning a task.
+type AssignOptions struct {
+	// CanAssign means that the user may assign tasks at all.
+	CanAssign bool
+	// InOwnName means that the user may assign in their own name. OnBehalfOf lists the chairs of the loaded meetings
+	// in which the user is a secretary.
+	InOwnName  bool
+	OnBehalfOf []device.PersonRow
+	// People is the roster by precedence. Recent lists the user's latest assignees.
+	People, Recent []device.PersonRow
+}
+
+// CanAssignTasks reports whether the user may assign tasks.
+func (a *TaskService) CanAssignTasks() bool {
+	v := a.device.SessionView()
+	return canAssignInOwnName(v) || len(representedChairs(v)) > 0
+}
+
+// TaskAssignOptions returns the user's choices for assigning a task.
+func (a *TaskService) TaskAssignOptions() AssignOptions {
+	v := a.device.SessionView()
+	g := AssignOptions{InOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
+	g.CanAssign = g.InOwnName || len(g.OnBehalfOf) > 0
+	for _, p := range v.Roster.Sorted() {
+		if p.Kind != roster.KindProjector {
+			g.People = append(g.People, device.NewPersonRow(p))
+		}
+	}
+	all := v.Tasks.All()
+	for i := len(all) - 1; i >= 0 && len(g.Recent) < maxRecentAssignees; i-- {
+		who := all[i].Assignee.Person
+		p, exists := v.Roster.People[who]
+		if exists && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(g.Recent, func(u device.PersonRow) bool { return u.ID == who }) {
+			g.Recent = append(g.Recent, device.NewPersonRow(p))
+		}
+	}
+	return g
+}
+
+// canAssignInOwnName mirrors the server's rule: the user chairs a meeting of the room or is a room secretary.
+func canAssignInOwnName(v session.View) bool {
+	return v.Me.Admin || slices.ContainsFunc(v.List, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
+}
+
+func representedChairs(v session.View) (out []device.PersonRow) {
+	for _, m := range v.Meetings {
+		if !m.People[v.Me.ID].Has(meeting.Secretary) {
+			continue
+		}
+		for _, p := range m.People {
+			who, exists := v.Roster.People[p.Person]
+			if exists && p.Has(meeting.Chair) && p.Person != v.Me.ID && !slices.ContainsFunc(out, func(o device.PersonRow) bool { return o.ID == p.Person }) {
+				out = append(out, device.NewPersonRow(who))
+			}
+		}
+	}
+	slices.SortFunc(out, func(a, b device.PersonRow) int {
+		return cmp.Or(cmp.Compare(a.Order, b.Order), strings.Compare(string(a.ID), string(b.ID)))
+	})
+	return out
+}
+
+// MonthCalendar describes a month for the deadline picker.
+type MonthCalendar struct {
+	Today string // formatted as 2006-01-02
+	Off   []bool // true for each non-working day
+}
+
+// TaskMonthCalendar returns the calendar of the month that contains the given time.
+func (a *TaskService) TaskMonthCalendar(month time.Time) MonthCalendar {
+	off := a.device.SessionView().Roster.DaysOff
+	d := MonthCalendar{Today: a.today()}
+	first := time.Date(month.Year(), month.Month(), 1, 12, 0, 0, 0, workday.Zone)
+	for day := first; day.Month() == first.Month(); day = day.AddDate(0, 0, 1) {
+		d.Off = append(d.Off, !off.Is(day))
+	}
+	return d
+}
+
+// suggestablePeople returns the people who may be suggested as assignees: the whole roster, or only the audience of a
+// restricted item. Assigning to anyone else must be a deliberate choice.
+func suggestablePeople(v session.View, of task.Source) []roster.Person {
+	item := v.Meetings[of.Meeting].Items[of.Item]
+	return slices.DeleteFunc(v.Roster.Sorted(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
+}
+
+// ParseTaskSentence extracts the assignee, helpers and deadline from a sentence being typed about the given source.
+// Values that are not found are empty.
+func (a *TaskService) ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+	v, today := a.device.SessionView(), a.today()
+	if all := task.Propose(sentence, suggestablePeople(v, of), today); len(all) > 0 {
+		return all[0].Assignee, all[0].Helpers, all[0].Due
+	}
+	return "", nil, task.ParseDueDate(sentence, today)
+}
+
+// NewConclusionTask returns an empty draft for an item's conclusion, in the name of the presiding chair.
+func (a *TaskService) NewConclusionTask(id string, item meeting.ItemID) Draft {
+	v := a.device.SessionView()
+	m := v.Meetings[id]
+	_, number := m.Contents[item].Conclusion()
+	w := Draft{Assigner: presidingChair(m), Source: task.Source{Meeting: id, Item: item, Conclusion: number}}
+	if w.Assigner == v.Me.ID {
+		w.Assigner = ""
+	}
+	return w
+}

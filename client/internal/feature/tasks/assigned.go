@@ -1,0 +1,95 @@
+package tasks
+
+import (
+	"cmp"
+	"slices"
+
+	"phonghop/shared/text"
+)
+
+// StatusFilter selects tasks by status.
+type StatusFilter int
+
+// Status filters.
+const (
+	FilterOpen StatusFilter = iota // all unfinished tasks
+	FilterLate
+	FilterNeedsAction // waiting for the user's response
+	FilterFinished
+)
+
+// Grouping is how tasks are grouped.
+type Grouping int
+
+// Groupings.
+const (
+	ByDeadline Grouping = iota // a single list, most urgent first
+	ByUnit
+	ByMeeting
+)
+
+// Query filters and groups the tasks that the user assigned.
+type Query struct {
+	Status  StatusFilter
+	GroupBy Grouping
+	// Search matches the task's text and people.
+	Search string
+}
+
+// Group is a group of tasks. Name is the unit or meeting, or "" for tasks that have none.
+type Group struct {
+	Name string
+	Rows []Row
+	Late int
+}
+
+// AssignedTasks returns the tasks that the user assigned, including on behalf of others. Groups with the most late
+// tasks come first.
+func (a *TaskService) AssignedTasks(in Query) []Group {
+	rows := slices.DeleteFunc(slices.Clone(a.Tasks().Assigned), func(r Row) bool {
+		switch in.Status {
+		case FilterLate:
+			return !r.Late
+		case FilterNeedsAction:
+			return !r.NeedsAction
+		case FilterFinished:
+			return !r.IsFinished()
+		}
+		return r.IsFinished()
+	})
+	rows = text.FilterByName(rows, in.Search, func(r Row) string {
+		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Paper
+		for _, p := range r.Helpers {
+			said += " " + p.Name + " " + p.Unit
+		}
+		return said
+	})
+	titles := map[string]string{}
+	for _, m := range a.device.SessionView().List {
+		titles[m.ID] = m.Title
+	}
+	var out []Group
+	for _, r := range rows {
+		name := groupOf(r, in.GroupBy, titles)
+		at := slices.IndexFunc(out, func(g Group) bool { return g.Name == name })
+		if at < 0 {
+			at, out = len(out), append(out, Group{Name: name})
+		}
+		out[at].Rows = append(out[at].Rows, r)
+		if r.Late {
+			out[at].Late++
+		}
+	}
+	slices.SortStableFunc(out, func(a, b Group) int { return cmp.Compare(b.Late, a.Late) })
+	return out
+}
+
+func groupOf(r Row, by Grouping, titles map[string]string) string {
+	switch by {
+	case ByUnit:
+		return cmp.Or(r.Assignee.Unit, r.Assignee.Name)
+	case ByMeeting:
+		return titles[r.Source.Meeting]
+	}
+	return ""
+}

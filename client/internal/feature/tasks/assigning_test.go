@@ -1,0 +1,136 @@
+//go:build !js
+
+package tasks
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+)
+
+// now is a Thursday, a week before the Lunar New Year holidays.
+var now = time.Date(2027, 1, 28, 9, 0, 0, 0, workday.Zone)
+
+// sampleTasks returns the tasks of member Ngân: those the chair assigned to her and those she assigned.
+func sampleTasks() task.List {
+	var all []task.Event
+	give := func(id, due string, giver, lead task.PersonID) {
+		all = append(all, task.Event{By: giver, At: now.AddDate(0, 0, -20), Body: task.Assigned{Ref: task.Ref{Task: task.ID(id)}, Description: id, Due: due, Assigner: task.Party{Person: giver}, Assignee: task.Party{Person: lead}}})
+	}
+	then := func(by task.PersonID, b task.Body) { all = append(all, task.Event{By: by, At: now, Body: b}) }
+	on := func(id string) task.Ref { return task.Ref{Task: task.ID(id)} }
+	give("new", "2027-02-26", "tuong", "ngan")
+	for _, id := range []string{"late", "soon", "holidays", "someday", "done"} {
+		give(id, map[string]string{"late": "2027-01-26", "soon": "2027-01-29", "holidays": "2027-02-05"}[id], "tuong", "ngan")
+		then("ngan", task.TaskAccepted{Ref: on(id)})
+	}
+	then("tuong", task.TaskConfirmed{Ref: on("done")})
+	give("asks", "2027-03-01", "ngan", "van")
+	then("van", task.ExtensionRequested{Ref: on("asks"), Step: "w1", Due: "2027-03-10", Text: "Chờ số liệu"})
+	give("judge", "2027-01-20", "ngan", "van")
+	then("van", task.TaskSubmitted{Ref: on("judge"), Message: task.Message{Step: "h1"}})
+	give("theirs", "2027-01-20", "ngan", "van")
+	then("van", task.TaskAccepted{Ref: on("theirs")})
+	return task.Apply(task.List{}, all...)
+}
+
+func sampleView() session.View {
+	return session.View{Me: roster.Person{ID: "ngan"}, Tasks: sampleTasks(), TasksLoaded: true}
+}
+
+func TestBoardSortsByUrgency(t *testing.T) {
+	d := devicetest.New(t, sampleView(), now)
+	b := New(d, nil).Tasks()
+	order := func(all []Row) (out string) {
+		for _, r := range all {
+			out += string(r.ID) + " "
+		}
+		return out
+	}
+	if got := order(b.Mine); got != "new late soon holidays someday done " {
+		t.Errorf("mine: %s", got)
+	}
+	if got := order(b.Assigned); got != "judge asks theirs " {
+		t.Errorf("given: %s", got)
+	}
+	if b.Waiting != 3 || b.Late != 2 || !b.Loaded {
+		t.Errorf("%d wait, %d are late", b.Waiting, b.Late)
+	}
+	for _, c := range []struct {
+		row  Row
+		late bool
+		days int
+	}{{b.Mine[1], true, 2}, {b.Mine[2], false, 1}, {b.Mine[3], false, 5}, {b.Mine[4], false, 0}, {b.Assigned[0], false, 6}} {
+		if c.row.Late != c.late || c.row.Days != c.days {
+			t.Errorf("%s: late %t, %d days", c.row.ID, c.row.Late, c.row.Days)
+		}
+	}
+}
+
+func TestCommandsReferToDisplayedResult(t *testing.T) {
+	d := devicetest.New(t, sampleView(), now)
+	a := New(d, nil)
+	r, ok := a.Task("judge")
+	if !ok || !r.IsApprover || !r.NeedsAction {
+		t.Fatalf("%+v", r)
+	}
+	a.ConfirmTask(r)
+	a.ReturnTask(r, "Thiếu phụ lục")
+	open, _ := a.Task("theirs")
+	a.ConfirmTask(open)
+	id, _ := a.AssignTask(Draft{Description: "Việc", Due: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
+	all := d.TakeCommands()
+	given := all[3].(task.Assign)
+	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Return).Result != "h1" || all[2].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
+		t.Errorf("%+v", all)
+	}
+	if _, ok := a.Task("nothing"); ok {
+		t.Error("there is a task that nobody gave")
+	}
+}
+
+// A conclusion yields one draft per task and skips those already assigned.
+func TestTasksOfAConclusion(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("van", meeting.RecordConclusion{Item: "1", Text: "Thống nhất.\nGiao Sở Tài chính hoàn thiện phương án trước ngày 15/12/2026.\nGiao Sở Nội vụ tham mưu văn bản."})
+	v := m.View("van")
+	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Sở Nội vụ"}}}
+	d := devicetest.New(t, v, agendatest.Noon)
+	all := New(d, nil).SuggestConclusionTasks("m", "1")
+	if len(all) != 2 || all[0].Assignee != "tc" || all[0].Due != "2026-12-15" || all[0].Assigner != "tuong" || all[0].Source.Conclusion != 1 {
+		t.Fatalf("%+v", all)
+	}
+	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.Noon, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].Description, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
+	if left := New(devicetest.New(t, v, agendatest.Noon), nil).SuggestConclusionTasks("m", "1"); len(left) != 1 || left[0].Assignee != "nv" {
+		t.Errorf("after the first was given: %+v", left)
+	}
+}
+
+func TestRestrictedConclusionSuggestsOnlyAudience(t *testing.T) {
+	m := agendatest.New(t)
+	m.AddItem("1", 0)
+	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "van", "ngan"}})
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	m.Do("van", meeting.RecordConclusion{Item: "1", Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản."})
+	v := m.View("van")
+	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Giám đốc", Unit: "Sở Nội vụ"}, "ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2}}}
+	a := New(devicetest.New(t, v, agendatest.Noon), nil)
+	all := a.SuggestConclusionTasks("m", "1")
+	if len(all) != 1 || all[0].Assignee != "ngan" {
+		t.Fatalf("%+v", all)
+	}
+	if lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source); lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
+		t.Errorf("%q, %q", lead, helpers)
+	}
+}

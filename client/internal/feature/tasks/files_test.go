@@ -1,0 +1,62 @@
+//go:build !js
+
+package tasks
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// fakeUploader completes uploads only when the test calls their callbacks.
+type fakeUploader struct {
+	uploads   []admin.Upload
+	callbacks []func(protocol.UploadResponse) string
+}
+
+func (s *fakeUploader) UploadFile(upload, _ string, f admin.File, then func(protocol.UploadResponse) string) {
+	s.uploads = append(s.uploads, admin.Upload{ID: upload, Name: f.Name, Stage: admin.UploadSending})
+	s.callbacks = append(s.callbacks, then)
+}
+func (s *fakeUploader) UploadsFor(string) []admin.Upload { return s.uploads }
+func (s *fakeUploader) CancelUpload(string)              {}
+
+// A step is sent once, when its last file is uploaded. A rejected step can be sent again.
+func TestStepIsSentAfterItsUploads(t *testing.T) {
+	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
+	a := New(d, files)
+	for _, name := range []string{"a.pdf", "b.pdf", "c.pdf"} {
+		a.AttachToStep("step", admin.File{Name: name})
+	}
+	var sent [][]task.File
+	refused := "storage_full"
+	send := func(all []task.File) string {
+		sent = append(sent, all)
+		return refused
+	}
+	if waits, code := a.SendStep("step", send); !waits || code != "" || !a.StepAttachments("step").Waits {
+		t.Fatal("it does not wait for its files")
+	}
+	files.callbacks[1](protocol.UploadResponse{Hash: "hb", Name: "b.pdf"})
+	a.DetachFromStep("step", files.uploads[2].ID)
+	if len(sent) != 0 {
+		t.Fatal("it left without a file")
+	}
+	files.callbacks[0](protocol.UploadResponse{Hash: "ha", Name: "a.pdf"})
+	if len(sent) != 1 || len(sent[0]) != 2 || sent[0][0].Hash != "ha" || sent[0][1].Hash != "hb" || len(d.Notices()) != 1 {
+		t.Fatalf("sent %+v, told %v", sent, d.Notices())
+	}
+	refused = ""
+	if waits, code := a.SendStep("step", send); waits || code != "" || len(sent[1]) != 2 || len(a.StepAttachments("step").Files) != 0 {
+		t.Errorf("once more: %t %s, %+v", waits, code, sent)
+	}
+	for range task.MaxFiles + 1 {
+		a.AttachToStep("many", admin.File{})
+	}
+	if n := len(a.StepAttachments("many").Files); n != task.MaxFiles {
+		t.Errorf("%d files", n)
+	}
+}

@@ -1,0 +1,63 @@
+package tasks
+
+import (
+	"slices"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// HistoryEntry is a task step with its people's names, where known.
+type HistoryEntry struct {
+	task.Step
+	By, For string
+}
+
+// Origin is the source of a task, as far as the user may see it.
+type Origin struct {
+	// Title is the meeting's title, or "" if the user did not take part. Document is the source document's reference.
+	Title, Document string
+	Meeting         string
+	Item            meeting.ItemID
+}
+
+// TaskHistory lists a task's steps, newest first.
+func (a *TaskService) TaskHistory(id task.ID) []HistoryEntry {
+	v := a.device.SessionView()
+	x, _ := v.Tasks.Task(id)
+	out := make([]HistoryEntry, 0, len(x.Steps))
+	for _, s := range slices.Backward(x.Steps) {
+		if s.Kind == (task.PersonRemoved{}).Kind() {
+			s.To.Name = personName(v, x, s.To.Person)
+		}
+		out = append(out, HistoryEntry{s, personName(v, x, s.By), personName(v, x, s.For)})
+	}
+	return out
+}
+
+// personName returns a person's name from the roster, or from the task if they have left the room.
+func personName(v session.View, x task.Task, who meeting.PersonID) string {
+	if p, exists := v.Roster.People[who]; exists {
+		return p.Name
+	}
+	for _, p := range append([]task.Party{x.Assigner, x.Assignee}, x.Helpers...) {
+		if p.Person == who {
+			return p.Name
+		}
+	}
+	return ""
+}
+
+// TaskOrigin returns the source of a task.
+func (a *TaskService) TaskOrigin(id task.ID) Origin {
+	v := a.device.SessionView()
+	x, _ := v.Tasks.Task(id)
+	out := Origin{Document: x.Source.Paper}
+	at := slices.IndexFunc(v.List, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
+	if x.Source.Meeting != "" && at >= 0 {
+		out.Title, out.Meeting, out.Item = v.List[at].Title, x.Source.Meeting, x.Source.Item
+	}
+	return out
+}

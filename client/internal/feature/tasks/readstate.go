@@ -1,0 +1,156 @@
+package tasks
+
+import (
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/task"
+)
+
+// recordSeen is the cache record of the user's read state.
+const recordSeen = "tasks-seen"
+
+// readState tracks when the user last saw each task on this device.
+type readState struct {
+	run   func(func()) // runs saves in the background
+	mu    sync.Mutex
+	login *device.Login // the login that the state belongs to
+	saved savedReadState
+	// changes counts the calls of markSeen that changed the state.
+	changes int
+}
+
+func (m *readState) changeCount() int {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.changes
+}
+
+// savedReadState is the stored form of readState. Tasks without an entry count as seen at Since, when the user first
+// used this device.
+type savedReadState struct {
+	Since          time.Time             `json:"since"`
+	AnnouncedUntil time.Time             `json:"told,omitzero"` // time of the last change that triggered an alert
+	Tasks          map[task.ID]time.Time `json:"tasks,omitempty"`
+}
+
+// seenFunc returns a function that reports whether the user has seen a task's current state. On a new device, existing
+// changes count as seen.
+func (m *readState) seenFunc(in *device.Login, v session.View, now time.Time) func(task.Task) bool {
+	if in == nil || !v.TasksLoaded {
+		return func(task.Task) bool { return true }
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.login != in {
+		m.login, m.saved = in, savedReadState{}
+		if data, ok := in.Area.Load(recordSeen); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
+			m.saved = savedReadState{Since: now}
+			m.run(m.save)
+		}
+	}
+	kept := m.saved
+	return func(x task.Task) bool {
+		if len(x.Steps) == 0 || x.Steps[len(x.Steps)-1].By == v.Me.ID {
+			return true
+		}
+		mark, ok := kept.Tasks[x.ID]
+		return !x.UpdatedAt.After(kept.Since) || ok && !x.UpdatedAt.After(mark)
+	}
+}
+
+// markSeen marks a task as seen and removes the entries of deleted tasks.
+func (m *readState) markSeen(x task.Task, all task.List) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.login == nil || !x.UpdatedAt.After(m.saved.Tasks[x.ID]) {
+		return
+	}
+	now := map[task.ID]time.Time{x.ID: x.UpdatedAt}
+	for id, mark := range m.saved.Tasks {
+		if _, exists := all.Task(id); exists && id != x.ID {
+			now[id] = mark
+		}
+	}
+	m.saved.Tasks = now
+	m.changes++
+	m.run(m.save)
+}
+
+// save writes the state to the cache. If that fails, some tasks show as new again.
+func (m *readState) save() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if data, err := json.Marshal(m.saved); err == nil {
+		_ = m.login.Area.SaveAsync(recordSeen, data)
+	}
+}
+
+// MarkTaskSeen records that the user has seen the task's current state.
+func (a *TaskService) MarkTaskSeen(id task.ID) {
+	s := a.viewContext()
+	if x, exists := s.view.Tasks.Task(id); exists && !s.seen(x) {
+		a.readState.markSeen(x, s.view.Tasks)
+		a.device.MarkChanged()
+	}
+}
+
+// Alerts are the task notifications to show to the user.
+type Alerts struct {
+	// New lists the tasks changed since the last alert, newest first.
+	New []Row
+	// Due lists this morning's reminders.
+	Due []Reminder
+}
+
+// quietHours is the period during which alerts are held back.
+var quietHours = task.QuietHours{From: 22 * time.Hour, To: 6 * time.Hour}
+
+// TakeTaskAlerts returns the alerts to show now. Each alert is returned only once on this device.
+func (a *TaskService) TakeTaskAlerts() (w Alerts) {
+	if at := a.now(); quietHours.Next(at).After(at) {
+		return w
+	}
+	now := a.boardKey()
+	a.mu.Lock()
+	again := !a.lastAlertKey.equal(now)
+	a.lastAlertKey = now
+	a.mu.Unlock()
+	if now.login == nil || !now.loaded || !again {
+		return w
+	}
+	s := a.viewContext()
+	for _, x := range a.readState.takeUnannounced(s) {
+		w.New = append(w.New, s.row(x))
+	}
+	if w.Due = a.Reminders(); len(w.Due) > 0 {
+		a.MarkReminded()
+	}
+	return w
+}
+
+// takeUnannounced returns the changed tasks that have not triggered an alert yet, newest first, and marks them as
+// announced.
+func (m *readState) takeUnannounced(s viewContext) (out []task.Task) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	last := m.saved.AnnouncedUntil
+	for _, x := range s.view.Tasks.All() {
+		if x.UpdatedAt.After(m.saved.AnnouncedUntil) && !s.seen(x) {
+			out = append(out, x)
+			if x.UpdatedAt.After(last) {
+				last = x.UpdatedAt
+			}
+		}
+	}
+	if len(out) > 0 {
+		m.saved.AnnouncedUntil = last
+		m.run(m.save)
+	}
+	slices.SortFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
+	return out
+}

@@ -1,0 +1,62 @@
+package tasks
+
+import (
+	"time"
+
+	"phonghop/shared/domain/task"
+)
+
+// reminderTime is the time of day for reminders.
+const reminderTime = 7*time.Hour + 30*time.Minute
+
+// recordReminded is the cache record with the time of the user's last reminder.
+const recordReminded = "tasks-reminded"
+
+// Reminder is a task that the user is reminded of, with the reason.
+type Reminder struct {
+	Row
+	Why task.ReminderReason
+	// WorkingDays is the number of working days until or since the deadline.
+	WorkingDays int
+}
+
+// Reminders returns the reminders that became due since the last MarkReminded on this device, most urgent first. On a
+// new device they start the next morning.
+func (a *TaskService) Reminders() []Reminder {
+	v, in := a.device.SessionView(), a.device.CurrentLogin()
+	if in == nil || !v.TasksLoaded {
+		return nil
+	}
+	now := a.now()
+	data, _ := in.Area.Load(recordReminded)
+	kept, err := time.Parse(time.RFC3339, string(data))
+	if err != nil {
+		a.MarkReminded()
+		return nil
+	}
+	var all []task.Reminder
+	mornings := task.NewSchedule(v.Roster.DaysOff, reminderTime, now)
+	for _, x := range v.Tasks.All() {
+		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(kept, now, reminderTime), now) {
+			if r.To == v.Me.ID {
+				all = append(all, r)
+			}
+		}
+	}
+	var out []Reminder
+	seen := a.viewContext()
+	for _, d := range task.Digests(all) {
+		for _, r := range d.Reminders {
+			x, _ := v.Tasks.Task(r.Task)
+			out = append(out, Reminder{seen.row(x), r.Reason, r.Days})
+		}
+	}
+	return out
+}
+
+// MarkReminded records that all current reminders were shown.
+func (a *TaskService) MarkReminded() {
+	if in := a.device.CurrentLogin(); in != nil {
+		_ = in.Area.Save(recordReminded, []byte(a.now().Format(time.RFC3339))) // on failure they are shown again
+	}
+}

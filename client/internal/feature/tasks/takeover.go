@@ -1,0 +1,17 @@
+package tasks
+
+import (
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+)
+
+// canTakeOver reports whether a person may replace a task's assigner. The assignee may not, so nobody approves their
+// own work.
+func canTakeOver(x task.Task, who roster.Person) bool {
+	return who.Admin && !x.Assigner.RemovedAt.IsZero() && x.Assignee.Person != who.ID
+}
+
+// TakeOverTask makes the user the assigner of a task whose assigner has left the room.
+func (a *TaskService) TakeOverTask(id task.ID) (code string) {
+	return a.device.SubmitTask(task.TakeOver{Ref: task.Ref{Task: id}})
+}

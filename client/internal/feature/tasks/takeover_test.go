@@ -1,0 +1,39 @@
+//go:build !js
+
+package tasks
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/shared/domain/task"
+)
+
+// A secretary is offered a departed assigner's tasks only where the domain rules allow it.
+func TestCanTakeOver(t *testing.T) {
+	left := task.Party{Person: "tuong", Name: "Tưởng", RemovedAt: now}
+	me, van := task.Party{Person: "ngan", Name: "Ngân"}, task.Party{Person: "van", Name: "Vân"}
+	all := task.NewList(
+		task.Task{ID: "written", Description: "x", Assigner: left, Clerk: "ngan", Assignee: van, State: task.Accepted, AssignedAt: now},
+		task.Task{ID: "helps", Description: "x", Assigner: left, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now},
+		task.Task{ID: "leads", Description: "x", Assigner: left, Assignee: me, State: task.Accepted, AssignedAt: now},
+		task.Task{ID: "there", Description: "x", Assigner: van, Helpers: []task.Party{me}, Assignee: van, State: task.Accepted, AssignedAt: now})
+	for _, desk := range []bool{true, false} {
+		v := sampleView()
+		v.Tasks, v.Me.Admin = all, desk
+		a := New(devicetest.New(t, v, now), nil)
+		for _, x := range all.All() {
+			r, _ := a.Task(x.ID)
+			_, err := task.Decide(all, task.Actor{Person: "ngan", Admin: desk}, task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me}, now.Add(time.Hour))
+			if r.CanTakeOver != (err == nil) || r.CanTakeOver && !r.NeedsAction {
+				t.Errorf("%s, of the office %t: offered %t, waits %t, %v", x.ID, desk, r.CanTakeOver, r.NeedsAction, err)
+			}
+		}
+	}
+	d := devicetest.New(t, sampleView(), now)
+	New(d, nil).TakeOverTask("written")
+	if got := d.TakeCommands(); len(got) != 1 || got[0].(task.TakeOver).Task != "written" {
+		t.Errorf("%+v", got)
+	}
+}

@@ -1,0 +1,42 @@
+package votes
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/client/internal/feature/agenda/agendatest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// A manual override has priority over attendance, and attendance over connectivity.
+func TestWhoIsAbsentWhenAVoteOpens(t *testing.T) {
+	m := agendatest.New(t)
+	for _, id := range []meeting.PersonID{"dead", "left", "came", "never", "silent", "hand"} {
+		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Member: true}})
+	}
+	m.AddItem("1", 0)
+	m.Do("van", meeting.Publish{})
+	m.Do("tuong", meeting.OpenSitting{})
+	for who, as := range map[meeting.PersonID]attendance.Presence{"dead": attendance.Present, "hand": attendance.Present, "left": attendance.Left, "came": attendance.Absent, "never": attendance.Absent} {
+		m.Do("van", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as})
+	}
+	mc := newMeetingContext(m.View("tuong"), "m", agendatest.Noon)
+	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}
+	l := voteStatus{loaded: true, view: protocol.VoteView{Connected: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
+	got := mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
+	if want := []meeting.PersonID{"hand", "left", "never", "silent"}; !slices.Equal(got, want) {
+		t.Errorf("absent are %v, want %v", got, want)
+	}
+	// While connectivity is unknown, a person without an entry is absent if anyone else has one.
+	got = mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), voteStatus{}, nil)
+	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
+		t.Errorf("without a look: absent are %v, want %v", got, want)
+	}
+	mc.State.Attendance = nil
+	if got = mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
+		t.Errorf("without a roll call: absent are %v", got)
+	}
+}

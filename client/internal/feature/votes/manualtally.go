@@ -1,0 +1,144 @@
+package votes
+
+import (
+	"slices"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// ManualTallyView is the form for entering a manual count of hands or paper ballots.
+type ManualTallyView struct {
+	agenda.VoteRef
+	Question string
+	Method   poll.Method
+	Mode     poll.Mode
+	Choices  []Choice
+	Grades   []Choice // for the Grade method
+	// Present is the number of voters present, which limits the number of votes.
+	Present int
+	// MaxMarks is how many options one ballot may mark.
+	MaxMarks int
+	// AsksChairman means that the Chairman's vote can break a tie, so the form asks for it.
+	AsksChairman bool
+	// Correcting means that the result was announced, so a new count needs a reason.
+	Correcting bool
+	// Current is the existing count, or nil if there is none or the user may not see it yet.
+	Current *poll.ManualTally
+}
+
+// ManualTally returns the manual tally form of a vote. ok is false if the user can neither enter nor correct the
+// count.
+func (c *VoteService) ManualTally(at agenda.VoteRef) (f ManualTallyView, ok bool) {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	v, ok := mc.vote(at)
+	if !ok || !mc.canEnterTally(at.Item, v) && !mc.canCorrectTally(at.Item, v) {
+		return f, false
+	}
+	l, marks := c.statusAndOverrides(at)
+	roll, p := mc.rollForTally(at.Item, v, l, marks), v.Plan.Poll
+	f = ManualTallyView{VoteRef: at, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), Present: roll.VotersPresent(),
+		MaxMarks: max(1, p.MaxChoices), Correcting: v.State == meeting.Announced,
+		AsksChairman: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
+	switch {
+	case f.Correcting:
+		f.Current = tallyFromResult(p, v.Result)
+	case v.State == meeting.Tallied && l.view.Result != nil:
+		f.Current = tallyFromResult(p, *l.view.Result)
+	}
+	if f.Current != nil {
+		// Fall back to the Chairman's vote recorded in earlier, corrected results.
+		for i := len(v.Corrected) - 1; i >= 0 && f.Current.Chairman < 0; i-- {
+			f.Current.Chairman = chairmanOption(p, v.Corrected[i].Result)
+		}
+		if c := f.Current.Chairman; c >= 0 && !f.AsksChairman {
+			f.Current.Chairman = -1
+		}
+	}
+	return f, true
+}
+
+// tallyFromResult converts a result back to a manual tally. It includes the Chairman's vote if that was recorded for a
+// tie, so it need not be entered again.
+func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
+	f := poll.ManualTally{Cast: r.Cast, Chairman: -1}
+	for _, o := range r.Options {
+		if p.Method == poll.Grade {
+			f.Grades = append(f.Grades, o.Grades)
+			continue
+		}
+		f.Counts = append(f.Counts, o.Count)
+	}
+	f.Chairman = chairmanOption(p, r)
+	return &f
+}
+
+// chairmanOption returns the option that the Chairman voted for, or -1 if the result does not show it.
+func chairmanOption(p poll.Poll, r poll.Result) int {
+	side, told := map[poll.Reason]poll.Side{poll.ChairmanFor: poll.For, poll.ChairmanAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
+	if !told {
+		return -1
+	}
+	found := -1
+	for i, o := range p.Options {
+		if o.Side != side || i >= len(r.Options) || r.Options[i].Count == 0 {
+			continue
+		}
+		if found >= 0 {
+			return -1 // ambiguous: two options are on that side
+		}
+		found = i
+	}
+	return found
+}
+
+// rollForTally returns the roll that a manual tally must fit: the frozen roll of an announced vote, or else those
+// present now.
+func (c meetingContext) rollForTally(item meeting.ItemID, v meeting.Voting, l voteStatus, marks map[meeting.PersonID]bool) poll.Roll {
+	if v.State == meeting.Announced {
+		return v.Roll
+	}
+	return c.State.RollWithout(item, v.Plan, c.absentNow(v, c.State.CurrentRoll(item, v.Plan), l, marks))
+}
+
+func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
+	return c.Can(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
+}
+
+// canCorrectTally requires the announced result itself, which an optimistically applied announcement does not have
+// yet.
+func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
+	return len(v.Result.Options) > 0 && c.Can(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
+}
+
+// emptyTally returns an all-zero tally, which is valid for any roll.
+func emptyTally(v meeting.Voting) poll.ManualTally {
+	p := v.Plan.Poll
+	f := poll.ManualTally{Counts: make([]int, len(p.Options)), Chairman: -1}
+	if p.Method == poll.Grade {
+		f.Counts = nil
+		for range p.Options {
+			f.Grades = append(f.Grades, make([]int, len(p.Grades)))
+		}
+	}
+	return f
+}
+
+// EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by Votes.
+func (c *VoteService) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) (code string) {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	v, ok := mc.vote(at)
+	if !ok {
+		return protocol.CodeNotFound
+	}
+	l, marks := c.statusAndOverrides(at)
+	absent := mc.absentNow(v, mc.State.CurrentRoll(at.Item, v.Plan), l, marks)
+	return c.device.Submit(at.Meeting, at.Item, meeting.EnterManualTally{Item: at.Item, Vote: at.Vote, Absent: absent, Figures: f})
+}
+
+// CorrectManualTally replaces an announced manual tally, with a reason.
+func (c *VoteService) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) (code string) {
+	return c.device.Submit(at.Meeting, at.Item, meeting.CorrectManualTally{Item: at.Item, Vote: at.Vote, Figures: f, Reason: reason})
+}

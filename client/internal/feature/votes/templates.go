@@ -1,0 +1,185 @@
+package votes
+
+import (
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Template is a preset for a vote. Its translation key is "vote.template." + name.
+type Template string
+
+// Templates lists the available templates in display order.
+func Templates() []Template {
+	return []Template{meeting.TemplateResolution, meeting.TemplatePresent, meeting.TemplateTwoThirds, meeting.TemplatePersonnel,
+		meeting.TemplateConfidence, meeting.TemplateElection, meeting.TemplateChoice, meeting.TemplateStraw, meeting.TemplateOpinion}
+}
+
+// IsAboutPeople reports whether the options are people.
+func (t Template) IsAboutPeople() bool {
+	return t == meeting.TemplateConfidence || t == meeting.TemplateElection
+}
+
+// NeedsOptions reports whether the template requires a list of options.
+func (t Template) NeedsOptions() bool { return t.IsAboutPeople() || t == meeting.TemplateChoice }
+
+// IsElection reports whether the template fills a number of seats.
+func (t Template) IsElection() bool { return t == meeting.TemplateElection }
+
+// IsWrittenOpinion reports whether the template collects written opinions before the meeting. Such a vote has a
+// deadline instead of a time limit and is never secret.
+func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateOpinion }
+
+// Threshold describes the template's required majority, without a roll.
+func (t Template) Threshold() poll.Phrase {
+	p, _ := meeting.VoteTemplate(string(t))
+	return p.Poll.Requirement(poll.Roll{})
+}
+
+// DefaultMode returns the template's default voting mode.
+func (t Template) DefaultMode() poll.Mode {
+	p, _ := meeting.VoteTemplate(string(t))
+	return p.Poll.Mode
+}
+
+// VoteForm holds the editable fields of a vote.
+type VoteForm struct {
+	Question string
+	Template Template
+	Mode     poll.Mode
+	// Options lists the candidates or proposals, if the template needs them.
+	Options []string
+	// Seats is the number of seats to fill in an election.
+	Seats int
+	// Seconds is the time limit; 0 means that the vote is closed manually.
+	Seconds int
+	// Until is the deadline of a written opinion.
+	Until time.Time
+	// Document and Page are the vote's subject. Document is "" if there is none.
+	Document meeting.DocumentID
+	Page     int
+	// Rule is the committee rule to apply, or "" for the template's rule.
+	Rule roster.RuleID
+	// Frozen is the prepared vote's copy of its rule. It is used if the room has deleted that rule.
+	Frozen poll.Rule
+	// Choices holds the advanced settings; nil means the template's defaults.
+	Choices *VoteSettings
+}
+
+// PrepareVote adds a vote to an item if vote is "", or edits one that has not been posed.
+func (c *VoteService) PrepareVote(id string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) (code string) {
+	plan, ok := f.plan()
+	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
+		plan, ok = withRule(plan, f.Rule, c.device.SessionView().Roster.Rules, f.Frozen)
+	}
+	if !ok {
+		return protocol.CodeInvalid
+	}
+	if vote == "" {
+		vote = meeting.VoteID(uuid.NewString())
+	}
+	if d, ok := c.device.SessionView().Meetings[id].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
+		plan.About.Version = d.Latest().Number // page numbers are specific to a version
+	}
+	return c.device.Submit(id, item, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
+}
+
+// VoteForm returns the form of an existing vote.
+func (c *VoteService) VoteForm(at agenda.VoteRef) (f VoteForm, ok bool) {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	v, ok := mc.vote(at)
+	if !ok {
+		return f, false
+	}
+	p := v.Plan.Poll
+	about := c.agenda.PositionAsOf(at.Meeting, agenda.Position{Item: at.Item, Place: v.Plan.About}, time.Time{})
+	if d, _ := mc.State.Contents[at.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
+		about.Place.Page = 0 // the page has no match in the latest version
+	}
+	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, Seconds: v.Plan.Seconds, Until: v.Plan.Until,
+		Document: about.Place.Document, Page: about.Place.Page}
+	if f.Template.NeedsOptions() {
+		for _, o := range p.Options {
+			f.Options = append(f.Options, o.Label)
+		}
+	}
+	if p.Rule.Version > 0 {
+		f.Rule, f.Frozen = roster.RuleID(p.Rule.Set), p.Rule
+	}
+	choices := settingsOf(v.Plan)
+	f.Choices = &choices
+	return f, true
+}
+
+// plan builds a vote plan from the form and its template.
+func (f VoteForm) plan() (meeting.VotePlan, bool) {
+	p, ok := meeting.VoteTemplate(string(f.Template))
+	if !ok || !slices.Contains(Templates(), f.Template) {
+		return p, false
+	}
+	p.Question, p.Seconds = f.Question, f.Seconds
+	if f.Document != "" {
+		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
+	}
+	if f.Template.NeedsOptions() {
+		p.Poll.Options = f.options()
+	}
+	if f.Template.IsElection() {
+		p.Poll.MaxChoices, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
+	}
+	if f.Template.IsWrittenOpinion() {
+		// Only the deadline ends it, regardless of who is connected.
+		p.Seconds, p.Until = 0, f.Until
+	} else {
+		p.Poll.Mode = f.Mode
+	}
+	choices := f.Template.DefaultSettings(p.Poll.Mode)
+	if f.Choices != nil {
+		choices = *f.Choices
+	}
+	choices.apply(&p)
+	return p, !f.Template.IsWrittenOpinion() || f.Mode != poll.Secret
+}
+
+func (f VoteForm) options() []poll.Option {
+	out := make([]poll.Option, len(f.Options))
+	for i, words := range f.Options {
+		out[i] = poll.Option{Label: words}
+	}
+	return out
+}
+
+// AllowsCustomRule reports whether a committee rule can be chosen. Straw polls and confidence votes have fixed rules.
+func (t Template) AllowsCustomRule() bool {
+	return t != meeting.TemplateStraw && t != meeting.TemplateConfidence
+}
+
+// Source cites the template's rule, or is empty if the vote is not binding.
+func (t Template) Source() poll.Phrase {
+	p, _ := meeting.VoteTemplate(string(t))
+	if !p.Poll.Rule.IsBinding() {
+		return poll.Phrase{}
+	}
+	return p.Poll.Rule.SourceWithStatus()
+}
+
+// withRule applies a committee rule to a plan, falling back to frozen if the room has deleted the rule. ok is false if
+// neither matches id.
+func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, frozen poll.Rule) (out meeting.VotePlan, ok bool) {
+	rule, known := rules[id]
+	own := poll.RuleFromRoster(rule)
+	if !known {
+		if own = frozen; frozen.Version == 0 || frozen.Set != string(id) {
+			return p, false
+		}
+	}
+	p.Poll.Rule = own.ForMethod(p.Poll.Method, p.Poll.Rule.Seats)
+	return p, true
+}

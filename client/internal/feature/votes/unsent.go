@@ -1,0 +1,41 @@
+package votes
+
+import (
+	"phonghop/shared/domain/meeting"
+)
+
+// UnsentCounts counts data that exists only on this device and would stay here after a sign-out.
+type UnsentCounts struct {
+	Ballots  int // confirmed by the user but not yet on the server
+	Commands int // all other commands: strokes, notes, requests
+}
+
+// Unsent counts the user's ballots and commands that the server has not acknowledged.
+func (c *VoteService) Unsent() (u UnsentCounts) {
+	v := c.device.SessionView()
+	for _, p := range v.Outbox {
+		switch {
+		case p.Acknowledged:
+		case isBallot(p.Command):
+			u.Ballots++
+		default:
+			u.Commands++
+		}
+	}
+	for _, r := range c.ballotRecords() {
+		if r.isPendingSecret() {
+			u.Ballots++
+		}
+	}
+	return u
+}
+
+func isBallot(cmd meeting.Command) bool {
+	_, ok := cmd.(meeting.CastVote)
+	return ok
+}
+
+// isPendingSecret reports whether this is a secret ballot that has not been cast yet.
+func (r ballotRecord) isPendingSecret() bool {
+	return r.Secret && (r.Stage == stageChosen || r.Stage == stageSigned)
+}

@@ -1,0 +1,193 @@
+package votes
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// ActiveBallots lists the votes in which the user may vote now, and those whose ballot is still pending on this
+// device.
+func (c *VoteService) ActiveBallots() []BallotView {
+	v, known := c.device.SessionView(), c.ballotRecords()
+	var out []BallotView
+	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
+		mc := newMeetingContext(v, id, c.device.Now())
+		for _, item := range mc.State.Agenda {
+			if !mc.State.MaySee(mc.Me, item) {
+				continue
+			}
+			for _, vote := range mc.State.Contents[item].Votes {
+				b := mc.ballotView(item, vote, known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}])
+				c.resolveSubject(&b, vote.Opened)
+				if b.MayVote || b.Ballot == BallotWaiting || b.Ballot == BallotSending {
+					out = append(out, b)
+				}
+			}
+		}
+	}
+	return out
+}
+
+// Ballot returns the user's view of one vote, or false if they cannot see it.
+func (c *VoteService) Ballot(at agenda.VoteRef) (b BallotView, ok bool) {
+	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
+	vote, ok := mc.vote(at)
+	if !ok {
+		return b, false
+	}
+	b = mc.ballotView(at.Item, vote, c.ballotRecords()[at])
+	c.resolveSubject(&b, vote.Opened)
+	return b, true
+}
+
+// resolveSubject maps the vote's subject page to the version that was the latest when the vote opened.
+func (c *VoteService) resolveSubject(b *BallotView, opened time.Time) {
+	b.Subject = c.agenda.PositionAsOf(b.Meeting, b.Subject, opened)
+	d, ok := c.device.SessionView().Meetings[b.Meeting].Contents[b.Subject.Item].Document(b.Subject.Place.Document)
+	b.SubjectOutdated = ok && b.Subject.Place.Version > 0 && b.Subject.Place.Version < d.Latest().Number
+}
+
+func (c meetingContext) vote(at agenda.VoteRef) (meeting.Voting, bool) {
+	if !c.State.MaySee(c.Me, at.Item) {
+		return meeting.Voting{}, false
+	}
+	return c.State.Contents[at.Item].FindVote(at.Vote)
+}
+
+func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, left time.Duration) {
+	if v.State != meeting.Polling || v.Deadline.IsZero() {
+		return false, 0
+	}
+	return true, max(v.Deadline.Sub(c.Now), 0)
+}
+
+func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
+	p := v.Plan.Poll
+	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.StatusOf(c.View), Item: c.Item(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
+		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), MaxMarks: p.MaxChoices, Remarks: p.AllowRemarks, Threshold: p.Requirement(c.rollOf(item, v)), State: v.State,
+		Turnout: v.Voted.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), Reminded: v.Reminded, Reason: v.Reason, Check: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Until: v.Deadline}
+	out.Item.Used, out.Item.Overtime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
+	out.Timed, out.Remaining = c.timeRemaining(v)
+	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
+		out.Subject, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
+	}
+	c.fillBallotState(item, v, rec, &out)
+	open := v.State == meeting.Polling && (!out.Timed || out.Remaining > 0 || v.Plan.WaitForOffline)
+	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
+	may := open && c.State.MayVote(c.Me, item, v)
+	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
+	out.MayVote = may && out.Ballot == BallotNone
+	out.MayChange = may && out.AllowsChanges && out.Ballot != BallotNone
+	if v.State == meeting.Announced {
+		r := c.result(v, v.Result, v.Digest)
+		out.Result = &r
+	}
+	return out
+}
+
+// fillBallotState sets the status of the user's ballot.
+func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
+	c.fillUserChoice(item, v, rec, out)
+	taken := v.Voted.Has(c.Me)
+	waiting := rec.Secret && (rec.Stage == stageChosen || rec.Stage == stageSigned) || !rec.Secret && c.HasPendingBallot(item, v.ID)
+	switch {
+	case waiting && c.View.ConnState == session.Live:
+		out.Ballot = BallotSending
+	case waiting:
+		out.Ballot = BallotWaiting
+	case rec.Stage == stageRefused && rec.Code == string(meeting.BadState):
+		out.Ballot = BallotLate
+	case rec.Stage == stageRefused && !taken:
+		out.Ballot = BallotRefused
+	case rec.Secret && (rec.Stage == stageCounted || rec.Stage == stageDone), taken && v.Plan.Poll.Mode != poll.Secret:
+		out.Ballot = BallotCounted
+	case taken, rec.Stage == stageRefused:
+		out.Ballot = BallotOnOtherDevice
+	}
+}
+
+// fillUserChoice sets the user's choice, if the device still knows it.
+func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
+	if rec.Secret || rec.Stage != "" {
+		mine := rec.Ballot
+		out.Mine, out.At, out.Code = &mine, rec.At, rec.Code
+		if rec.Stage == stageDone {
+			out.Mine = nil // the choice has been erased
+		}
+	}
+	if b, ok := c.State.Choice(item, v.ID, c.Me); ok {
+		out.Mine = &b
+	}
+}
+
+// rollOf returns a vote's roll, or the prospective one if it has not opened.
+func (c meetingContext) rollOf(item meeting.ItemID, v meeting.Voting) poll.Roll {
+	if v.State != meeting.Prepared && v.State != meeting.Posed {
+		return v.Roll
+	}
+	return c.State.CurrentRoll(item, v.Plan)
+}
+
+func (c meetingContext) choices(options []poll.Option) []Choice {
+	out := make([]Choice, len(options))
+	for i, o := range options {
+		out[i] = Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark, Position: c.position(o.Person)}
+	}
+	return out
+}
+
+func (c meetingContext) position(who meeting.PersonID) string {
+	if p, ok := c.State.People[who]; ok {
+		return p.Position
+	}
+	return c.View.Roster.People[who].Position
+}
+
+// result converts a tally result to its view model.
+func (c meetingContext) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
+	p := v.Plan.Poll
+	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: r.Sentence(p), Source: r.Rule.Phrase(),
+		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.Silent, Absent: r.Absent, Digest: digest, IsWrittenOpinion: v.Plan.InAdvance,
+		Repeatable: r.Reason == poll.TiedSecret}
+	for i, o := range c.choices(p.Options) {
+		line := Outcome{Choice: o}
+		if i < len(r.Options) {
+			got := r.Options[i]
+			line.Count, line.Grades, line.Won, line.Tied, line.Mark = got.Count, got.Grades, got.Won, got.Tied, got.Mark
+		}
+		out.Outcomes = append(out.Outcomes, line)
+	}
+	out.Voted = c.namedBallots(v)
+	return out
+}
+
+// namedBallots lists the non-secret ballots by precedence.
+func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
+	var who []meeting.PersonID
+	for id := range v.Choices.All() {
+		who = append(who, id)
+	}
+	who = c.sortByPrecedence(who)
+	out := make([]Voter, 0, len(who))
+	for _, id := range who {
+		b, _ := v.Choices.Get(id)
+		out = append(out, Voter{ID: id, Name: c.Name(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
+	}
+	return out
+}
+
+// voterRows builds the rows for the given people, sorted by precedence.
+func (c meetingContext) voterRows(v meeting.Voting, who []meeting.PersonID, here []meeting.PersonID, known bool, absent []meeting.PersonID) []VoterRow {
+	out := make([]VoterRow, 0, len(who))
+	for _, id := range c.sortByPrecedence(slices.Clone(who)) {
+		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Connected: slices.Contains(here, id), ConnectionKnown: known,
+			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), Late: slices.Contains(v.Roll.Late, id)})
+	}
+	return out
+}

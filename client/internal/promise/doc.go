@@ -1,2 +1,0 @@
-// Package jspromise waits for JavaScript promises. It is empty on other platforms.
-package promise

@@ -1,0 +1,31 @@
+package i18n
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"fyne.io/fyne/v2/lang"
+)
+
+const toolkitPrefix = "toolkit."
+
+// InstallFyneTranslations translates Fyne's own strings (text field menus, file dialogs) into the current language.
+// Fyne always uses the system locale, so they are registered under that locale. Call it on the main goroutine at
+// startup and after each language change.
+func InstallFyneTranslations() error {
+	strs := map[string]string{}
+	for key, text := range tables[Current()]() {
+		if name, ok := strings.CutPrefix(key, toolkitPrefix); ok {
+			strs[name] = text
+		}
+	}
+	data, err := json.Marshal(strs)
+	if err != nil {
+		return fmt.Errorf("i18n: cannot install Fyne translations: %w", err)
+	}
+	if err := lang.AddTranslationsForLocale(data, lang.SystemLocale()); err != nil {
+		return fmt.Errorf("i18n: cannot install Fyne translations: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,176 @@
+// Package i18n translates and formats UI text in the selected language, Vietnamese (the default) or English.
+//
+// The language can change at any time, so code that displays text should register with OnChange and rebuild. All
+// functions are safe for concurrent use.
+package i18n
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"phonghop/assets/translations"
+)
+
+// Language is a UI language, identified by its ISO 639-1 code.
+type Language string
+
+// Supported languages. The zero value means Vietnamese.
+const (
+	Vietnamese Language = "vi"
+	English    Language = "en"
+)
+
+// tables loads each language on first use. Most users never switch, and the browser client starts faster.
+var tables = map[Language]func() map[string]string{
+	Vietnamese: sync.OnceValue(func() map[string]string { return parseTable(translations.Vietnamese) }),
+	English:    sync.OnceValue(func() map[string]string { return parseTable(translations.English) }),
+}
+
+// parseTable reads an embedded translation file with one key per line. A JSON decoder would delay the first screen by
+// a third of a second on a slow tablet. A test checks that both give the same result.
+func parseTable(file []byte) map[string]string {
+	all := string(file)
+	table := make(map[string]string, strings.Count(all, "\n"))
+	for line := range strings.Lines(all) {
+		key, rest, ok := strings.Cut(line, `": "`)
+		if !ok {
+			continue // a brace
+		}
+		text := rest[:strings.LastIndexByte(rest, '"')]
+		if strings.Contains(text, `\`) {
+			if err := json.Unmarshal([]byte(`"`+text+`"`), &text); err != nil {
+				panic("words: embedded translations: " + err.Error())
+			}
+		}
+		table[key[strings.IndexByte(key, '"')+1:]] = text
+	}
+	return table
+}
+
+var state = struct {
+	sync.RWMutex
+	language  Language
+	listeners []*func()
+}{language: Vietnamese}
+
+// Parse returns the language with this code or locale ("vi", "en", "en-US", "vi_VN.UTF-8"); anything else is Vietnamese.
+func Parse(code string) Language {
+	if strings.HasPrefix(strings.ToLower(code), string(English)) {
+		return English
+	}
+	return Vietnamese
+}
+
+// Current returns the selected language.
+func Current() Language {
+	state.RLock()
+	defer state.RUnlock()
+	return state.language
+}
+
+// SetLanguage changes the language and calls the listeners in registration order on the calling goroutine, which
+// should be the main one. It does not call them if the language is unchanged.
+func SetLanguage(l Language) {
+	if l != English {
+		l = Vietnamese
+	}
+	state.Lock()
+	same := state.language == l
+	state.language = l
+	listeners := slices.Clone(state.listeners)
+	state.Unlock()
+	if same {
+		return
+	}
+	for _, f := range listeners {
+		(*f)()
+	}
+}
+
+// OnChange calls f after each change of language until cancel is called.
+func OnChange(f func()) (cancel func()) {
+	entry := &f
+	state.Lock()
+	defer state.Unlock()
+	state.listeners = append(state.listeners, entry)
+	return func() {
+		state.Lock()
+		defer state.Unlock()
+		state.listeners = slices.DeleteFunc(state.listeners, func(e *func()) bool { return e == entry })
+	}
+}
+
+// T returns the translation of key, with {0}, {1}, ... replaced by values. An unknown key is returned unchanged so
+// that it gets noticed; a test checks for missing keys.
+func T(key string, values ...any) string {
+	text, ok := lookup(key)
+	if !ok {
+		return key
+	}
+	return substitute(text, values)
+}
+
+// N is like T for plurals: it uses key+".one" if n is 1 and key+".other" otherwise. {0} is the formatted number, and
+// values start at {1}.
+func N(key string, n int, values ...any) string {
+	form := key + ".other"
+	if n == 1 {
+		form = key + ".one"
+	}
+	text, ok := lookup(form)
+	if !ok {
+		return key
+	}
+	return substitute(text, append([]any{Number(n)}, values...))
+}
+
+// Has reports whether key has a translation. Use it for keys built from data, such as codes from a newer server.
+func Has(key string) bool {
+	_, ok := lookup(key)
+	return ok
+}
+
+// Refusal returns the user message for a refusal or error code, or a generic message for an unknown code.
+func Refusal(code string) string {
+	if key := "refusal." + code; Has(key) {
+		return T(key)
+	}
+	return T("refusal.other")
+}
+
+func lookup(key string) (string, bool) {
+	text, ok := tables[Current()]()[key]
+	return text, ok
+}
+
+// substitute replaces placeholders in a single pass, so a value that contains "{0}" is left as it is.
+func substitute(text string, values []any) string {
+	if len(values) == 0 || !strings.Contains(text, "{") {
+		return text
+	}
+	var b strings.Builder
+	for {
+		open := strings.IndexByte(text, '{')
+		if open < 0 {
+			break
+		}
+		length := strings.IndexByte(text[open:], '}')
+		if length < 0 {
+			break
+		}
+		b.WriteString(text[:open])
+		placeholder := text[open : open+length+1]
+		if i, err := strconv.Atoi(placeholder[1:length]); err == nil && i >= 0 && i < len(values) {
+			fmt.Fprint(&b, values[i])
+		} else {
+			b.WriteString(placeholder)
+		}
+		text = text[open+length+1:]
+	}
+	b.WriteString(text)
+	return b.String()
+}

@@ -1,0 +1,91 @@
+package i18n
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// dynamicPrefixes lists the key prefixes that code completes at run time.
+var dynamicPrefixes = []string{
+	"call.kind.", "call.state.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
+	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
+	"vote.template.", "vote.unit.", "vote.within.",
+	"certificate.flaw.",
+}
+
+// keyPattern matches string literals that look like keys: lower-case words joined by dots.
+var keyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
+
+// Keys also appear in lookup tables, so every literal in a known key family must have a translation.
+func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
+	families, known := map[string]bool{}, map[string]bool{}
+	for key := range tables[Vietnamese]() {
+		family, _, _ := strings.Cut(key, ".")
+		families[family] = true
+		for at := len(key); at > 0; at = strings.LastIndexByte(key[:at], '.') {
+			known[key[:at]] = true // a prefix that is completed at run time
+		}
+	}
+	kinds := slices.Concat(meeting.CommandKinds(), meeting.EventKinds())
+	for _, found := range keyPattern.FindAllStringSubmatch(readSources(t, "client"), -1) {
+		if key := strings.Trim(found[0], `"`); families[found[1]] && !known[key] && !slices.Contains(kinds, key) {
+			t.Errorf("no text for %s", key)
+		}
+	}
+}
+
+// Every key, or its dynamic prefix, appears in the source code.
+func TestNoKeyIsUnused(t *testing.T) {
+	src := readSources(t, "client", "server", "shared", "assets")
+	for _, prefix := range dynamicPrefixes {
+		if !strings.Contains(src, `"`+prefix+`"`) {
+			t.Errorf("no source completes %q", prefix)
+		}
+	}
+	for key := range tables[Vietnamese]() {
+		if !isUsed(src, key) {
+			t.Errorf("nothing uses %s", key)
+		}
+	}
+	if isUsed(src, "no.such"+".key") {
+		t.Error("a key that nothing names is found: the scan is blind")
+	}
+}
+
+func isUsed(src, key string) bool {
+	for _, prefix := range dynamicPrefixes {
+		if strings.HasPrefix(key, prefix) {
+			return true
+		}
+	}
+	counted := strings.TrimSuffix(strings.TrimSuffix(key, ".one"), ".other")
+	return strings.Contains(src, `"`+key+`"`) || strings.Contains(src, `"`+counted+`"`)
+}
+
+// readSources returns the non-test Go source of the given top-level directories.
+func readSources(t *testing.T, parts ...string) string {
+	t.Helper()
+	var all strings.Builder
+	root := filepath.Join("..", "..", "..", "..", "..")
+	for _, part := range parts {
+		err := filepath.WalkDir(filepath.Join(root, part), func(path string, d fs.DirEntry, err error) error {
+			if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+				return err
+			}
+			data, err := os.ReadFile(path)
+			all.Write(data)
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return all.String()
+}

@@ -1,0 +1,67 @@
+// Package pane provides the structure of larger screens: components that are rebuilt only when their model changes
+// (Component), a navigation Stack of pages, responsive Columns, a screen's Lifecycle, and saved form drafts.
+package pane
+
+import (
+	"reflect"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Component is a part of a screen that is rebuilt only when its model changes, so that focus and presses in progress
+// are not lost. After a rebuild it restores the focus where possible.
+type Component struct {
+	// ParentScroll returns the enclosing scroll container, which is used to keep the focused control visible. Leave it
+	// nil if there is none, or if the parent handles this.
+	ParentScroll func() *widget.Scroll
+
+	box  *fyne.Container
+	last renderKey
+}
+
+type renderKey struct {
+	model    any
+	language i18n.Language
+	scale    float32
+}
+
+// NewComponent creates an empty component.
+func NewComponent() *Component { return &Component{box: widget.Column(0)} }
+
+// NewFillComponent creates an empty component that fills the space it is given, such as a whole page, instead of
+// taking its natural height.
+func NewFillComponent() *Component { return &Component{box: container.New(fillLayout{})} }
+
+// Object returns the component's canvas object, which needs to be added to the screen only once.
+func (p *Component) Object() fyne.CanvasObject { return p.box }
+
+// Show rebuilds the component if the model, language or text scale has changed, and reports whether it did. The model
+// must contain everything that build uses. If build returns nil, the component is hidden.
+func (p *Component) Show(model any, build func() fyne.CanvasObject) bool {
+	now := renderKey{model, i18n.Current(), theme.Scale()}
+	if reflect.DeepEqual(p.last, now) {
+		return false
+	}
+	p.last = now
+	at, keyboard := saveFocus(p.box)
+	p.box.Objects = nil
+	o := build()
+	p.box.Hidden = o == nil
+	if o != nil {
+		p.box.Objects = []fyne.CanvasObject{o}
+		if p.ParentScroll != nil {
+			bindToScrollFunc(p.ParentScroll, func(interface{ InScroll(*widget.Scroll) }) {}, p.box.Objects)
+		}
+	}
+	p.box.Refresh()
+	widget.Repaint(p.box)
+	if keyboard {
+		at.restore(p.box)
+	}
+	return true
+}

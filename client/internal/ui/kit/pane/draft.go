@@ -1,0 +1,99 @@
+package pane
+
+import (
+	"encoding/json"
+
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// DraftStore saves unsent text on the device under a name and loads it again. Saving "" deletes the draft.
+type DraftStore interface {
+	SaveDraft(name, text string)
+	LoadDraft(name string) string
+}
+
+// Draft saves the text of form fields on the device as the user types, until it is sent or discarded. The text
+// survives a reload, a closed tab or an empty battery.
+type Draft struct {
+	store   DraftStore
+	name    string
+	fields  []*widget.TextField
+	initial []string
+	prefill string
+	closed  bool
+}
+
+// draftField is the saved state of one field: its original text and the edited text.
+type draftField struct {
+	Before string `json:"before,omitempty"`
+	Text   string `json:"text,omitempty"`
+}
+
+// NewDraft starts saving the fields under name. It restores a draft from an earlier run, except in fields whose
+// original text has changed since.
+func NewDraft(k DraftStore, name string, fields ...*widget.TextField) *Draft {
+	t := &Draft{store: k, name: name, fields: fields}
+	for _, f := range fields {
+		t.initial = append(t.initial, f.Text())
+	}
+	var saved []draftField
+	if json.Unmarshal([]byte(k.LoadDraft(name)), &saved) != nil || len(saved) != len(fields) {
+		saved = nil
+	}
+	for i, was := range saved {
+		if was.Before == t.initial[i] {
+			fields[i].SetText(was.Text)
+		}
+	}
+	for _, f := range fields {
+		f.OnEdited(t.save)
+	}
+	return t
+}
+
+// Prefill fills a single empty field with text that may change elsewhere during editing. After a restart the user's
+// draft is restored, whatever that text is by then.
+func (t *Draft) Prefill(text string) {
+	t.prefill = text
+	if f := t.fields[0]; f.Text() != "" {
+		f.SetTextAndMoveToEnd(f.Text())
+	} else {
+		f.SetTextAndMoveToEnd(text)
+	}
+}
+
+func (t *Draft) save() {
+	if t.closed {
+		return
+	}
+	changed, now := false, make([]draftField, len(t.fields))
+	for i, f := range t.fields {
+		now[i] = draftField{t.initial[i], f.Text()}
+		changed = changed || now[i].Before != now[i].Text && now[i].Text != t.prefill
+	}
+	text := ""
+	if changed {
+		data, _ := json.Marshal(now) // cannot fail for strings
+		text = string(data)
+	}
+	t.store.SaveDraft(t.name, text)
+}
+
+// MarkSaved deletes the draft because the current text is stored elsewhere. Later edits are saved again.
+func (t *Draft) MarkSaved() {
+	if t == nil || t.closed {
+		return
+	}
+	for i, f := range t.fields {
+		t.initial[i] = f.Text()
+	}
+	t.store.SaveDraft(t.name, "")
+}
+
+// Discard deletes the draft and stops saving, after the text was sent or abandoned.
+func (t *Draft) Discard() {
+	if t != nil {
+		t.closed = true
+		t.store.SaveDraft(t.name, "")
+	}
+}

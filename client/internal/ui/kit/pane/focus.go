@@ -1,0 +1,93 @@
+package pane
+
+import (
+	"reflect"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// tabStop is a focusable object and the label that identifies it after a rebuild.
+type tabStop struct {
+	target fyne.Focusable
+	label  string
+}
+
+// tabStops returns the tab stops inside o, in Tab order.
+func tabStops(o fyne.CanvasObject) (out []tabStop) {
+	if o == nil || !o.Visible() {
+		return nil
+	}
+	if d, ok := o.(fyne.Disableable); ok && d.Disabled() {
+		return nil
+	}
+	switch o := o.(type) {
+	case *fyne.Container:
+		for _, x := range o.Objects {
+			out = append(out, tabStops(x)...)
+		}
+	case *widget.Scroll:
+		return tabStops(o.Content)
+	case interface{ Parts() []fyne.CanvasObject }:
+		for _, x := range o.Parts() {
+			out = append(out, tabStops(x)...)
+		}
+	case interface{ Focusable() fyne.Focusable }:
+		return []tabStop{{o.Focusable(), labelOf(o)}}
+	case fyne.Focusable:
+		return []tabStop{{o, labelOf(o)}}
+	}
+	return out
+}
+
+func labelOf(o any) string {
+	switch o := o.(type) {
+	case *widget.Card:
+		return o.Data().Title
+	case interface{ Label() string }:
+		return o.Label()
+	case interface{ Word() string }:
+		return o.Word()
+	}
+	return ""
+}
+
+// focusState records which control has focus without referring to the object, so that focus survives rebuilding or
+// returning to a page.
+type focusState struct {
+	kind  reflect.Type
+	label string
+	index int
+}
+
+// saveFocus returns the focus position inside o; ok is false if the focus is elsewhere.
+func saveFocus(o fyne.CanvasObject) (h focusState, ok bool) {
+	c := Canvas(o)
+	if c == nil || c.Focused() == nil {
+		return h, false
+	}
+	for n, s := range tabStops(o) {
+		if s.target == c.Focused() {
+			return focusState{reflect.TypeOf(s.target), s.label, n}, true
+		}
+	}
+	return h, false
+}
+
+// restore focuses the nearest control with the same type and label, or else the one at the same index.
+func (h focusState) restore(o fyne.CanvasObject) {
+	all := tabStops(o)
+	best, far := -1, 0
+	for n, s := range all {
+		if d := max(n-h.index, h.index-n); s.label == h.label && reflect.TypeOf(s.target) == h.kind && (best < 0 || d < far) {
+			best, far = n, d
+		}
+	}
+	if best < 0 {
+		best = min(h.index, len(all)-1)
+	}
+	if best >= 0 {
+		Focus(o, all[best].target)
+	}
+}

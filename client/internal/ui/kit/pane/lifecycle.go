@@ -1,0 +1,36 @@
+package pane
+
+import (
+	"sync/atomic"
+
+	"phonghop/client/internal/ui/kit/mainthread"
+)
+
+// Lifecycle tracks whether a screen is still in use. Callbacks from other goroutines are dropped after it ends.
+type Lifecycle struct {
+	ended atomic.Bool
+}
+
+// NewLifecycle returns an active lifecycle.
+func NewLifecycle() *Lifecycle { return &Lifecycle{} }
+
+// Post calls f on the main goroutine unless the lifecycle has ended by then. It may be called from any goroutine.
+func (l *Lifecycle) Post(f func()) {
+	mainthread.Do(func() {
+		if !l.Ended() {
+			f()
+		}
+	})
+}
+
+// Callback wraps f so that a controller can call it from any goroutine. f receives the result code on the main
+// goroutine.
+func (l *Lifecycle) Callback(f func(code string)) func(code string) {
+	return func(code string) { l.Post(func() { f(code) }) }
+}
+
+// End ends the lifecycle. It is idempotent.
+func (l *Lifecycle) End() { l.ended.Store(true) }
+
+// Ended reports whether End has been called.
+func (l *Lifecycle) Ended() bool { return l.ended.Load() }

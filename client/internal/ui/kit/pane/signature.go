@@ -1,0 +1,135 @@
+package pane
+
+import (
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// SignatureSummary returns one line with who signed a document, when, and whether it is unchanged; "" if it is
+// unsigned. A name is stated as fact only if the room trusts the certificate's issuer.
+func SignatureSummary(all []protocol.Signature) string {
+	if len(all) == 0 {
+		return ""
+	}
+	last, named, known := all[len(all)-1], []string{}, true
+	for _, s := range all {
+		if s.Name != "" {
+			named = append(named, s.Name)
+		}
+		known = known && s.Trusted
+	}
+	who := strings.Join(named, ", ")
+	if len(named) > 2 {
+		who = i18n.T("signed.and_more", named[0], i18n.Number(len(named)-1))
+	}
+	by := i18n.T("signed.in_name_of", who)
+	if known {
+		by = i18n.T("signed.by", who)
+	}
+	if who == "" {
+		by = i18n.T("signed.somebody")
+	}
+	return joinNonEmpty(by, formatSigningTime(last.At), i18n.T(verdictKey(all)))
+}
+
+func formatSigningTime(at time.Time) string {
+	if at.IsZero() {
+		return ""
+	}
+	at = at.Local()
+	return i18n.ShortDate(at) + " " + i18n.Clock(at)
+}
+
+func joinNonEmpty(parts ...string) string {
+	var out []string
+	for _, p := range parts {
+		if p != "" {
+			out = append(out, p)
+		}
+	}
+	return strings.Join(out, " · ")
+}
+
+// verdictKey returns the translation key of the overall result. The last signature covers everything before it.
+func verdictKey(all []protocol.Signature) string {
+	has := map[string]bool{}
+	for _, s := range all {
+		has[knownState(s)] = true
+	}
+	switch {
+	case has[protocol.SignatureInvalid]:
+		return "signed.invalid"
+	case all[len(all)-1].State == protocol.SignatureChanged:
+		return "signed.changed"
+	case has[protocol.SignatureUnchecked]:
+		return "signed.unchecked"
+	case has[protocol.SignatureChanged]:
+		return "signed.whole_since_last"
+	}
+	return "signed.whole"
+}
+
+// SignatureIcon returns the icon for SignatureSummary: a warning if the document is invalid or changed after signing.
+func SignatureIcon(all []protocol.Signature) icons.Name {
+	switch verdictKey(all) {
+	case "signed.invalid", "signed.changed":
+		return icons.TriangleAlert
+	case "signed.unchecked":
+		return icons.Info
+	}
+	return icons.ShieldCheck
+}
+
+// SignatureDetails returns the check results for each signature, and a note on what cannot be verified offline.
+func SignatureDetails(all []protocol.Signature) []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, s := range all {
+		name := s.Name
+		if name == "" {
+			name = i18n.T("signed.somebody")
+		}
+		lines := []fyne.CanvasObject{widget.NewText(name, widget.StyleStrong)}
+		add := func(text string, style widget.Style) {
+			if text != "" {
+				lines = append(lines, widget.NewText(text, style))
+			}
+		}
+		add(s.Unit, widget.StyleSecondary)
+		add(i18n.T(stateKeys[knownState(s)]), widget.StyleBody)
+		if !s.At.IsZero() {
+			add(i18n.T("signed.at", formatSigningTime(s.At)), widget.StyleSecondary)
+		}
+		if s.Expired {
+			add(i18n.T("signed.expired"), widget.StyleBody)
+		}
+		switch {
+		case s.Trusted:
+			add(i18n.T("signed.known", s.Issuer), widget.StyleSecondary)
+		case s.Issuer != "":
+			add(i18n.T("signed.unknown", s.Issuer), widget.StyleSecondary)
+		}
+		out = append(out, widget.Column(4, lines...), widget.Divider())
+	}
+	return append(out, widget.NewText(i18n.T("signed.offline"), widget.StyleSecondary))
+}
+
+// stateKeys maps signature states to translation keys.
+var stateKeys = map[string]string{
+	protocol.SignatureIntact: "signed.says_whole", protocol.SignatureChanged: "signed.says_changed", protocol.SignatureInvalid: "signed.says_invalid",
+	protocol.SignatureUnchecked: "signed.says_unchecked",
+}
+
+// knownState returns the signature's state. Unknown states from a newer server count as unchecked.
+func knownState(s protocol.Signature) string {
+	if stateKeys[s.State] == "" {
+		return protocol.SignatureUnchecked
+	}
+	return s.State
+}

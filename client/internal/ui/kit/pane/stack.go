@@ -1,0 +1,223 @@
+package pane
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Page is a full-screen page on a Stack, such as a picker or a form.
+type Page struct {
+	// Object fills the screen.
+	Object fyne.CanvasObject
+	// Focus is focused when the page appears. It may be nil.
+	Focus fyne.Focusable
+	// $, if set, handles Escape and the system back key instead of closing the page. Use it when closing would lose
+	// data.
+	OnBack func()
+	// Refresh is called when models change and reports whether the page should stay open. It is nil for static pages.
+	Refresh func() bool
+	// Undo and Redo handle the shortcuts while the page is on top. They are nil if the page has no undo history.
+	Undo, Redo func()
+
+	// savedFocus is where the focus was when another page covered this one.
+	savedFocus focusState
+	hadFocus   bool
+}
+
+// Stack is a navigation stack of pages over a base screen. Only the top page is visible.
+type Stack struct {
+	box   *fyne.Container
+	base  Page
+	pages []Page
+}
+
+// NewStack creates a stack that shows base.
+func NewStack(base fyne.CanvasObject) *Stack {
+	return &Stack{box: container.New(fillLayout{}, base), base: Page{Object: base}}
+}
+
+// Object returns the stack's canvas object.
+func (s *Stack) Object() fyne.CanvasObject { return s.box }
+
+// Depth returns the number of pages over the base screen.
+func (s *Stack) Depth() int { return len(s.pages) }
+
+// Top returns the top page, or the base screen.
+func (s *Stack) Top() Page { return *s.top() }
+
+func (s *Stack) top() *Page {
+	if n := len(s.pages); n > 0 {
+		return &s.pages[n-1]
+	}
+	return &s.base
+}
+
+// Push shows p on top of the stack.
+func (s *Stack) Push(p Page) {
+	below := s.top()
+	below.savedFocus, below.hadFocus = saveFocus(below.Object)
+	s.pages = append(s.pages, p)
+	s.show()
+}
+
+// PushModel pushes a page that is rebuilt when its model changes. model also reports whether the page should stay
+// open.
+func (s *Stack) PushModel(model func() (any, bool), build func() fyne.CanvasObject) {
+	part := NewFillComponent()
+	refresh := func() bool {
+		m, there := model()
+		if there {
+			part.Show(m, build)
+		}
+		return there
+	}
+	if refresh() {
+		s.Push(Page{Object: part.Object(), Refresh: refresh})
+	}
+}
+
+// Back removes the top page and reports whether there was one.
+func (s *Stack) Back() bool {
+	if len(s.pages) == 0 {
+		return false
+	}
+	s.pages = s.pages[:len(s.pages)-1]
+	s.show()
+	return true
+}
+
+// Escape handles Escape and the system back key: it calls the top page's OnBack, or removes the page. It reports
+// whether there was a page.
+func (s *Stack) Escape() bool {
+	if n := len(s.pages); n > 0 && s.pages[n-1].OnBack != nil {
+		s.pages[n-1].OnBack()
+		return true
+	}
+	return s.Back()
+}
+
+// Clear removes all pages.
+func (s *Stack) Clear() {
+	if len(s.pages) > 0 {
+		s.pages = nil
+		s.show()
+	}
+}
+
+// Refresh refreshes the pages. The first one that should close is removed with all pages above it.
+func (s *Stack) Refresh() {
+	for i, p := range s.pages {
+		if p.Refresh != nil && !p.Refresh() {
+			s.pages = s.pages[:i]
+			s.show()
+			return
+		}
+	}
+}
+
+// fillLayout gives its objects the whole area. Its minimum size fits a small phone, because all content wraps and
+// scrolls.
+type fillLayout struct{}
+
+func (fillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
+
+func (fillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	for _, o := range objects {
+		o.Move(fyne.NewPos(0, 0))
+		o.Resize(size)
+	}
+}
+
+// show displays the top page and restores its saved or initial focus. Focus never stays on a hidden page.
+func (s *Stack) show() {
+	c := Canvas(s.box)
+	if _, inside := saveFocus(s.box); inside {
+		c.Unfocus()
+	}
+	top := s.top()
+	s.box.Objects = []fyne.CanvasObject{top.Object}
+	s.box.Refresh()
+	switch {
+	case top.hadFocus && !fyne.CurrentDevice().IsMobile(): // do not open the on-screen keyboard unasked
+		top.savedFocus.restore(s.box)
+	case top.Focus != nil:
+		Focus(s.box, top.Focus)
+	}
+	top.hadFocus = false
+}
+
+// bindToScroll makes s keep the focused control visible and receive wheel events over text fields. It also gives s to
+// virtualised lists, which need it to know their visible rows.
+func bindToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
+	bindToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ InScroll(*widget.Scroll) }) { o.InScroll(s) }, objects)
+}
+
+// bindToScrollFunc is like bindToScroll, but looks up the scroll container on each event and passes virtualised lists
+// to list.
+func bindToScrollFunc(parentScroll func() *widget.Scroll, list func(interface{ InScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
+	for _, o := range objects {
+		if l, ok := o.(interface{ InScroll(*widget.Scroll) }); ok {
+			list(l) // the list keeps its own rows visible
+			continue
+		}
+		if f, ok := o.(interface{ OnFocus(func()) }); ok {
+			f.OnFocus(func() {
+				if s := parentScroll(); s != nil {
+					s.KeepVisible(o)
+				}
+			})
+		}
+		if f, ok := o.(interface {
+			OnWheel(func(*fyne.ScrollEvent))
+		}); ok {
+			f.OnWheel(func(e *fyne.ScrollEvent) {
+				if s := parentScroll(); s != nil {
+					s.Scrolled(e)
+				}
+			})
+		}
+		switch o := o.(type) {
+		case *fyne.Container:
+			bindToScrollFunc(parentScroll, list, o.Objects)
+		case interface{ Parts() []fyne.CanvasObject }:
+			bindToScrollFunc(parentScroll, list, o.Parts())
+		}
+	}
+}
+
+// Canvas returns the canvas that contains o, or nil.
+func Canvas(o fyne.CanvasObject) fyne.Canvas { return fyne.CurrentApp().Driver().CanvasForObject(o) }
+
+// Focus focuses f on the canvas of o.
+func Focus(o fyne.CanvasObject, f fyne.Focusable) {
+	if c := Canvas(o); c != nil {
+		c.Focus(f)
+	}
+}
+
+// Footer stacks notices above a page's footer; either may be absent. Transient notices belong here, so that they do
+// not move controls the user is about to press.
+func Footer(foot fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
+	if len(notices) == 0 {
+		return foot
+	}
+	if foot != nil {
+		notices = append(notices, foot)
+	}
+	return widget.Column(8, notices...)
+}
+
+// FormLayout stacks objects in a scrollable column, at most 680 wide, under a top bar with a back button. foot stays
+// at the bottom and may be nil.
+func FormLayout(title string, onBack func(), foot fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	body := widget.NewScroll(widget.Inset(16, 16, widget.MaxWidth(680, widget.Column(theme.Gap, objects...))))
+	bindToScroll(body, objects)
+	if foot != nil {
+		foot = widget.Column(0, widget.Divider(), widget.Inset(16, 12, widget.MaxWidth(680, foot)))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), onBack, title), body, foot)
+}

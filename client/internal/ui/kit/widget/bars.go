@@ -1,0 +1,174 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// TopBar is a screen header, 64 high: a labelled back button, the title and trailing controls. If the title would get
+// less than half the width, it moves to its own line below.
+type TopBar struct {
+	fynewidget.BaseWidget
+	back     *IconButton
+	title    *Text
+	trailing []fyne.CanvasObject
+}
+
+// NewTopBar creates a top bar. A nil onBack omits the back button; backLabel names its destination.
+func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.CanvasObject) *TopBar {
+	b := &TopBar{title: NewText(title, StyleLead), trailing: trailing}
+	if onBack != nil {
+		b.back = NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside()
+	}
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// SetTitle changes the title.
+func (b *TopBar) SetTitle(title string) {
+	b.title.SetText(title)
+	b.Refresh()
+}
+
+// SetTrailing replaces the trailing controls.
+func (b *TopBar) SetTrailing(objects ...fyne.CanvasObject) {
+	b.trailing = objects
+	b.Refresh()
+}
+
+type topBarMetrics struct {
+	titleX, titleY, titleW, titleH float32
+	trailingX, trailingY           float32
+	trailingW, trailingH           float32
+	backW, backH                   float32
+	rowH, height                   float32
+}
+
+func (b *TopBar) measure(width float32) topBarMetrics {
+	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
+	p := topBarMetrics{titleX: pad, rowH: theme.Scaled(64)}
+	if b.back != nil {
+		p.backW = min(b.back.NaturalWidth(), width-theme.Scaled(16))
+		p.backH = b.back.HeightFor(p.backW)
+		p.rowH = max(p.rowH, p.backH)
+		p.titleX = theme.Scaled(8) + p.backW + gap
+	}
+	flow := &flowLayout{gap: theme.Gap}
+	p.trailingW = min(naturalFlowWidth(b.trailing, gap), width-2*pad)
+	p.trailingH = flow.heightFor(b.trailing, p.trailingW)
+	p.titleW = width - p.titleX - pad
+	if p.trailingW > 0 {
+		p.titleW -= p.trailingW + gap
+	}
+	if p.titleW < min(b.title.NaturalWidth(), width*0.45) {
+		return b.measureNarrow(p, width)
+	}
+	p.titleH = b.title.HeightFor(p.titleW)
+	p.rowH = max(p.rowH, p.titleH+theme.Scaled(16), p.trailingH+theme.Scaled(12))
+	p.titleY, p.trailingX, p.trailingY = (p.rowH-p.titleH)/2, width-pad-p.trailingW, (p.rowH-p.trailingH)/2
+	p.height = p.rowH
+	return p
+}
+
+// measureNarrow puts the trailing controls beside the back button if they fit, otherwise below it, and the title below
+// both. Absent parts take no space.
+func (b *TopBar) measureNarrow(p topBarMetrics, width float32) topBarMetrics {
+	pad := theme.Scaled(16)
+	p.height = p.rowH
+	switch {
+	case b.back == nil && p.trailingW == 0:
+		p.height = theme.Scaled(8)
+	case p.titleX+p.trailingW+pad <= width:
+		p.rowH = max(p.rowH, p.trailingH+theme.Scaled(12))
+		p.trailingX, p.trailingY = width-pad-p.trailingW, (p.rowH-p.trailingH)/2
+		p.height = p.rowH
+	case p.trailingW > 0:
+		if b.back == nil {
+			p.rowH, p.height = theme.Scaled(8), theme.Scaled(8)
+		}
+		p.trailingX, p.trailingY = pad, p.rowH
+		p.height += p.trailingH + theme.Scaled(8)
+	}
+	p.titleX, p.titleY, p.titleW = pad, p.height, max(width-2*pad, 1)
+	if p.titleH = b.title.HeightFor(p.titleW); p.titleH > 0 {
+		p.height += p.titleH + theme.Scaled(12)
+	}
+	return p
+}
+
+// HeightFor implements Wrapping.
+func (b *TopBar) HeightFor(width float32) float32 { return b.measure(width).height }
+
+// CreateRenderer implements fyne.Widget.
+func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
+	line := canvas.NewLine(nil)
+	d := &funcRenderer{size: b.Size}
+	d.layout = func(size fyne.Size) {
+		p := b.measure(size.Width)
+		if b.back != nil {
+			place(b.back, theme.Scaled(8), (p.rowH-p.backH)/2, p.backW, p.backH)
+		}
+		place(b.title, p.titleX, p.titleY, p.titleW, p.titleH)
+		flow := &flowLayout{gap: theme.Gap}
+		flow.arrange(b.trailing, p.trailingW+1, func(o fyne.CanvasObject, x, y, w, h float32) {
+			place(o, p.trailingX+x, p.trailingY+y, w, h)
+		})
+		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
+	}
+	d.refresh = func() {
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
+		d.objects = []fyne.CanvasObject{line, b.title}
+		if b.back != nil {
+			d.objects = append(d.objects, b.back)
+		}
+		d.objects = append(d.objects, b.trailing...)
+	}
+	d.min = func() fyne.Size {
+		w := float32(minWrapWidth)
+		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
+	}
+	return d.init()
+}
+
+// Divider returns a thin horizontal separator.
+func Divider() fyne.CanvasObject { return fynewidget.NewSeparator() }
+
+// Panel draws content, such as a statistic or a group of fields, on a card background with a thin border.
+type Panel struct {
+	fynewidget.BaseWidget
+	content fyne.CanvasObject
+	fill    fyne.ThemeColorName
+	border  fyne.ThemeColorName
+}
+
+// NewPanel creates a panel around content with a padding of 20.
+func NewPanel(content fyne.CanvasObject) *Panel {
+	p := &Panel{content: Inset(20, 18, content), fill: theme.Surface, border: theme.Separator}
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// Colored sets the background and border colours and returns the panel. An empty border name omits the border.
+func (p *Panel) Colored(fill, border fyne.ThemeColorName) *Panel {
+	p.fill, p.border = fill, border
+	p.Refresh()
+	return p
+}
+
+// HeightFor implements Wrapping.
+func (p *Panel) HeightFor(width float32) float32 { return heightFor(p.content, width) }
+
+// CreateRenderer implements fyne.Widget.
+func (p *Panel) CreateRenderer() fyne.WidgetRenderer {
+	background := newRect()
+	layout := func(size fyne.Size) {
+		place(background, 0, 0, size.Width, size.Height)
+		place(p.content, 0, 0, size.Width, size.Height)
+	}
+	refresh := func() { styleRect(background, p.fill, p.border, 1, theme.Radius) }
+	return newRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)
+}

@@ -1,0 +1,226 @@
+package widget
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// ButtonKind is the emphasis of a button. A screen has at most one Filled button.
+type ButtonKind int
+
+// Button kinds.
+const (
+	Outlined ButtonKind = iota // a secondary action
+	Filled                     // the primary action
+	Plain                      // no border, for example to dismiss a dialog
+	Danger                     // red outline, for destructive actions
+)
+
+// Button heights at 100 % scale: normal for rows and bars, large for the primary action, extra large for the chair's
+// controls.
+const (
+	HeightNormal     = 48
+	HeightLarge      = 64
+	HeightExtraLarge = 72
+)
+
+// PressGuardDelay is how long a guarded button ignores presses after its label changes, so that a second press meant
+// for the old label does not trigger the new action.
+const PressGuardDelay = time.Second
+
+// Button is a button with a label and an optional leading icon. Long labels wrap.
+type Button struct {
+	pressable
+	// OnTapped is called on a press, unless the button is disabled or within its press guard delay.
+	OnTapped func()
+
+	label       string
+	icon        icons.Name
+	kind        ButtonKind
+	height      float32
+	guarded     bool
+	ignoreUntil time.Time
+	labelText   *Text
+}
+
+// NewButton creates a button that is 48 high.
+func NewButton(label string, kind ButtonKind, onTapped func()) *Button {
+	b := &Button{label: label, kind: kind, height: HeightNormal, OnTapped: onTapped}
+	b.press = b.tapped
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// WithIcon adds a leading icon and returns the button.
+func (b *Button) WithIcon(name icons.Name) *Button {
+	b.icon = name
+	b.Refresh()
+	return b
+}
+
+// WithHeight sets the height to HeightNormal, HeightLarge or HeightExtraLarge and returns the button.
+func (b *Button) WithHeight(height float32) *Button {
+	b.height = height
+	b.Refresh()
+	return b
+}
+
+// WithPressGuard makes the button ignore presses for PressGuardDelay after each label change, and returns it.
+func (b *Button) WithPressGuard() *Button {
+	b.guarded = true
+	return b
+}
+
+// SetLabel changes the label. On a guarded button this starts the press guard delay.
+func (b *Button) SetLabel(label string) {
+	if b.label == label {
+		return
+	}
+	b.label = label
+	if b.guarded {
+		b.ignoreUntil = time.Now().Add(PressGuardDelay)
+	}
+	b.Refresh()
+}
+
+// SetIcon changes the icon; an empty name removes it.
+func (b *Button) SetIcon(name icons.Name) {
+	if b.icon != name {
+		b.icon = name
+		b.Refresh()
+	}
+}
+
+// Kind returns the button's emphasis.
+func (b *Button) Kind() ButtonKind { return b.kind }
+
+// SetKind changes the button's emphasis.
+func (b *Button) SetKind(kind ButtonKind) {
+	if b.kind != kind {
+		b.kind = kind
+		b.Refresh()
+	}
+}
+
+// Label returns the button's label.
+func (b *Button) Label() string { return b.label }
+
+func (b *Button) tapped() {
+	if b.OnTapped == nil || time.Now().Before(b.ignoreUntil) {
+		return
+	}
+	b.OnTapped()
+}
+
+func (b *Button) style() Style {
+	s := Style{Bold: true, Align: fyne.TextAlignCenter}
+	if b.height >= HeightLarge {
+		s.Size = theme.Lead
+	}
+	_, _, ink := b.colors()
+	return s.Colored(ink)
+}
+
+// colors returns the background, border and text colours.
+func (b *Button) colors() (fill, border, ink fyne.ThemeColorName) {
+	switch {
+	case b.disabled:
+		return theme.Muted, "", theme.Secondary
+	case b.kind == Filled:
+		return theme.Accent, "", theme.OnAccent
+	case b.kind == Danger:
+		return theme.Surface, theme.No, theme.No
+	case b.kind == Plain && b.hovered:
+		return theme.Muted, "", theme.Accent
+	case b.kind == Plain:
+		return "", "", theme.Accent
+	case b.hovered:
+		return theme.AccentSoft, theme.Border, theme.Foreground
+	default:
+		return theme.Surface, theme.Border, theme.Foreground
+	}
+}
+
+func (b *Button) padding() float32 { return theme.Scaled(20) }
+
+// iconWidthAt returns the icon's width for a button width, or 0 if the icon would force words to break.
+func (b *Button) iconWidthAt(width float32) float32 {
+	if icon := b.iconWidth(); b.label == "" || width >= b.NaturalWidth() || width-icon-2*b.padding() >= minTextWidth {
+		return icon
+	}
+	return 0
+}
+
+// paddingAt returns the horizontal padding for a button width. Padding shrinks before a word is broken.
+func (b *Button) paddingAt(width float32) float32 {
+	available := width - b.iconWidthAt(width) - NewText(b.label, b.style()).longestWordWidth() - 1
+	return max(min(b.padding(), available/2), theme.Scaled(6))
+}
+
+func (b *Button) iconWidth() float32 {
+	if b.icon == "" {
+		return 0
+	}
+	if b.label == "" {
+		return theme.Scaled(theme.IconSize)
+	}
+	return theme.Scaled(theme.IconSize + 12)
+}
+
+// NaturalWidth returns the width at which the label fits on one line.
+func (b *Button) NaturalWidth() float32 {
+	w := b.iconWidth() + 2*b.padding()
+	if b.label != "" {
+		w += NewText(b.label, b.style()).NaturalWidth() + 1
+	}
+	return max(w, theme.Scaled(theme.MinTouchTarget))
+}
+
+// HeightFor implements Wrapping.
+func (b *Button) HeightFor(width float32) float32 {
+	text := NewText(b.label, b.style()).HeightFor(width - b.iconWidthAt(width) - 2*b.paddingAt(width))
+	return max(theme.Scaled(b.height), text+theme.Scaled(16))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (b *Button) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, icon := newRect(), newRect(), newIconRaster()
+	b.labelText = NewText(b.label, b.style())
+	layout := func(size fyne.Size) {
+		place(background, 0, 0, size.Width, size.Height)
+		placeRing(ring, size)
+		iconWidth := b.iconWidthAt(size.Width)
+		icon.Hidden = iconWidth == 0
+		available := max(size.Width-iconWidth-2*b.paddingAt(size.Width), 1)
+		w := min(b.labelText.NaturalWidth()+1, available)
+		h := b.labelText.HeightFor(w)
+		x := (size.Width - w - iconWidth) / 2
+		if b.label == "" {
+			x = (size.Width - iconWidth) / 2
+		}
+		side := theme.Scaled(theme.IconSize)
+		place(icon, x, (size.Height-side)/2, side, side)
+		place(b.labelText, x+iconWidth, (size.Height-h)/2, w, h)
+	}
+	refresh := func() {
+		fill, border, ink := b.colors()
+		styleRect(background, fill, border, 1.5, theme.Radius)
+		b.paintFocus(ring, theme.Radius+3)
+		icon.set(b.icon, ink)
+		icon.Hidden = b.iconWidthAt(b.Size().Width) == 0
+		b.labelText.SetStyle(b.style())
+		b.labelText.SetText(b.label)
+	}
+	minSize := func() fyne.Size {
+		w := min(b.NaturalWidth(), minWrapWidth)
+		if at := b.Size().Width; at > 0 {
+			return fyne.NewSize(w, b.HeightFor(at))
+		}
+		return fyne.NewSize(w, b.HeightFor(w))
+	}
+	return newRenderer(b, layout, minSize, refresh, ring, background, icon.Raster, b.labelText)
+}

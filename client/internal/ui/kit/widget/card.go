@@ -1,0 +1,302 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Badge is the content of the circle at the start of a card: a number ("2", "7a"), a check mark, an icon or initials.
+type Badge struct {
+	Text    string     // number or initials
+	Icon    icons.Name // instead of Text
+	Done    bool       // shows a green check mark instead of Text and Icon
+	Current bool       // the circle is filled
+}
+
+// CardData is the content of a Card.
+type CardData struct {
+	Badge    Badge
+	Title    string
+	Subtitle string
+	Chips    []*Chip
+	Selected bool // thicker border in the accent colour
+	Chevron  bool // pressing the card navigates to another screen
+	Compact  bool // no border, for rows in a sidebar
+}
+
+// Card is a list row, such as an agenda item, room, meeting, document or person. The title wraps and is never
+// truncated; chips follow it, or move below it in a narrow row. The minimum height is 72, or 60 when compact.
+type Card struct {
+	pressable
+	// OnTapped is called on a press. If nil, the card cannot be pressed.
+	OnTapped func()
+	// OnShortcut receives shortcuts while the card has focus and reports whether it handled them. It may be nil.
+	OnShortcut func(fyne.Shortcut) bool
+
+	data            CardData
+	title, subtitle *Text
+	metricsCache    [2]cachedCardMetrics // latest results; layouts ask for the same widths repeatedly
+}
+
+// cachedCardMetrics holds card metrics with the width and scale they were computed for.
+type cachedCardMetrics struct {
+	width, scale float32
+	metrics      cardMetrics
+}
+
+// NewCard creates a card.
+func NewCard(data CardData, onTapped func()) *Card {
+	c := &Card{data: data, OnTapped: onTapped}
+	c.title, c.subtitle = NewText("", StyleLead), NewText("", StyleSecondary)
+	c.press = func() {
+		if c.OnTapped != nil {
+			c.OnTapped()
+		}
+	}
+	c.ExtendBaseWidget(c)
+	c.applyData()
+	return c
+}
+
+// Set replaces the card's content.
+func (c *Card) Set(data CardData) {
+	c.data = data
+	c.applyData()
+	c.Refresh()
+}
+
+// Disabled implements fyne.Disableable, so that Tab skips a card that cannot be pressed.
+func (c *Card) Disabled() bool { return c.OnTapped == nil || !c.active() }
+
+// TypedShortcut implements fyne.Shortcutable. Unhandled shortcuts are forwarded to the canvas.
+func (c *Card) TypedShortcut(s fyne.Shortcut) {
+	if c.OnShortcut == nil || !c.OnShortcut(s) {
+		forwardShortcut(&c.pressable, s)
+	}
+}
+
+// Data returns the card's content.
+func (c *Card) Data() CardData { return c.data }
+
+func (c *Card) applyData() {
+	title := StyleLead
+	if c.data.Compact {
+		title = StyleStrong
+	}
+	if c.disabled {
+		title = title.Colored(theme.Secondary)
+	}
+	c.metricsCache = [2]cachedCardMetrics{}
+	c.title.SetStyle(title)
+	c.title.SetText(c.data.Title)
+	c.subtitle.SetText(c.data.Subtitle)
+}
+
+// HeightFor returns the height of a card with this content at the given width.
+func (d CardData) HeightFor(width float32) float32 {
+	c := &Card{data: d, title: &Text{text: d.Title, style: StyleLead}, subtitle: &Text{text: d.Subtitle, style: StyleSecondary}}
+	if d.Compact {
+		c.title.style = StyleStrong
+	}
+	return c.measure(width).height
+}
+
+// cardMetrics holds the positions and sizes of a card's parts at one width.
+type cardMetrics struct {
+	pad, circle, textX, textW float32
+	titleH, subtitleH         float32
+	chipsBelow                bool
+	chipsW, chipsH            float32
+	chevron                   float32
+	// headerH is the height of the badge and chevron, plus the gap, when they are above the text; 0 when they are
+	// beside it.
+	headerH float32
+	height  float32
+}
+
+// Text widths (not scaled) below which chips move under the text, and the badge and chevron above it, so that words do
+// not break.
+const (
+	minTextWidthBesideChips = 120
+	minTextWidth            = 160
+)
+
+func (c *Card) measure(width float32) cardMetrics {
+	scale := theme.Scale()
+	for _, p := range c.metricsCache {
+		if p.scale == scale && p.width == width {
+			return p.metrics
+		}
+	}
+	c.metricsCache[1] = c.metricsCache[0]
+	c.metricsCache[0] = cachedCardMetrics{width, scale, c.computeMetrics(width)}
+	return c.metricsCache[0].metrics
+}
+
+func (c *Card) computeMetrics(width float32) cardMetrics {
+	p := cardMetrics{pad: theme.Scaled(16)}
+	if c.data.Compact {
+		p.pad = theme.Scaled(12)
+	}
+	p.textX = p.pad
+	if c.data.Badge != (Badge{}) {
+		p.circle = theme.Scaled(36)
+		p.textX += p.circle + theme.Scaled(14)
+	}
+	if c.data.Chevron {
+		p.chevron = theme.Scaled(theme.IconSize + 8)
+	}
+	available := width - p.textX - p.pad - p.chevron
+	if available < minTextWidth && (p.circle > 0 || p.chevron > 0) {
+		p.textX, p.headerH = p.pad, max(p.circle, p.chevron)+theme.Scaled(8)
+		available = width - 2*p.pad
+	}
+	available = max(available, 1) // a card may get almost no width during layout
+	chips := theme.Scaled(8)
+	flow := &flowLayout{gap: 8}
+	objects := c.chips()
+	if len(objects) > 0 {
+		p.chipsW = naturalFlowWidth(objects, chips)
+		p.chipsBelow = p.chipsW > available*0.45 || p.headerH > 0 || available-p.chipsW-theme.Scaled(16) < minTextWidthBesideChips
+		if p.chipsBelow {
+			p.chipsW = available
+		}
+		p.chipsH = flow.heightFor(objects, p.chipsW)
+	}
+	p.textW = available
+	if p.chipsW > 0 && !p.chipsBelow {
+		p.textW -= p.chipsW + theme.Scaled(16)
+	}
+	p.textW = max(p.textW, 1)
+	p.titleH, p.subtitleH = c.title.HeightFor(p.textW), c.subtitle.HeightFor(p.textW)
+	content := p.titleH + p.subtitleH
+	if p.chipsBelow {
+		content += p.chipsH + chips
+	}
+	p.height = max(c.minHeight(), p.headerH+content+theme.Scaled(24), p.chipsHeightBeside()+theme.Scaled(24))
+	return p
+}
+
+// minHeight returns the height of a one-line card.
+func (c *Card) minHeight() float32 {
+	if c.data.Compact {
+		return theme.Scaled(60)
+	}
+	return theme.Scaled(72)
+}
+
+func (p cardMetrics) chipsHeightBeside() float32 {
+	if p.chipsBelow {
+		return 0
+	}
+	return p.chipsH
+}
+
+func (c *Card) chips() []fyne.CanvasObject {
+	objects := make([]fyne.CanvasObject, len(c.data.Chips))
+	for i, chip := range c.data.Chips {
+		objects[i] = chip
+	}
+	return objects
+}
+
+// HeightFor implements Wrapping.
+func (c *Card) HeightFor(width float32) float32 { return c.measure(width).height }
+
+// CreateRenderer implements fyne.Widget.
+func (c *Card) CreateRenderer() fyne.WidgetRenderer {
+	background, ring := newRect(), newRect()
+	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, newIconRaster(), newIconRaster()
+	d := &funcRenderer{size: c.Size}
+	d.layout = func(size fyne.Size) {
+		p := c.measure(size.Width)
+		place(background, 0, 0, size.Width, size.Height)
+		placeRing(ring, size)
+		middle := size.Height / 2
+		if p.headerH > 0 {
+			middle = theme.Scaled(12) + (p.headerH-theme.Scaled(8))/2
+		}
+		place(circle, p.pad, middle-p.circle/2, p.circle, p.circle)
+		place(number, p.pad, middle-p.circle/2, p.circle, p.circle)
+		side := theme.Scaled(20)
+		place(icon, p.pad+(p.circle-side)/2, middle-side/2, side, side)
+		c.placeText(p, size)
+		arrow := theme.Scaled(theme.IconSize)
+		place(chevron, size.Width-p.pad-arrow, middle-arrow/2, arrow, arrow)
+	}
+	d.refresh = func() {
+		c.applyData()
+		c.paint(background, ring)
+		paintBadge(c.data.Badge, circle, number, icon)
+		chevron.set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.Chevron], theme.Secondary)
+		d.objects = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
+	}
+	d.min = func() fyne.Size {
+		if c.Size().Width <= 0 { // the parent asks for the height once it knows the width
+			return fyne.NewSize(minWrapWidth, c.minHeight())
+		}
+		return fyne.NewSize(minWrapWidth, c.HeightFor(max(minWrapWidth, c.Size().Width)))
+	}
+	return d.init()
+}
+
+func (c *Card) placeText(p cardMetrics, size fyne.Size) {
+	content := p.titleH + p.subtitleH
+	if p.chipsBelow {
+		content += p.chipsH + theme.Scaled(8)
+	}
+	y := (size.Height + p.headerH - content) / 2
+	place(c.title, p.textX, y, p.textW, p.titleH)
+	place(c.subtitle, p.textX, y+p.titleH, p.textW, p.subtitleH)
+	x, top := p.textX, y+p.titleH+p.subtitleH+theme.Scaled(8)
+	if !p.chipsBelow {
+		x, top = size.Width-p.pad-p.chevron-p.chipsW, (size.Height-p.chipsH)/2
+	}
+	flow := &flowLayout{gap: 8}
+	flow.arrange(c.chips(), p.chipsW+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { place(o, x+cx, top+cy, w, h) })
+}
+
+func (c *Card) paint(background, ring *canvas.Rectangle) {
+	fill, border, stroke := theme.Surface, theme.Separator, float32(1)
+	if c.hovered && c.active() && c.OnTapped != nil {
+		border = theme.Border
+	}
+	if c.data.Compact {
+		fill, border = "", ""
+		if c.hovered && c.OnTapped != nil {
+			fill = theme.Muted
+		}
+	}
+	switch {
+	case c.data.Selected && c.data.Compact:
+		fill = theme.AccentSoft
+	case c.data.Selected:
+		border, stroke = theme.Accent, 2.5
+	}
+	styleRect(background, fill, border, stroke, theme.Radius)
+	c.paintFocus(ring, theme.Radius+3)
+}
+
+func paintBadge(m Badge, circle *canvas.Circle, number *canvas.Text, icon iconRaster) {
+	fill, border, ink := theme.Surface, theme.Border, theme.Foreground
+	name := m.Icon
+	switch {
+	case m.Done:
+		fill, border, ink, name = theme.YesSoft, "", theme.Yes, icons.Check
+	case m.Current:
+		fill, border, ink = theme.Accent, "", theme.OnAccent
+	case m.Icon != "":
+		fill, border, ink = theme.AccentSoft, "", theme.Accent
+	}
+	circle.FillColor, circle.StrokeColor, circle.StrokeWidth = theme.Color(fill), nil, 0
+	if border != "" {
+		circle.StrokeColor, circle.StrokeWidth = theme.Color(border), 1
+	}
+	circle.Hidden = m == (Badge{})
+	icon.set(name, ink)
+	styleText(number, m.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	number.Hidden = name != "" || m.Text == ""
+}

@@ -1,0 +1,139 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// ChipKind is the state that a chip indicates.
+type ChipKind int
+
+// Chip kinds. Each has its own colour; those that indicate a state also have a dot or an icon.
+const (
+	ChipNeutral ChipKind = iota
+	ChipLive             // in session: green with a dot
+	ChipAccent           // the current item
+	ChipNotice           // restricted, secret or missing
+	ChipOffline          // no connection: grey with a cloud
+	ChipShared           // visible to everyone
+)
+
+// Chip is a small rounded status label, 34 high. It cannot be pressed.
+type Chip struct {
+	fynewidget.BaseWidget
+	text string
+	kind ChipKind
+	icon icons.Name
+}
+
+// NewChip creates a chip. ChipLive adds a dot and ChipOffline a cloud icon.
+func NewChip(text string, kind ChipKind) *Chip {
+	c := &Chip{text: text, kind: kind}
+	c.ExtendBaseWidget(c)
+	return c
+}
+
+// WithIcon adds a leading icon and returns the chip.
+func (c *Chip) WithIcon(name icons.Name) *Chip {
+	c.icon = name
+	c.Refresh()
+	return c
+}
+
+// Set changes the text and kind.
+func (c *Chip) Set(text string, kind ChipKind) {
+	if c.text != text || c.kind != kind {
+		c.text, c.kind = text, kind
+		c.Refresh()
+	}
+}
+
+// Same reports whether both chips look the same.
+func (c *Chip) Same(o *Chip) bool { return c.text == o.text && c.kind == o.kind && c.icon == o.icon }
+
+func (c *Chip) colors() (fill, border, ink fyne.ThemeColorName) {
+	switch c.kind {
+	case ChipLive:
+		return theme.YesSoft, "", theme.Yes
+	case ChipAccent:
+		return theme.AccentSoft, "", theme.Accent
+	case ChipNotice:
+		return theme.NoticeSoft, "", theme.Notice
+	case ChipOffline:
+		return theme.GreySoft, "", theme.Abstain
+	case ChipShared:
+		return theme.SharedSoft, "", theme.Shared
+	default:
+		return theme.Surface, theme.Separator, theme.Foreground
+	}
+}
+
+func (c *Chip) style() Style {
+	_, _, ink := c.colors()
+	return Style{Size: theme.SubText, Bold: c.kind != ChipNeutral, Color: ink}
+}
+
+func (c *Chip) iconName() icons.Name {
+	if c.icon == "" && c.kind == ChipOffline {
+		return icons.CloudOff
+	}
+	return c.icon
+}
+
+// leadingWidth returns the width of the icon or dot before the text.
+func (c *Chip) leadingWidth() float32 {
+	switch {
+	case c.iconName() != "":
+		return theme.Scaled(20 + 8)
+	case c.kind == ChipLive:
+		return theme.Scaled(10 + 8)
+	default:
+		return 0
+	}
+}
+
+// NaturalWidth returns the width at which the text fits on one line.
+func (c *Chip) NaturalWidth() float32 {
+	return c.style().measure(c.text).Width + 1 + c.leadingWidth() + theme.Scaled(28)
+}
+
+// HeightFor implements Wrapping.
+func (c *Chip) HeightFor(width float32) float32 {
+	words := NewText(c.text, c.style()).HeightFor(width - c.leadingWidth() - theme.Scaled(28))
+	return max(theme.Scaled(34), words+theme.Scaled(10))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
+	background, icon := newRect(), newIconRaster()
+	dot := canvas.NewCircle(nil)
+	words := NewText(c.text, c.style())
+	layout := func(size fyne.Size) {
+		place(background, 0, 0, size.Width, size.Height)
+		pad := theme.Scaled(14)
+		side, small := theme.Scaled(20), theme.Scaled(10)
+		place(icon, pad, (size.Height-side)/2, side, side)
+		place(dot, pad, (size.Height-small)/2, small, small)
+		w := size.Width - 2*pad - c.leadingWidth()
+		h := words.HeightFor(w)
+		place(words, pad+c.leadingWidth(), (size.Height-h)/2, w, h)
+	}
+	refresh := func() {
+		fill, border, ink := c.colors()
+		styleRect(background, fill, border, 1, 17)
+		icon.set(c.iconName(), ink)
+		dot.FillColor = theme.Color(ink)
+		dot.Hidden = c.kind != ChipLive || c.iconName() != ""
+		words.SetStyle(c.style())
+		words.SetText(c.text)
+	}
+	minSize := func() fyne.Size {
+		w := c.NaturalWidth()
+		return fyne.NewSize(min(w, minWrapWidth), c.HeightFor(max(c.Size().Width, min(w, minWrapWidth))))
+	}
+	return newRenderer(c, layout, minSize, refresh, background, icon.Raster, dot, words)
+}

@@ -1,0 +1,242 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/driver/mobile"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Dialog is a modal dialog: a scrim over the whole canvas and a centred panel with content. Nothing behind it can be
+// pressed.
+type Dialog struct {
+	fynewidget.BaseWidget
+	// OnDismissed is called when the user closes the dialog with Escape, the back key or a tap outside it. The dialog
+	// hides itself.
+	OnDismissed func()
+	// $, if set, handles a tap outside the dialog instead, and the dialog stays open.
+	OnTappedOutside func()
+
+	content fyne.CanvasObject
+	// footer holds the confirmation buttons, which stay visible while the text scrolls. It is nil in other dialogs.
+	footer  fyne.CanvasObject
+	buttons []*Button // in the footer
+	width   float32
+	canvas  fyne.Canvas
+	field   *TextField // receives keyboard input
+	// previousOnKey and previousOnRune are the canvas's key handlers, restored when the dialog closes.
+	previousOnKey  func(*fyne.KeyEvent)
+	previousOnRune func(rune)
+}
+
+// NewDialog creates a dialog around content with a maximum width at 100 % scale.
+func NewDialog(content fyne.CanvasObject, width float32) *Dialog {
+	s := &Dialog{content: content, width: width}
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+// Confirmation is the content of a confirmation dialog. If Destructive is set, the Yes button is red.
+type Confirmation struct {
+	Title       string
+	Help        string // one sentence about the consequences; may be empty
+	Yes, No     string // button labels
+	Destructive bool
+}
+
+// NewConfirmDialog creates a confirmation dialog; onYes runs after it closes. The Yes button ignores presses for the
+// first PressGuardDelay, so that a press meant for the previous screen confirms nothing.
+func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
+	s := &Dialog{width: 520}
+	kind := Filled
+	if q.Destructive {
+		kind = Danger
+	}
+	yes := NewButton("", kind, func() {
+		s.Hide()
+		if onYes != nil {
+			onYes()
+		}
+	}).WithHeight(HeightLarge).WithPressGuard()
+	yes.SetLabel(q.Yes)
+	no := NewButton(q.No, Outlined, s.dismiss).WithHeight(HeightLarge)
+	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
+	if q.Help != "" {
+		objects = append(objects, NewText(q.Help, StyleBody.Colored(theme.Secondary)))
+	}
+	s.buttons = []*Button{no, yes}
+	s.content, s.footer = NewScroll(Column(dialogGap, objects...)), Flow(theme.Gap, no, yes)
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+// dialogGap is the gap between the texts and above the buttons, at 100 % scale.
+const dialogGap = 18
+
+// pad returns the panel's padding, reduced when large text leaves little space.
+func (s *Dialog) pad(size fyne.Size) float32 {
+	if size.Width < theme.Scaled(280) {
+		return theme.Scaled(14)
+	}
+	return theme.Scaled(28)
+}
+
+// shortCanvasHeight is the canvas height (at 100 % scale) below which the buttons use the normal height, to leave
+// space for the text.
+const shortCanvasHeight = 400
+
+// Resize implements fyne.CanvasObject.
+func (s *Dialog) Resize(size fyne.Size) {
+	height := float32(HeightLarge)
+	if size.Height < theme.Scaled(shortCanvasHeight) {
+		height = HeightNormal
+	}
+	for _, b := range s.buttons {
+		if b.height != height {
+			b.WithHeight(height)
+		}
+	}
+	s.BaseWidget.Resize(size)
+}
+
+// contentHeights returns the full, unscrolled height of the content and the height of the footer with its gap.
+func (s *Dialog) contentHeights(width float32) (content, foot float32) {
+	whole := s.content
+	if scroll, ok := whole.(*Scroll); ok {
+		whole = scroll.column
+	}
+	if s.footer != nil {
+		foot = heightFor(s.footer, width) + theme.Scaled(dialogGap)
+	}
+	return heightFor(whole, width), foot
+}
+
+// ShowOn shows the dialog as the top overlay of c.
+func (s *Dialog) ShowOn(c fyne.Canvas) {
+	if s.canvas != nil {
+		return
+	}
+	s.canvas, s.previousOnKey, s.previousOnRune = c, c.OnTypedKey(), c.OnTypedRune()
+	s.Resize(c.Size())
+	s.BaseWidget.Show()
+	if l, ok := c.Focused().(*line); ok {
+		closeKeyboard(l) // reopened when the dialog closes
+	}
+	c.Overlays().Add(s)
+	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
+		if s.focusField() {
+			s.field.entry.TypedKey(e)
+		} else if e.Name == fyne.KeyEscape || e.Name == mobile.KeyBack {
+			s.dismiss()
+		}
+	})
+	c.SetOnTypedRune(func(r rune) {
+		if s.focusField() {
+			s.field.entry.TypedRune(r)
+		}
+	})
+	s.focusField()
+	// Fyne clears the focus after a mouse click, which may be what opened the dialog.
+	mainthread.Do(func() { s.focusField() })
+}
+
+// WithFocus sends all typing to f while the dialog is open, wherever the user last pressed.
+func (s *Dialog) WithFocus(f *TextField) *Dialog {
+	s.field = f
+	return s
+}
+
+// focusField focuses the dialog's field if nothing has focus. It returns false if there is no field or the dialog is
+// not on top.
+func (s *Dialog) focusField() bool {
+	if s.canvas == nil || s.field == nil || s.canvas.Overlays().Top() != fyne.CanvasObject(s) {
+		return false
+	}
+	if s.canvas.Focused() == nil {
+		s.canvas.Focus(s.field.Focusable())
+	}
+	return true
+}
+
+// Hide closes the dialog. It does nothing if the dialog is not shown.
+func (s *Dialog) Hide() {
+	if s.canvas == nil {
+		return
+	}
+	c := s.canvas
+	s.canvas = nil
+	// Unfocus while the focused widget can still be found: in a browser an HTML input covers it.
+	for top := c.Overlays().Top(); top != nil && top != fyne.CanvasObject(s); top = c.Overlays().Top() {
+		c.Unfocus()
+		c.Overlays().Remove(top)
+	}
+	c.Unfocus()
+	c.Overlays().Remove(s)
+	c.SetOnTypedKey(s.previousOnKey)
+	c.SetOnTypedRune(s.previousOnRune)
+	if l, ok := c.Focused().(*line); ok {
+		openKeyboard(l)
+	}
+	s.BaseWidget.Hide()
+}
+
+// Shown reports whether the dialog is open.
+func (s *Dialog) Shown() bool { return s.canvas != nil }
+
+func (s *Dialog) dismiss() {
+	s.Hide()
+	callIfSet(s.OnDismissed)
+}
+
+// Tapped implements fyne.Tappable. A tap on the scrim dismisses the dialog; a tap on the panel does nothing.
+func (s *Dialog) Tapped(e *fyne.PointEvent) {
+	x, y, w, h := s.panelBounds(s.Size())
+	if e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
+		return
+	}
+	if s.OnTappedOutside != nil {
+		s.OnTappedOutside()
+		return
+	}
+	s.dismiss()
+}
+
+// panelBounds returns the position and size of the panel.
+func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
+	pad := s.pad(size)
+	w = min(theme.Scaled(s.width), size.Width-theme.Scaled(24))
+	content, foot := s.contentHeights(w - 2*pad)
+	h = min(content+foot+2*pad, size.Height-theme.Scaled(24))
+	return (size.Width - w) / 2, (size.Height - h) / 2, w, h
+}
+
+// CreateRenderer implements fyne.Widget.
+func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
+	scrim, colorMode := canvas.NewRectangle(nil), newRect()
+	layout := func(size fyne.Size) {
+		place(scrim, 0, 0, size.Width, size.Height)
+		x, y, w, h := s.panelBounds(size)
+		place(colorMode, x, y, w, h)
+		pad := s.pad(size)
+		_, foot := s.contentHeights(w - 2*pad)
+		place(s.content, x+pad, y+pad, w-2*pad, h-2*pad-foot)
+		if s.footer != nil {
+			gap := theme.Scaled(dialogGap)
+			place(s.footer, x+pad, y+h-pad-foot+gap, w-2*pad, foot-gap)
+		}
+	}
+	refresh := func() {
+		scrim.FillColor = theme.Color(theme.Scrim)
+		styleRect(colorMode, theme.Background, theme.Separator, 1, theme.Radius)
+	}
+	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
+	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }
+	objects := []fyne.CanvasObject{scrim, colorMode, s.content}
+	if s.footer != nil {
+		objects = append(objects, s.footer)
+	}
+	return newRenderer(s, layout, minSize, refresh, objects...)
+}

@@ -1,0 +1,120 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// DragHandle is the handle for dragging a row with the mouse or a finger. It is 40 wide and as high as its row. It
+// takes focus during a drag, so that Escape cancels the drag.
+type DragHandle struct {
+	pressable
+	// OnDrag is called with the pointer's canvas position during a drag. The drag ends with either OnDrop or OnCancel.
+	OnDrag   func(at fyne.Position)
+	OnDrop   func()
+	OnCancel func()
+	// OnShortcut receives shortcuts while the handle has focus and reports whether it handled them. It may be nil.
+	OnShortcut func(fyne.Shortcut) bool
+
+	dragged, cancelled bool
+	// origin is the canvas position of the handle's parent when the drag began.
+	origin fyne.Position
+}
+
+// NewDragHandle creates a drag handle.
+func NewDragHandle() *DragHandle {
+	g := &DragHandle{}
+	g.press = func() {}
+	g.ExtendBaseWidget(g)
+	return g
+}
+
+// Dragged implements fyne.Draggable.
+func (g *DragHandle) Dragged(e *fyne.DragEvent) {
+	if g.cancelled {
+		return
+	}
+	if !g.dragged {
+		g.dragged = true
+		g.origin = fyne.CurrentApp().Driver().AbsolutePositionForObject(g).Subtract(g.Position())
+		g.takeFocus()
+		g.Refresh()
+	}
+	if g.OnDrag != nil {
+		g.OnDrag(g.dragPosition(e))
+	}
+}
+
+// takeFocus focuses the handle so that it receives Escape, except on tablets, where that would open the on-screen
+// keyboard.
+func (g *DragHandle) takeFocus() {
+	if isMobileDriver() {
+		return
+	}
+	if c := fyne.CurrentApp().Driver().CanvasForObject(g); c != nil {
+		c.Focus(g)
+	}
+}
+
+// dragPosition returns the drag's canvas position. Fyne's mobile driver reports it only relative to where the handle
+// was when the drag began, ignoring later scrolling.
+func (g *DragHandle) dragPosition(e *fyne.DragEvent) fyne.Position {
+	if isMobileDriver() {
+		return g.origin.Add(g.Position()).Add(e.Position)
+	}
+	return e.AbsolutePosition
+}
+
+// DragEnd implements fyne.Draggable.
+func (g *DragHandle) DragEnd() {
+	dropped := g.dragged
+	g.dragged, g.cancelled = false, false
+	g.Refresh()
+	if dropped {
+		callIfSet(g.OnDrop)
+	}
+}
+
+// TypedKey implements fyne.Focusable.
+func (g *DragHandle) TypedKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyEscape && g.dragged {
+		g.dragged, g.cancelled = false, true
+		g.Refresh()
+		callIfSet(g.OnCancel)
+		return
+	}
+	g.pressable.TypedKey(e)
+}
+
+// TypedShortcut implements fyne.Shortcutable.
+func (g *DragHandle) TypedShortcut(s fyne.Shortcut) {
+	if g.OnShortcut == nil || !g.OnShortcut(s) {
+		forwardShortcut(&g.pressable, s)
+	}
+}
+
+// CreateRenderer implements fyne.Widget.
+func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, icon := newRect(), newRect(), newIconRaster()
+	layout := func(size fyne.Size) {
+		place(background, 0, 0, size.Width, size.Height)
+		placeRing(ring, size)
+		side := theme.Scaled(theme.IconSize)
+		place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+	}
+	refresh := func() {
+		fill := fyne.ThemeColorName("")
+		switch {
+		case g.dragged:
+			fill = theme.AccentSoft
+		case g.hovered:
+			fill = theme.Muted
+		}
+		styleRect(background, fill, "", 0, theme.RadiusSmall)
+		g.paintFocus(ring, theme.RadiusSmall+3)
+		icon.set(icons.GripVertical, theme.Secondary)
+	}
+	return newRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(theme.MinTouchTarget)) }, refresh, ring, background, icon.Raster)
+}

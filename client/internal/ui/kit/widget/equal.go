@@ -1,0 +1,47 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// EqualWidths lays out objects side by side with equal widths, up to the given limit (at 100 % scale), and the height
+// of the tallest.
+func EqualWidths(limit float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&equalLayout{maxWidth: limit}, objects...)
+}
+
+type equalLayout struct{ maxWidth, width float32 }
+
+func (l *equalLayout) itemWidth(objects []fyne.CanvasObject, width float32) float32 {
+	return min(width/float32(max(len(objects), 1)), theme.Scaled(l.maxWidth))
+}
+
+func (l *equalLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	height := float32(0)
+	for _, o := range objects {
+		height = max(height, heightFor(o, l.itemWidth(objects, width)))
+	}
+	return height
+}
+
+func (l *equalLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	if l.width > 0 {
+		return fyne.NewSize(minWrapWidth, l.heightFor(objects, l.width))
+	}
+	height := float32(0)
+	for _, o := range objects {
+		height = max(height, o.MinSize().Height)
+	}
+	return fyne.NewSize(minWrapWidth, height)
+}
+
+func (l *equalLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	l.width = size.Width
+	w := l.itemWidth(objects, size.Width)
+	for i, o := range objects {
+		place(o, float32(i)*w, 0, w, size.Height)
+	}
+}

@@ -1,0 +1,182 @@
+package widget
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Excerpt is a pressable row that shows a page number and a line of a document with some words highlighted. It wraps
+// and is at least 56 high.
+type Excerpt struct {
+	pressable
+	number                     string
+	before, highlighted, after string
+	selected                   bool
+
+	width float32 // width and font size that lines was wrapped for
+	size  float32
+	lines [][]textRun
+}
+
+// textRun is a sequence of words on one line in one style.
+type textRun struct {
+	text        string
+	highlighted bool
+	x, w        float32
+}
+
+// NewExcerpt creates an excerpt row; a selected row has a highlighted background.
+func NewExcerpt(number, before, marked, after string, selected bool, onTapped func()) *Excerpt {
+	e := &Excerpt{number: number, before: before, highlighted: marked, after: after, selected: selected}
+	e.press = onTapped
+	e.ExtendBaseWidget(e)
+	return e
+}
+
+// Text returns the whole line.
+func (e *Excerpt) Text() string {
+	return strings.TrimSpace(e.before + " " + e.highlighted + " " + e.after)
+}
+
+func (e *Excerpt) style(marked bool) Style {
+	if marked {
+		return StyleStrong
+	}
+	return StyleBody
+}
+
+func (e *Excerpt) numberWidth() float32 { return theme.Scaled(52) }
+
+func (e *Excerpt) lineHeight() float32 {
+	return fyne.MeasureText("Ậg", theme.Size(theme.Body), fyne.TextStyle{Bold: true}).Height
+}
+
+// textWidth returns the width left for text in a row of the given width.
+func (e *Excerpt) textWidth(width float32) float32 {
+	return max(width-e.numberWidth()-theme.Scaled(12), 1)
+}
+
+// wrapLines breaks the text into lines no wider than the given width.
+func (e *Excerpt) wrapLines(available float32) (lines [][]textRun) {
+	if e.lines != nil && e.width == available && e.size == theme.Size(theme.Body) {
+		return e.lines
+	}
+	space := StyleBody.measure(" ").Width
+	var line []textRun
+	x := float32(0)
+	for _, part := range []struct {
+		text   string
+		marked bool
+	}{{e.before, false}, {e.highlighted, true}, {e.after, false}} {
+		style := e.style(part.marked)
+		for _, whole := range strings.Fields(part.text) {
+			for _, word := range breakWord(whole, style, available) {
+				w := style.measure(word).Width
+				if x > 0 && x+2*space+w > available {
+					lines, line, x = append(lines, line), nil, 0
+				}
+				line, x = appendWord(line, x, w, space, word, part.marked)
+			}
+		}
+	}
+	return append(lines, line)
+}
+
+// appendWord adds a word to a line, extending the last run if it has the same style, and returns the line and its new
+// end position.
+func appendWord(line []textRun, x, w, space float32, word string, marked bool) ([]textRun, float32) {
+	if n := len(line); n > 0 {
+		x += space
+		if last := &line[n-1]; last.highlighted == marked {
+			last.text += " " + word
+			last.w = x + w - last.x
+			return line, x + w
+		}
+		x += theme.Scaled(3) // space for the highlight's border
+	}
+	return append(line, textRun{word, marked, x, w}), x + w
+}
+
+// HeightFor implements Wrapping.
+func (e *Excerpt) HeightFor(width float32) float32 {
+	return max(theme.Scaled(56), float32(len(e.wrapLines(e.textWidth(width))))*e.lineHeight()+theme.Scaled(20))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, number := newRect(), newRect(), &canvas.Text{}
+	d := &funcRenderer{size: e.Size}
+	d.layout = func(size fyne.Size) {
+		place(background, 0, 0, size.Width, size.Height)
+		placeRing(ring, size)
+		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.size != theme.Size(theme.Body) {
+			e.lines = e.wrapLines(available)
+			e.width, e.size = available, theme.Size(theme.Body)
+			d.objects = append(d.objects[:3:3], e.buildRuns()...)
+		}
+		top := (size.Height - float32(len(e.lines))*e.lineHeight()) / 2
+		place(number, 0, top, e.numberWidth()-theme.Scaled(8), e.lineHeight())
+		e.placeRuns(d.objects[3:], top)
+	}
+	d.refresh = func() {
+		fill := fyne.ThemeColorName("")
+		switch {
+		case e.selected:
+			fill = theme.AccentSoft
+		case e.hovered:
+			fill = theme.Muted
+		}
+		styleRect(background, fill, "", 0, theme.RadiusSmall)
+		e.paintFocus(ring, theme.RadiusSmall+3)
+		styleText(number, e.number, Style{Size: theme.SubText, Bold: true, Color: theme.Accent, Align: fyne.TextAlignTrailing})
+		d.objects = append([]fyne.CanvasObject{background, ring, number}, e.buildRuns()...)
+	}
+	d.min = func() fyne.Size {
+		w := float32(minWrapWidth)
+		return fyne.NewSize(w, e.HeightFor(max(w, e.Size().Width)))
+	}
+	return d.init()
+}
+
+// buildRuns creates a text object for each run and a background for each highlighted run.
+func (e *Excerpt) buildRuns() (out []fyne.CanvasObject) {
+	for _, line := range e.lines {
+		for _, p := range line {
+			if p.highlighted {
+				box := newRect()
+				styleRect(box, theme.NoticeSoft, theme.Notice, 1, 4)
+				out = append(out, box)
+			}
+			t := &canvas.Text{}
+			s := e.style(p.highlighted)
+			if p.highlighted {
+				s = s.Colored(theme.Notice)
+			}
+			styleText(t, p.text, s)
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+func (e *Excerpt) placeRuns(objects []fyne.CanvasObject, top float32) {
+	i, h := 0, e.lineHeight()
+	for n, line := range e.lines {
+		for _, p := range line {
+			x, y := e.numberWidth()+p.x, top+float32(n)*h
+			if p.highlighted && i < len(objects) {
+				const around = 2
+				place(objects[i], x-around, y, p.w+2*around, h)
+				i++
+			}
+			if i < len(objects) {
+				place(objects[i], x, y, p.w, h)
+				i++
+			}
+		}
+	}
+}

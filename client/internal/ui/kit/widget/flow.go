@@ -1,0 +1,261 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Wrapping is implemented by objects whose height depends on their width. This package's layouts use it, so that a
+// wrapped title enlarges its row, column and scroll area in one pass.
+type Wrapping interface {
+	fyne.CanvasObject
+	// HeightFor returns the height needed at a width, without changing anything.
+	HeightFor(width float32) float32
+}
+
+// naturalWidther is implemented by objects that have a preferred width.
+type naturalWidther interface {
+	NaturalWidth() float32
+}
+
+// minWrapWidth is the minimum width (not scaled) of wrapping widgets. Every screen must fit on a small phone.
+const minWrapWidth = 200
+
+type wrappingLayout interface {
+	heightFor(objects []fyne.CanvasObject, width float32) float32
+}
+
+// heightFor returns the height an object needs at a width.
+func heightFor(o fyne.CanvasObject, width float32) float32 {
+	if w, ok := o.(Wrapping); ok {
+		return w.HeightFor(width)
+	}
+	if c, ok := o.(*fyne.Container); ok {
+		if l, ok := c.Layout.(wrappingLayout); ok {
+			return l.heightFor(c.Objects, width)
+		}
+	}
+	return o.MinSize().Height
+}
+
+func naturalWidth(o fyne.CanvasObject) float32 {
+	if n, ok := o.(naturalWidther); ok {
+		return n.NaturalWidth()
+	}
+	return o.MinSize().Width
+}
+
+// Column stacks objects vertically at full width, separated by gap (at 100 % scale).
+func Column(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&columnLayout{gap: gap}, objects...)
+}
+
+type columnLayout struct {
+	gap   float32
+	width float32
+}
+
+func (l *columnLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	total, n := float32(0), 0
+	for _, o := range objects {
+		if o.Visible() {
+			total += heightFor(o, width)
+			n++
+		}
+	}
+	return total + theme.Scaled(l.gap)*float32(max(n-1, 0))
+}
+
+func (l *columnLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	width, height, n := float32(0), float32(0), 0
+	for _, o := range objects {
+		if !o.Visible() {
+			continue
+		}
+		m := o.MinSize()
+		width, height, n = max(width, m.Width), height+m.Height, n+1
+	}
+	if l.width > 0 {
+		return fyne.NewSize(width, l.heightFor(objects, l.width))
+	}
+	return fyne.NewSize(width, height+theme.Scaled(l.gap)*float32(max(n-1, 0)))
+}
+
+func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	if size.Width <= 0 { // not on screen yet
+		return
+	}
+	l.width = size.Width
+	y := float32(0)
+	for _, o := range objects {
+		if !o.Visible() {
+			continue
+		}
+		h := heightFor(o, size.Width)
+		place(o, 0, y, size.Width, h)
+		y += h + theme.Scaled(l.gap)
+	}
+}
+
+// Flow lays out objects, such as chips or toolbar buttons, from left to right and wraps to a new line when the width
+// runs out.
+func Flow(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&flowLayout{gap: gap}, objects...)
+}
+
+type flowLayout struct {
+	gap   float32
+	width float32
+}
+
+// arrange calls put for each visible object and returns the height used.
+func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+	gap := theme.Scaled(l.gap)
+	x, y := float32(0), float32(0)
+	var line []flowItem
+	for _, o := range objects {
+		if !o.Visible() {
+			continue
+		}
+		w := min(naturalWidth(o), width)
+		if x > 0 && x+w > width+0.5 {
+			y += placeFlowLine(line, y, put) + gap
+			x, line = 0, line[:0]
+		}
+		line = append(line, flowItem{o, x, w, heightFor(o, w)})
+		x += w + gap
+	}
+	return y + placeFlowLine(line, y, put)
+}
+
+type flowItem struct {
+	object  fyne.CanvasObject
+	x, w, h float32
+}
+
+// placeFlowLine centres a line's objects vertically and returns the line's height.
+func placeFlowLine(line []flowItem, y float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+	height := float32(0)
+	for _, f := range line {
+		height = max(height, f.h)
+	}
+	for _, f := range line {
+		put(f.object, f.x, y+(height-f.h)/2, f.w, f.h)
+	}
+	return height
+}
+
+func (l *flowLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	return l.arrange(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
+}
+
+func (l *flowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	widest := float32(0)
+	for _, o := range objects {
+		if o.Visible() {
+			widest = max(widest, o.MinSize().Width)
+		}
+	}
+	width := l.width
+	if width == 0 {
+		width = naturalFlowWidth(objects, theme.Scaled(l.gap))
+	}
+	return fyne.NewSize(widest, l.heightFor(objects, width))
+}
+
+func naturalFlowWidth(objects []fyne.CanvasObject, gap float32) float32 {
+	width := float32(0)
+	for _, o := range objects {
+		if o.Visible() {
+			width += naturalWidth(o) + gap
+		}
+	}
+	return max(width-gap, 0)
+}
+
+func (l *flowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	l.width = size.Width
+	l.arrange(objects, size.Width, place)
+}
+
+// Indent adds a left margin (at 100 % scale), for example for nested rows.
+func Indent(left float32, o fyne.CanvasObject) *fyne.Container {
+	return container.New(&indentLayout{left: left}, o)
+}
+
+type indentLayout struct{ left float32 }
+
+func (l *indentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	return heightFor(objects[0], width-theme.Scaled(l.left))
+}
+
+func (l *indentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	return objects[0].MinSize().AddWidthHeight(theme.Scaled(l.left), 0)
+}
+
+func (l *indentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	left := theme.Scaled(l.left)
+	place(objects[0], left, 0, size.Width-left, size.Height)
+}
+
+// Inset pads an object by x horizontally and y vertically (at 100 % scale).
+func Inset(x, y float32, o fyne.CanvasObject) *fyne.Container {
+	return container.New(&insetLayout{x: x, y: y}, o)
+}
+
+type insetLayout struct{ x, y float32 }
+
+func (l *insetLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	height := float32(0)
+	for _, o := range objects {
+		height = max(height, heightFor(o, width-2*theme.Scaled(l.x)))
+	}
+	return height + 2*theme.Scaled(l.y)
+}
+
+func (l *insetLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	var m fyne.Size
+	for _, o := range objects {
+		m = m.Max(o.MinSize())
+	}
+	return m.AddWidthHeight(2*theme.Scaled(l.x), 2*theme.Scaled(l.y))
+}
+
+func (l *insetLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	x, y := theme.Scaled(l.x), theme.Scaled(l.y)
+	for _, o := range objects {
+		place(o, x, y, size.Width-2*x, size.Height-2*y)
+	}
+}
+
+// MaxWidth centres an object and limits its width (at 100 % scale), for forms and lists on wide screens.
+func MaxWidth(limit float32, o fyne.CanvasObject) *fyne.Container {
+	return container.New(&maxWidthLayout{limit: limit}, o)
+}
+
+type maxWidthLayout struct{ limit float32 }
+
+func (l *maxWidthLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	height := float32(0)
+	for _, o := range objects {
+		height = max(height, heightFor(o, min(width, theme.Scaled(l.limit))))
+	}
+	return height
+}
+
+func (l *maxWidthLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	var m fyne.Size
+	for _, o := range objects {
+		m = m.Max(o.MinSize())
+	}
+	return m
+}
+
+func (l *maxWidthLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	w := min(size.Width, theme.Scaled(l.limit))
+	for _, o := range objects {
+		place(o, (size.Width-w)/2, 0, w, size.Height)
+	}
+}

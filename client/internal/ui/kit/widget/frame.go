@@ -1,0 +1,137 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Frame is the basic screen layout: top and bottom get the height they need and middle gets the rest. Top and bottom
+// may be nil. If that leaves middle too small (large text on a small phone), first top and then bottom shrinks and
+// becomes scrollable.
+func Frame(top, middle, bottom fyne.CanvasObject) *fyne.Container {
+	l := &frameLayout{top: &frameEdge{object: top}, middle: middle, bottom: &frameEdge{object: bottom}}
+	l.box = container.New(l)
+	l.updateObjects()
+	return l.box
+}
+
+// WithNotices puts notices below a scroll area, so that their appearance does not shift its content. notices may be
+// nil; they shrink like the top of a Frame.
+func WithNotices(middle, notices fyne.CanvasObject) *fyne.Container {
+	l := &frameLayout{top: &frameEdge{}, middle: middle, bottom: &frameEdge{object: notices}, bottomShrinks: true}
+	l.box = container.New(l)
+	l.updateObjects()
+	return l.box
+}
+
+// frameEdge is the top or bottom part of a frame.
+type frameEdge struct {
+	object fyne.CanvasObject // nil if absent
+	scroll *Scroll           // wraps the object while it has less height than it needs
+}
+
+func (e *frameEdge) visible() bool { return e.object != nil && e.object.Visible() }
+
+// displayed returns the object to put in the frame: the scroll wrapper, if any.
+func (e *frameEdge) displayed() fyne.CanvasObject {
+	if e.scroll != nil {
+		return e.scroll
+	}
+	return e.object
+}
+
+func (e *frameEdge) height(width float32) float32 {
+	if !e.visible() {
+		return 0
+	}
+	return heightFor(e.object, width)
+}
+
+// setScrollable wraps the object in a Scroll or unwraps it, and reports whether anything changed.
+func (e *frameEdge) setScrollable(scrolled bool) bool {
+	if scrolled == (e.scroll != nil) {
+		return false
+	}
+	if !scrolled {
+		e.scroll.SetColumn(Column(0)) // release the object
+		e.scroll = nil
+		return true
+	}
+	e.scroll = NewScroll(e.object)
+	return true
+}
+
+type frameLayout struct {
+	box           *fyne.Container
+	top, bottom   *frameEdge
+	middle        fyne.CanvasObject
+	bottomShrinks bool // the bottom has no buttons that must stay visible
+}
+
+// updateObjects rebuilds the container's object list.
+func (l *frameLayout) updateObjects() {
+	l.box.Objects = []fyne.CanvasObject{l.middle}
+	for _, e := range []*frameEdge{l.top, l.bottom} {
+		if e.object != nil {
+			l.box.Objects = append(l.box.Objects, e.displayed())
+		}
+	}
+}
+
+// If the middle would get less than minMiddleHeight, the top shrinks, down to minTopHeight, until the middle has
+// preferredMiddleHeight or nearly half the height. The bottom holds the buttons and shrinks only to give the middle
+// minMiddleHeight. Values are at 100 % scale.
+const (
+	minMiddleHeight       = 120
+	preferredMiddleHeight = 260
+	minTopHeight          = 100
+	minNestedMiddleHeight = 80 // not scaled; in nested frames, half the height is very little
+)
+
+// edgeHeights returns the heights of the top and bottom, reduced if the frame is too small.
+func (l *frameLayout) edgeHeights(size fyne.Size) (top, bottom float32) {
+	top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
+	tight := min(theme.Scaled(minMiddleHeight), size.Height*0.3)
+	if top+bottom <= size.Height-tight {
+		return top, bottom
+	}
+	middle := max(min(theme.Scaled(preferredMiddleHeight), size.Height*0.45), min(minNestedMiddleHeight, size.Height/2))
+	if l.bottomShrinks {
+		return 0, min(bottom, size.Height-middle)
+	}
+	top = min(top, max(size.Height-middle-bottom, min(theme.Scaled(minTopHeight), size.Height*0.3)))
+	return top, min(bottom, max(size.Height-tight-top, 0))
+}
+
+func (l *frameLayout) MinSize([]fyne.CanvasObject) fyne.Size {
+	m := l.middle.MinSize()
+	for _, e := range []*frameEdge{l.top, l.bottom} {
+		if e.visible() {
+			s := e.object.MinSize()
+			m = fyne.NewSize(max(m.Width, s.Width), m.Height+s.Height)
+		}
+	}
+	return m
+}
+
+func (l *frameLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
+	top, bottom := l.edgeHeights(size)
+	// Do not shrink anything before the frame has a height.
+	high := size.Height > 0
+	changed := l.top.setScrollable(high && top < l.top.height(size.Width)-0.5)
+	if l.bottom.setScrollable(high && bottom < l.bottom.height(size.Width)-0.5) || changed {
+		l.updateObjects()
+	}
+	if !high {
+		top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
+	}
+	if l.top.object != nil {
+		place(l.top.displayed(), 0, 0, size.Width, top)
+	}
+	if l.bottom.object != nil {
+		place(l.bottom.displayed(), 0, size.Height-bottom, size.Width, bottom)
+	}
+	place(l.middle, 0, top, size.Width, max(size.Height-top-bottom, 0))
+}

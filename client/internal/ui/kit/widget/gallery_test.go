@@ -1,0 +1,196 @@
+package widget_test
+
+import (
+	"context"
+	"image"
+	"reflect"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// The gallery shows every widget in each state. The golden images in testdata were reviewed by a person.
+func TestGallery(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, g := range []struct {
+		name     string
+		language i18n.Language
+		options  theme.Options
+		size     fyne.Size
+		content  func() fyne.CanvasObject
+	}{
+		{"rows-vi-light", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1100, 980), rowsGallery},
+		{"rows-en-dark", i18n.English, theme.Options{Mode: theme.Dark}, fyne.NewSize(1100, 980), rowsGallery},
+		{"rows-phone", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(360, 1500), rowsGallery},
+		{"controls-vi-light", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1100, 900), controlsGallery},
+		{"controls-en-dark", i18n.English, theme.Options{Mode: theme.Dark}, fyne.NewSize(1100, 900), controlsGallery},
+		{"controls-200", i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, fyne.NewSize(1280, 1900), controlsGallery},
+		{"reader-vi-light", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1180, 760), readerGallery},
+		{"reader-en-dark", i18n.English, theme.Options{Mode: theme.Dark}, fyne.NewSize(800, 600), readerGallery},
+	} {
+		t.Run(g.name, func(t *testing.T) {
+			app := test.NewTempApp(t)
+			theme.Apply(app, g.options)
+			i18n.SetLanguage(g.language)
+			defer i18n.SetLanguage(i18n.Vietnamese)
+			w := test.NewTempWindow(t, g.content())
+			w.SetPadded(false)
+			w.Resize(g.size)
+			test.AssertRendersToImage(t, "gallery/"+g.name+".png", w.Canvas())
+			before := w.Canvas().Capture()
+			uitest.AssertSurvivesRendererDrop(t, w.Canvas())
+			if !reflect.DeepEqual(w.Canvas().Capture(), before) {
+				t.Error("what was out of sight for a minute comes back as another picture")
+			}
+			for len(openViews) > 0 {
+				openViews[0].Close()
+				openViews = openViews[1:]
+			}
+		})
+	}
+}
+
+const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
+
+func rowsGallery() fyne.CanvasObject {
+	tap := func() {}
+	failed := widget.NewProgressRow(icons.FileText, "Phụ lục 2 Danh mục công trình.pdf")
+	failed.OnRetry = tap
+	failed.Set(widget.Failed, 0, i18n.Refusal("pdf_encrypted"))
+	running := widget.NewProgressRow(icons.FileText, "TTr-12 Nội dung trình Hội đồng nhân dân.pdf")
+	running.OnCancel = tap
+	running.Set(widget.Running, 0.62, sampleText("Đang xử lý, trang 17/27", "Processing, page 17 of 27"))
+	done := widget.NewProgressRow(icons.FileText, "Báo cáo kinh tế - xã hội.pdf")
+	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.Bytes(4_200_000)))
+	return widget.NewScroll(widget.Column(0,
+		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
+			widget.NewChip(i18n.T("meetings.open"), widget.ChipLive),
+			widget.NewChip(i18n.N("state.loaded", 16), widget.ChipNeutral).WithIcon(icons.Check)),
+		widget.Inset(widget16, widget16, widget.Column(10,
+			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
+			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("state.reading_alone"), i18n.T("reader.back_to_presenter", 12), tap),
+			widget.NewBanner(widget.BannerNotice, i18n.N("desk.lacking", 2), "", nil),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), Chevron: true}, tap),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, Chevron: true,
+				Chips: []*widget.Chip{widget.NewChip(i18n.T("agenda.running"), widget.ChipAccent)}}, tap),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "7a"}, Title: longTitle, Subtitle: "Sở Khoa học và Công nghệ", Chevron: true,
+				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock), widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral)}}, tap),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: "Phòng họp B", Subtitle: i18n.T("join.silent"),
+				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)}}, nil),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Đề án chuyển đổi số", Subtitle: "18/30 phút", Compact: true, Selected: true}, tap),
+			running, failed, done,
+		)),
+	))
+}
+
+const widget16 = 16
+
+func controlsGallery() fyne.CanvasObject {
+	tap := func() {}
+	disabled := widget.NewButton(i18n.T("vote.chair.open"), widget.Filled, tap)
+	disabled.SetEnabled(false)
+	selected := widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap)
+	selected.SetSelected(true)
+	off := widget.NewIconButton(icons.Pencil, i18n.T("reader.pen"), tap)
+	off.SetEnabled(false)
+	wrong := widget.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
+	wrong.SetText("192.168.1")
+	wrong.SetError(i18n.T("join.address_bad"))
+	help := widget.NewTextField(i18n.T("desk.date"), i18n.T("desk.date_hint"))
+	pad := widget.NewPINPad(func(string) {})
+	for _, r := range "1234567" {
+		pad.TypedRune(r)
+	}
+	pad.SetMessage(i18n.Refusal("wrong_pin"), true)
+	bar := widget.NewProgressBar()
+	bar.Set(0.89, theme.Yes)
+	return widget.NewScroll(widget.Inset(20, 20, widget.Column(18,
+		widget.NewText(i18n.T("join.title"), widget.StyleTitle),
+		widget.Flow(12,
+			widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, tap).WithHeight(widget.HeightLarge),
+			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.Outlined, tap).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
+			disabled,
+			widget.NewButton(i18n.T("common.delete"), widget.Danger, tap).WithIcon(icons.Trash2),
+			widget.NewButton(i18n.T("signin.not_me"), widget.Plain, tap)),
+		widget.Flow(4, selected,
+			widget.NewIconButton(icons.List, i18n.T("agenda.title"), tap), off,
+			widget.NewIconButton(icons.Search, i18n.T("common.search"), tap),
+			widget.NewIconButton(icons.Bookmark, sampleText("Đánh dấu", "Bookmark"), tap),
+			widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap).WithLabelBeside(),
+			widget.NewIconButton(icons.ChevronRight, "", tap),
+			widget.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, 0, nil),
+			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)),
+		widget.Row(24, 1, widget.MaxWidth(340, pad), widget.Column(14, wrong, help,
+			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
+				widget.Row(10, 1, widget.NewText("17", widget.StyleFigure), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleLead.Colored(theme.Secondary))),
+				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.Yes)))))),
+		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.Outlined, tap)),
+	)))
+}
+
+// readerGallery shows a document that is still loading beside its agenda, with a confirmation over the side.
+func readerGallery() fyne.CanvasObject {
+	tap := func() {}
+	view := widget.NewPageView()
+	side := widget.NewScroll(widget.Inset(8, 0, widget.Column(4,
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Kinh tế - xã hội tháng 11", Subtitle: i18n.T("agenda.minutes_used", 42, 40), Compact: true}, tap),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: longTitle, Subtitle: i18n.T("agenda.minutes_used", 18, 30), Compact: true, Selected: true}, tap),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Quy hoạch khu đô thị ven sông", Subtitle: i18n.T("agenda.minutes", 40), Compact: true}, tap))))
+	column := widget.NewSidebar(i18n.T("agenda.title"), side, view, 320)
+	bar := widget.Inset(12, 4, widget.Flow(4,
+		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.pages"), tap),
+		widget.NewIconButton(icons.Hand, sampleText("Phát biểu", "Speak"), tap),
+		widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap),
+		widget.NewText(i18n.T("reader.page_short", 4, 27), widget.StyleStrong),
+		widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), tap)))
+	frame := widget.Frame(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral)), column, bar)
+	view.SetSource(blockingSource{}, 4)
+	openViews = append(openViews, view)
+	return frame
+}
+
+// openViews lists the views that the gallery must close.
+var openViews []*widget.PageView
+
+// blockingSource is a Source whose images never arrive.
+type blockingSource struct{}
+
+func (blockingSource) Pages() int                           { return 27 }
+func (blockingSource) PageSize(int) (width, height float32) { return 595, 842 }
+
+func (blockingSource) PageImage(ctx context.Context, _, _ int) (*image.RGBA, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+func (s blockingSource) Tile(ctx context.Context, page, width, _, _ int) (*image.RGBA, error) {
+	return s.PageImage(ctx, page, width)
+}
+
+// Shows the scrim, the panel and the red button of a destructive confirmation.
+func TestConfirmDialogGolden(t *testing.T) {
+	app := test.NewTempApp(t)
+	theme.Apply(app, theme.Options{Mode: theme.Light})
+	w := test.NewTempWindow(t, rowsGallery())
+	w.SetPadded(false)
+	w.Resize(fyne.NewSize(800, 520))
+	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("chair.close_ask"), Help: i18n.T("chair.close_help"),
+		Yes: i18n.T("chair.close_meeting"), No: i18n.T("common.cancel"), Destructive: true}, nil)
+	sheet.ShowOn(w.Canvas())
+	test.AssertRendersToImage(t, "gallery/sheet.png", w.Canvas())
+}
+
+// sampleText returns sample text in the current language.
+func sampleText(vietnamese, english string) string {
+	if i18n.Current() == i18n.English {
+		return english
+	}
+	return vietnamese
+}

@@ -1,0 +1,79 @@
+package widget
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/platform/pointer"
+)
+
+// newLongList shows a scrollable list of cards in a window.
+func newLongList(t *testing.T, cards int) *Scroll {
+	t.Helper()
+	var all []fyne.CanvasObject
+	for range cards {
+		all = append(all, NewCard(CardData{Title: "Báo cáo"}, func() {}))
+	}
+	s := NewScroll(Column(4, all...))
+	w := test.NewWindow(s)
+	t.Cleanup(w.Close)
+	w.SetPadded(false)
+	w.Resize(fyne.NewSize(400, 300))
+	return s
+}
+
+func (s *Scroll) drag(by float32) bool {
+	before := s.Offset.Y
+	s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
+	return s.Offset.Y != before
+}
+
+func TestFlingScrollsList(t *testing.T) {
+	s := newLongList(t, 60)
+	startFling(s, -60, s.drag)
+	if s.Offset.Y != 0 {
+		t.Errorf("what was put down went on by %v", s.Offset.Y)
+	}
+	startFling(s, -1500, s.drag)
+	g, _ := pointer.NewFling(-1500)
+	if want := -g.Distance(g.Duration()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
+		t.Errorf("it went on by %v, want %v", s.Offset.Y, want)
+	}
+	if activeFling.Load() != nil {
+		t.Error("it glides on for ever")
+	}
+	startFling(s, 6000, s.drag)
+	if s.Offset.Y != 0 || activeFling.Load() != nil {
+		t.Errorf("thrown to its top it is at %v", s.Offset.Y)
+	}
+}
+
+// A touch stops only the list under it; replacing the content also stops it.
+func TestTouchStopsFling(t *testing.T) {
+	s := newLongList(t, 20)
+	begin := func() *flingState {
+		g := &flingState{list: s, at: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
+		activeFling.Store(g)
+		t.Cleanup(func() { activeFling.Store(nil) })
+		return g
+	}
+	g := begin()
+	for _, sideBySide := range []fyne.Position{{X: 5, Y: 100}, {X: 50, Y: 10}, {X: 110, Y: 100}, {X: 50, Y: 220}} {
+		if stopFlingAt(sideBySide.X, sideBySide.Y) || g.stopped.Load() {
+			t.Errorf("a finger at %v stopped it", sideBySide)
+		}
+	}
+	if !stopFlingAt(50, 100) || !g.stopped.Load() {
+		t.Error("a finger on it did not stop it")
+	}
+	if stopFlingAt(50, 100) {
+		t.Error("what rests was stopped again: the next finger would press nothing")
+	}
+	g = begin()
+	s.SetColumn(Column(0))
+	if !g.stopped.Load() || stopFlingAt(50, 100) {
+		t.Error("another content glides on")
+	}
+}

@@ -1,0 +1,163 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// IconButton is a toolbar button with an icon and a label: 64 x 64 with the label below, or 48 high with the label
+// beside. A selected button (an active tool, an open panel) has a tinted background.
+type IconButton struct {
+	pressable
+	// OnTapped is called on a press.
+	OnTapped func()
+
+	icon        icons.Name
+	label       string
+	labelBeside bool
+	selected    bool
+}
+
+// NewIconButton creates a button with the label below the icon. Without a label it is a 48 x 48 square.
+func NewIconButton(icon icons.Name, word string, onTapped func()) *IconButton {
+	b := &IconButton{icon: icon, label: word, OnTapped: onTapped}
+	b.press = func() {
+		if b.OnTapped != nil {
+			b.OnTapped()
+		}
+	}
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// WithLabelBeside puts the label beside the icon and returns the button.
+func (b *IconButton) WithLabelBeside() *IconButton {
+	b.labelBeside = true
+	b.Refresh()
+	return b
+}
+
+// WithoutLabel removes the label to save space and returns the button.
+func (b *IconButton) WithoutLabel() *IconButton {
+	b.Set(b.icon, "")
+	return b
+}
+
+// SetSelected sets whether the button is selected.
+func (b *IconButton) SetSelected(on bool) {
+	if b.selected != on {
+		b.selected = on
+		b.Refresh()
+	}
+}
+
+// Selected reports whether the button is selected.
+func (b *IconButton) Selected() bool { return b.selected }
+
+// Set changes the icon and label.
+func (b *IconButton) Set(icon icons.Name, word string) {
+	if b.icon != icon || b.label != word {
+		b.icon, b.label = icon, word
+		b.Refresh()
+	}
+}
+
+// Word returns the button's label.
+func (b *IconButton) Word() string { return b.label }
+
+func (b *IconButton) style() Style {
+	s := Style{Size: theme.Small, Bold: b.selected, Align: fyne.TextAlignCenter}
+	if b.labelBeside {
+		s = Style{Bold: true}
+	}
+	return s.Colored(b.foreground())
+}
+
+func (b *IconButton) foreground() fyne.ThemeColorName {
+	switch {
+	case b.disabled:
+		return theme.Secondary
+	case b.selected:
+		return theme.Accent
+	default:
+		return theme.Foreground
+	}
+}
+
+func (b *IconButton) background() fyne.ThemeColorName {
+	switch {
+	case b.selected:
+		return theme.AccentSoft
+	case b.hovered && b.active():
+		return theme.Muted
+	default:
+		return ""
+	}
+}
+
+func (b *IconButton) size() fyne.Size {
+	side, icon := theme.Scaled(theme.MinTouchTarget), theme.Scaled(theme.IconSize)
+	if b.label == "" {
+		return fyne.NewSize(side, side)
+	}
+	word := b.style().measure(b.label)
+	if b.labelBeside {
+		return fyne.NewSize(icon+word.Width+theme.Scaled(8+24), max(side, word.Height+theme.Scaled(12)))
+	}
+	return fyne.NewSize(max(theme.Scaled(64), word.Width+theme.Scaled(16)), max(theme.Scaled(64), icon+word.Height+theme.Scaled(16)))
+}
+
+// NaturalWidth returns the width at which the label fits on one line.
+func (b *IconButton) NaturalWidth() float32 { return b.size().Width }
+
+// labelWidth returns the width of a label beside the icon for a button width.
+func (b *IconButton) labelWidth(width float32) float32 {
+	return min(b.style().measure(b.label).Width+1, max(width-theme.Scaled(theme.IconSize+12+8+4), 1))
+}
+
+// HeightFor implements Wrapping. A label beside the icon wraps if it does not fit.
+func (b *IconButton) HeightFor(width float32) float32 {
+	m := b.size()
+	if !b.labelBeside || b.label == "" || width >= m.Width-0.5 {
+		return m.Height
+	}
+	return max(m.Height, NewText(b.label, b.style()).HeightFor(b.labelWidth(width))+theme.Scaled(12))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, icon := newRect(), newRect(), newIconRaster()
+	word := NewText(b.label, b.style())
+	layout := func(size fyne.Size) {
+		place(background, 0, 0, size.Width, size.Height)
+		placeRing(ring, size)
+		side := theme.Scaled(theme.IconSize)
+		w := b.style().measure(b.label)
+		switch {
+		case b.label == "":
+			place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		case b.labelBeside:
+			place(icon, theme.Scaled(12), (size.Height-side)/2, side, side)
+			wide := b.labelWidth(size.Width)
+			h := w.Height
+			if wide < w.Width {
+				h = word.HeightFor(wide)
+			}
+			place(word, theme.Scaled(12+8)+side, (size.Height-h)/2, wide, h)
+		default:
+			top := (size.Height - side - w.Height - theme.Scaled(2)) / 2
+			place(icon, (size.Width-side)/2, top, side, side)
+			place(word, 0, top+side+theme.Scaled(2), size.Width, w.Height)
+		}
+	}
+	refresh := func() {
+		styleRect(background, b.background(), "", 0, theme.RadiusSmall)
+		b.paintFocus(ring, theme.RadiusSmall+3)
+		icon.set(b.icon, b.foreground())
+		word.SetStyle(b.style())
+		word.SetText(b.label)
+	}
+	return newRenderer(b, layout, b.size, refresh, ring, background, icon.Raster, word)
+}

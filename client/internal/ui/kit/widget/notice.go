@@ -1,0 +1,181 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// BannerKind is the type of message in a Banner.
+type BannerKind int
+
+// Banner kinds.
+const (
+	BannerOffline           BannerKind = iota // no connection; no data is lost
+	BannerNotice                              // information or a request to act
+	BannerReturnToPresenter                   // the user is not following the presenter
+	BannerError                               // something failed
+)
+
+// Banner is a full-width status message with at most one action button. It is at least 56 high; the text wraps, and
+// the button moves below it if needed.
+type Banner struct {
+	fynewidget.BaseWidget
+	kind   BannerKind
+	text   *Text
+	action *Button
+}
+
+// NewBanner creates a banner. An empty action omits the button.
+func NewBanner(kind BannerKind, text, action string, onAction func()) *Banner {
+	b := &Banner{kind: kind, text: NewText(text, StyleBody)}
+	if action != "" {
+		b.action = NewButton(action, Outlined, onAction)
+		if kind == BannerReturnToPresenter {
+			b.action.SetKind(Filled)
+			b.action.SetIcon(icons.CornerUpLeft)
+		}
+	}
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// SetText changes the message.
+func (b *Banner) SetText(text string) {
+	b.text.SetText(text)
+	b.Refresh()
+}
+
+// SetAction changes the button's label.
+func (b *Banner) SetAction(word string) {
+	if b.action != nil {
+		b.action.SetLabel(word)
+		b.Refresh()
+	}
+}
+
+func (b *Banner) appearance() (fill, ink fyne.ThemeColorName, icon icons.Name) {
+	switch b.kind {
+	case BannerNotice:
+		return theme.NoticeSoft, theme.Notice, icons.Info
+	case BannerReturnToPresenter:
+		return theme.AccentSoft, theme.Accent, icons.BookOpen
+	case BannerError:
+		return theme.NoSoft, theme.No, icons.TriangleAlert
+	default:
+		return theme.GreySoft, theme.Abstain, icons.CloudOff
+	}
+}
+
+type bannerMetrics struct {
+	textX, textW, textH float32
+	actionW, actionH    float32
+	actionBelow         bool
+	height              float32
+}
+
+func (b *Banner) measure(width float32) bannerMetrics {
+	pad, gap := theme.Scaled(16), theme.Scaled(theme.Gap)
+	p := bannerMetrics{textX: pad + theme.Scaled(theme.IconSize) + gap}
+	p.textW = width - p.textX - pad
+	if b.action != nil {
+		p.actionW = min(b.action.NaturalWidth(), p.textW)
+		p.actionH = b.action.HeightFor(p.actionW)
+		p.actionBelow = p.textW-p.actionW-gap < min(b.text.NaturalWidth(), width*0.4)
+		if !p.actionBelow {
+			p.textW -= p.actionW + gap
+		}
+	}
+	p.textH = b.text.HeightFor(max(p.textW, 1))
+	p.height = p.textH + theme.Scaled(24)
+	if p.actionBelow {
+		p.height += p.actionH + theme.Scaled(8)
+	}
+	p.height = max(p.height, theme.Scaled(56), p.actionH+theme.Scaled(16))
+	return p
+}
+
+// HeightFor implements Wrapping.
+func (b *Banner) HeightFor(width float32) float32 { return b.measure(width).height }
+
+// CreateRenderer implements fyne.Widget.
+func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
+	background, icon := newRect(), newIconRaster()
+	objects := []fyne.CanvasObject{background, icon.Raster, b.text}
+	if b.action != nil {
+		objects = append(objects, b.action)
+	}
+	layout := func(size fyne.Size) {
+		p := b.measure(size.Width)
+		pad, side := theme.Scaled(16), theme.Scaled(theme.IconSize)
+		place(background, 0, 0, size.Width, size.Height)
+		top := (size.Height - p.textH) / 2
+		if p.actionBelow {
+			top = theme.Scaled(12)
+		}
+		place(icon, pad, top+(min(p.textH, theme.Scaled(24))-side)/2, side, side)
+		place(b.text, p.textX, top, p.textW, p.textH)
+		switch {
+		case b.action == nil:
+		case p.actionBelow:
+			place(b.action, p.textX, top+p.textH+theme.Scaled(8), p.actionW, p.actionH)
+		default:
+			place(b.action, size.Width-pad-p.actionW, (size.Height-p.actionH)/2, p.actionW, p.actionH)
+		}
+	}
+	refresh := func() {
+		fill, ink, name := b.appearance()
+		styleRect(background, fill, "", 0, theme.Radius)
+		icon.set(name, ink)
+		b.text.SetStyle(StyleBody.Colored(ink))
+	}
+	minSize := func() fyne.Size {
+		w := float32(minWrapWidth)
+		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
+	}
+	return newRenderer(b, layout, minSize, refresh, objects...)
+}
+
+// EmptyState returns the placeholder for an empty list: an icon, a title, optional help and an optional action.
+func EmptyState(icon icons.Name, title, help string, action *Button) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{newRoundIcon(icon), NewText(title, StyleHeading.Centered())}
+	if help != "" {
+		objects = append(objects, NewText(help, StyleSecondary.Centered()))
+	}
+	if action != nil {
+		objects = append(objects, MaxWidth(320, action))
+	}
+	return Inset(24, 32, MaxWidth(520, Column(14, objects...)))
+}
+
+// roundIcon is an icon in a tinted circle.
+type roundIcon struct {
+	fynewidget.BaseWidget
+	icon icons.Name
+	fill fyne.ThemeColorName
+	ink  fyne.ThemeColorName
+}
+
+func newRoundIcon(icon icons.Name) *roundIcon {
+	p := &roundIcon{icon: icon, fill: theme.AccentSoft, ink: theme.Accent}
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
+	background, icon := newRect(), newIconRaster()
+	layout := func(size fyne.Size) {
+		side, inner := theme.Scaled(80), theme.Scaled(36)
+		place(background, (size.Width-side)/2, 0, side, side)
+		place(icon, (size.Width-inner)/2, (side-inner)/2, inner, inner)
+	}
+	refresh := func() {
+		styleRect(background, p.fill, "", 0, 40)
+		icon.set(p.icon, p.ink)
+	}
+	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(80)) }
+	return newRenderer(p, layout, minSize, refresh, background, icon.Raster)
+}

@@ -1,0 +1,80 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Passage is a paragraph of document text that can be pressed to edit it. An edited paragraph has a bar beside it.
+type Passage struct {
+	pressable
+	text, note *Text
+	changed    bool
+}
+
+// NewPassage creates a paragraph, read-only if onTapped is nil. A non-empty note is shown below it and marks it as
+// edited.
+func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
+	p := &Passage{text: NewText(text, s), note: NewText(note, StyleSecondary), changed: note != ""}
+	p.press = onTapped
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// Text returns the paragraph's text.
+func (p *Passage) Text() string { return p.text.Text() }
+
+// Padding and minimum height, so that even a short line is easy to tap.
+const (
+	passagePadX      = 14
+	passagePadY      = 6
+	passageMinHeight = 44
+)
+
+// heights returns the heights of the text and the note.
+func (p *Passage) heights(width float32) (text, note float32) {
+	width = max(width-2*theme.Scaled(passagePadX), 1)
+	if p.changed {
+		note = p.note.HeightFor(width)
+	}
+	return p.text.HeightFor(width), note
+}
+
+// HeightFor implements Wrapping.
+func (p *Passage) HeightFor(width float32) float32 {
+	text, note := p.heights(width)
+	return max(text+note+2*theme.Scaled(passagePadY), theme.Scaled(passageMinHeight))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
+	background, bar, ring := newRect(), newRect(), newRect()
+	layout := func(size fyne.Size) {
+		side := theme.Scaled(passagePadX)
+		text, note := p.heights(size.Width)
+		y := (size.Height - text - note) / 2
+		place(background, 0, 0, size.Width, size.Height)
+		place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
+		placeRing(ring, size)
+		place(p.text, side, y, size.Width-2*side, text)
+		place(p.note, side, y+text, size.Width-2*side, note)
+	}
+	refresh := func() {
+		fill := fyne.ThemeColorName("")
+		if p.hovered && p.active() {
+			fill = theme.Muted
+		}
+		styleRect(background, fill, "", 0, theme.Radius)
+		styleRect(bar, theme.Accent, "", 0, 2)
+		bar.Hidden, p.note.Hidden = !p.changed, !p.changed
+		p.paintFocus(ring, theme.Radius+3)
+	}
+	minimum := func() fyne.Size {
+		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width
+			return fyne.NewSize(minWrapWidth, theme.Scaled(passageMinHeight))
+		}
+		return fyne.NewSize(minWrapWidth, p.HeightFor(max(minWrapWidth, p.Size().Width)))
+	}
+	return newRenderer(p, layout, minimum, refresh, []fyne.CanvasObject{ring, background, bar, p.text, p.note}...)
+}

@@ -1,0 +1,148 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Row lays out objects side by side at their natural widths, centred vertically. The object at index stretch (-1 for
+// none) takes the remaining width. If it would be too narrow to read, or the others do not fit, the row wraps. gap is
+// at 100 % scale.
+func Row(gap float32, stretch int, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&rowLayout{gap: gap, stretch: stretch}, objects...)
+}
+
+type rowLayout struct {
+	gap     float32
+	stretch int
+	width   float32
+}
+
+// stretchIndex returns the index of the object that takes the remaining width. If none was given and the row
+// overflows, that is the widest Text.
+func (l *rowLayout) stretchIndex(objects []fyne.CanvasObject, width float32) int {
+	if l.stretch >= 0 && l.stretch < len(objects) && objects[l.stretch].Visible() {
+		return l.stretch
+	}
+	at, widest := -1, float32(0)
+	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
+		return at
+	}
+	for i, o := range objects {
+		if t, ok := o.(*Text); ok && t.Visible() && t.NaturalWidth() > widest {
+			at, widest = i, t.NaturalWidth()
+		}
+	}
+	return at
+}
+
+func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32 {
+	stretch := l.stretchIndex(objects, width)
+	ws := make([]float32, len(objects))
+	rest, visible := width, 0
+	for i, o := range objects {
+		if !o.Visible() {
+			continue
+		}
+		visible++
+		if i != stretch {
+			ws[i] = min(naturalWidth(o), width)
+			rest -= ws[i]
+		}
+	}
+	if stretch >= 0 {
+		ws[stretch] = max(rest-theme.Scaled(l.gap)*float32(max(visible-1, 0)), 0)
+	}
+	return ws
+}
+
+// mustWrap reports whether the objects do not fit side by side.
+func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
+	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
+		return false
+	}
+	stretch := l.stretchIndex(objects, width)
+	if stretch < 0 {
+		return true
+	}
+	minimum := min(naturalWidth(objects[stretch]), halfMinStretchWidth+halfMinStretchWidth*theme.Scale())
+	return l.widths(objects, width)[stretch] < min(minimum, width-1)
+}
+
+// halfMinStretchWidth is half the width (at 100 % scale) below which the stretching object gets its own line.
+const halfMinStretchWidth = 60
+
+// arrangeWrapped puts the stretching object on its own line, and flows the others before and after it.
+func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+	gap, y := theme.Scaled(min(l.gap, 8)), float32(0)
+	below := func(part []fyne.CanvasObject) {
+		if naturalFlowWidth(part, 0) == 0 {
+			return
+		}
+		flow, top := &flowLayout{gap: l.gap}, y
+		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { put(o, x, top+dy, w, h) })
+	}
+	stretch := l.stretchIndex(objects, width)
+	if stretch < 0 {
+		below(objects)
+		return y - gap
+	}
+	below(objects[:stretch])
+	o := objects[stretch]
+	h := heightFor(o, width)
+	put(o, 0, y, width, h)
+	y += h + gap
+	below(objects[stretch+1:])
+	return y - gap
+}
+
+func (l *rowLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	if l.mustWrap(objects, width) {
+		return l.arrangeWrapped(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
+	}
+	height := float32(0)
+	for i, w := range l.widths(objects, width) {
+		if objects[i].Visible() {
+			height = max(height, heightFor(objects[i], w))
+		}
+	}
+	return height
+}
+
+func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	width, height, n := float32(0), float32(0), 0
+	for i, o := range objects {
+		if !o.Visible() {
+			continue
+		}
+		w := o.MinSize().Width
+		if i != l.stretch {
+			w = naturalWidth(o)
+		}
+		width, height, n = width+w, max(height, o.MinSize().Height), n+1
+	}
+	if l.width > 0 {
+		height = l.heightFor(objects, l.width)
+	}
+	return fyne.NewSize(width+theme.Scaled(l.gap)*float32(max(n-1, 0)), height)
+}
+
+func (l *rowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	l.width = size.Width
+	if l.mustWrap(objects, size.Width) {
+		l.arrangeWrapped(objects, size.Width, place)
+		return
+	}
+	x := float32(0)
+	for i, w := range l.widths(objects, size.Width) {
+		o := objects[i]
+		if !o.Visible() {
+			continue
+		}
+		h := min(heightFor(o, w), size.Height)
+		place(o, x, (size.Height-h)/2, w, h)
+		x += w + theme.Scaled(l.gap)
+	}
+}

@@ -1,0 +1,133 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Scroll scrolls content vertically, giving it the full width and the height it needs. It can be dragged by touch or
+// mouse on every device; Fyne alone allows that only on mobile.
+type Scroll struct {
+	container.Scroll
+	column fyne.CanvasObject
+	// tracked is kept visible while trackedFocus has focus.
+	tracked      fyne.CanvasObject
+	trackedFocus fyne.Focusable
+}
+
+// NewScroll creates a Scroll. The content is usually a Column.
+func NewScroll(content fyne.CanvasObject) *Scroll {
+	s := &Scroll{column: content}
+	s.Direction = container.ScrollVerticalOnly
+	s.Content = container.New(&scrolledLayout{}, content)
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+// SetColumn replaces the content and scrolls to the top.
+func (s *Scroll) SetColumn(content fyne.CanvasObject) {
+	stopFling(s)
+	s.column = content
+	s.Content = container.New(&scrolledLayout{width: s.Size().Width}, content)
+	s.Offset = fyne.NewPos(0, 0)
+	s.Refresh()
+}
+
+// Reveal scrolls the minimum distance that makes o visible, with a small margin.
+func (s *Scroll) Reveal(o fyne.CanvasObject) {
+	stopFling(s)
+	above, below := s.overflow(o)
+	switch {
+	case above > 0:
+		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, above)})
+	case below > 0:
+		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -min(below, -above))})
+	}
+}
+
+// overflow returns how far o, with its margin, extends above and below the viewport.
+func (s *Scroll) overflow(o fyne.CanvasObject) (above, below float32) {
+	d := fyne.CurrentApp().Driver()
+	available := theme.Scaled(theme.Gap)
+	above = d.AbsolutePositionForObject(s).Y - d.AbsolutePositionForObject(o).Y + available
+	return above, o.Size().Height + 2*available - above - s.Size().Height
+}
+
+// KeepVisible reveals an object that just gained focus and keeps it visible when the viewport shrinks, as it does when
+// the on-screen keyboard opens shortly after a tap.
+func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
+	s.tracked, s.trackedFocus = o, nil
+	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c != nil {
+		s.trackedFocus = c.Focused()
+	}
+	s.Reveal(o)
+}
+
+// isTracking reports whether the tracked object is still focused and visible. If the user scrolled it away, it is left
+// there.
+func (s *Scroll) isTracking() bool {
+	if s.trackedFocus == nil {
+		return false
+	}
+	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c == nil || c.Focused() != s.trackedFocus {
+		return false
+	}
+	above, below := s.overflow(s.tracked)
+	high := s.tracked.Size().Height
+	return above < high && below < high
+}
+
+// Resize implements fyne.CanvasObject.
+func (s *Scroll) Resize(size fyne.Size) {
+	reveal := size.Height < s.Size().Height && s.isTracking()
+	if c, ok := s.Content.(*fyne.Container); ok {
+		if l, ok := c.Layout.(*scrolledLayout); ok {
+			l.width = size.Width
+		}
+	}
+	s.Scroll.Resize(size)
+	if reveal {
+		s.Reveal(s.tracked)
+	}
+}
+
+// Dragged implements fyne.Draggable.
+func (s *Scroll) Dragged(e *fyne.DragEvent) {
+	if fyne.CurrentDevice().IsMobile() {
+		s.Scroll.Dragged(e)
+		return
+	}
+	s.Scrolled(&fyne.ScrollEvent{Scrolled: e.Dragged})
+}
+
+// DragEnd implements fyne.Draggable and starts inertial scrolling.
+func (s *Scroll) DragEnd() {
+	Fling(s, func(by float32) bool {
+		before := s.Offset.Y
+		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
+		return s.Offset.Y != before
+	})
+}
+
+// MinSize implements fyne.CanvasObject. A Scroll may be much smaller than its content.
+func (s *Scroll) MinSize() fyne.Size {
+	return fyne.NewSize(min(s.column.MinSize().Width, minWrapWidth), 64)
+}
+
+// scrolledLayout reports the height that its only object needs at the Scroll's width, before the object is resized.
+type scrolledLayout struct{ width float32 }
+
+func (l *scrolledLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	if l.width <= 0 {
+		return objects[0].MinSize()
+	}
+	// The content is never wider than the viewport, because there is no horizontal scrolling.
+	return fyne.NewSize(min(minWrapWidth, l.width), heightFor(objects[0], l.width))
+}
+
+func (l *scrolledLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	l.width = size.Width
+	place(objects[0], 0, 0, size.Width, max(size.Height, heightFor(objects[0], size.Width)))
+}

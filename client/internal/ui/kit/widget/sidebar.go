@@ -1,0 +1,121 @@
+package widget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Sidebar shows main content with a collapsible panel on its leading side, such as the agenda beside a document.
+// Collapsed, the panel is a strip of 72 with the expand button. Below a total width of 900 it starts collapsed and,
+// when expanded, overlaps the main content.
+type Sidebar struct {
+	fynewidget.BaseWidget
+	// OnCollapsed is called when the user collapses or expands the panel.
+	OnCollapsed func(collapsed bool)
+
+	title      *Text
+	side, main fyne.CanvasObject
+	width      float32
+	collapsed  bool
+	explicit   bool // collapsed was set explicitly
+	toggle     *IconButton
+}
+
+// NewSidebar creates an expanded sidebar with a title and a panel width at 100 % scale.
+func NewSidebar(title string, side, main fyne.CanvasObject, width float32) *Sidebar {
+	c := &Sidebar{title: NewText(title, StyleStrong), side: side, main: main, width: width}
+	c.toggle = NewIconButton(icons.PanelLeft, i18n.T("common.fold"), func() {
+		c.SetCollapsed(!c.Collapsed())
+		if c.OnCollapsed != nil {
+			c.OnCollapsed(c.Collapsed())
+		}
+	})
+	c.ExtendBaseWidget(c)
+	return c
+}
+
+// SetCollapsed collapses or expands the panel.
+func (c *Sidebar) SetCollapsed(collapsed bool) {
+	c.collapsed, c.explicit = collapsed, true
+	c.Refresh()
+}
+
+// Collapsed reports whether the panel is collapsed.
+func (c *Sidebar) Collapsed() bool {
+	return c.collapsed || !c.explicit && c.overlapsMain(c.Size().Width)
+}
+
+// SetSide replaces the panel's content.
+func (c *Sidebar) SetSide(side fyne.CanvasObject) {
+	c.side = side
+	c.Refresh()
+}
+
+// SetMain replaces the main content.
+func (c *Sidebar) SetMain(main fyne.CanvasObject) {
+	c.main = main
+	c.Refresh()
+}
+
+func (c *Sidebar) collapsedWidth() float32 { return max(theme.Scaled(72), c.toggle.MinSize().Width+4) }
+
+func (c *Sidebar) sideWidth(total float32) float32 {
+	if c.Collapsed() {
+		return c.collapsedWidth()
+	}
+	return min(theme.Scaled(c.width), total-c.collapsedWidth())
+}
+
+func (c *Sidebar) overlapsMain(total float32) bool { return total < theme.Scaled(900) }
+
+// CreateRenderer implements fyne.Widget.
+func (c *Sidebar) CreateRenderer() fyne.WidgetRenderer {
+	background, line := newRect(), canvas.NewLine(nil)
+	d := &funcRenderer{size: c.Size}
+	d.layout = func(size fyne.Size) {
+		d.refresh()
+		w := c.sideWidth(size.Width)
+		left := w
+		if c.overlapsMain(size.Width) {
+			left = c.collapsedWidth()
+		}
+		place(c.main, left, 0, max(size.Width-left, 0), size.Height)
+		place(background, 0, 0, w, size.Height)
+		line.Position1, line.Position2 = fyne.NewPos(w-0.5, 0), fyne.NewPos(w-0.5, size.Height)
+		t := c.toggle.MinSize()
+		head := t.Height + theme.Scaled(8)
+		if c.Collapsed() {
+			place(c.toggle, (w-t.Width)/2, theme.Scaled(4), t.Width, t.Height)
+			return
+		}
+		place(c.toggle, w-t.Width-theme.Scaled(4), theme.Scaled(4), t.Width, t.Height)
+		tw := w - t.Width - theme.Scaled(16+8)
+		th := c.title.HeightFor(tw)
+		place(c.title, theme.Scaled(16), (head-th)/2, tw, th)
+		head = max(head, th+theme.Scaled(8))
+		place(c.side, 0, head, w-1, max(size.Height-head, 0))
+	}
+	d.refresh = func() {
+		styleRect(background, theme.Background, "", 0, 0)
+		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
+		word := i18n.T("common.fold")
+		if c.Collapsed() {
+			word = i18n.T("common.unfold")
+		}
+		c.toggle.Set(icons.PanelLeft, word)
+		d.objects = []fyne.CanvasObject{c.main, background, line, c.toggle}
+		if !c.Collapsed() {
+			d.objects = append(d.objects, c.title, c.side)
+		}
+	}
+	d.min = func() fyne.Size {
+		m := c.main.MinSize()
+		return fyne.NewSize(m.Width+c.collapsedWidth(), max(m.Height, theme.Scaled(160)))
+	}
+	return d.init()
+}

@@ -1,0 +1,284 @@
+package widget
+
+import (
+	"math"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Style is a text style. The zero value is body text in the default colour with leading alignment.
+type Style struct {
+	Size  fyne.ThemeSizeName  // one of the theme's type sizes; empty is Body
+	Color fyne.ThemeColorName // one of the theme's text colours; empty is Ink
+	Bold  bool
+	Align fyne.TextAlign
+	Scale float32 // factor applied to Size for user-enlarged text; 0 means none
+}
+
+// Standard text styles. Copies may change Color or Align, but not the size.
+var (
+	StyleTitle     = Style{Size: theme.Title, Bold: true}
+	StyleHeading   = Style{Size: theme.Heading, Bold: true}
+	StyleLead      = Style{Size: theme.Lead, Bold: true}
+	StyleBody      = Style{}
+	StyleStrong    = Style{Bold: true}
+	StyleSecondary = Style{Size: theme.SubText, Color: theme.Secondary}
+	StyleSmall     = Style{Size: theme.Small}
+	StyleFigure    = Style{Size: theme.Figure, Bold: true}
+)
+
+// Centered returns the style with its lines centred.
+func (s Style) Centered() Style {
+	s.Align = fyne.TextAlignCenter
+	return s
+}
+
+// Colored returns the style in another colour.
+func (s Style) Colored(c fyne.ThemeColorName) Style {
+	s.Color = c
+	return s
+}
+
+func (s Style) size() fyne.ThemeSizeName {
+	if s.Size == "" {
+		return theme.Body
+	}
+	return s.Size
+}
+
+func (s Style) color() fyne.ThemeColorName {
+	if s.Color == "" {
+		return theme.Foreground
+	}
+	return s.Color
+}
+
+// Scaled returns the style with its size multiplied by a factor.
+func (s Style) Scaled(by float32) Style {
+	s.Scale = by
+	return s
+}
+
+func (s Style) fontSize() float32 {
+	if s.Scale > 0 {
+		return theme.Size(s.size()) * s.Scale
+	}
+	return theme.Size(s.size())
+}
+
+// baselineShift returns how far to raise text so that the glyphs, not the font's box, are centred. Otherwise text
+// looks too low beside an icon.
+func (s Style) baselineShift() float32 { return s.fontSize() * 0.06 }
+
+// Text is a label that wraps at spaces and is never truncated. A word is broken only if it is wider than the line. The
+// height follows from the width it is given.
+type Text struct {
+	fynewidget.BaseWidget
+	text  string
+	style Style
+	lines []*canvas.Text
+	// wrapCache holds the latest results, because layouts ask for the same widths repeatedly.
+	wrapCache [2]wrapResult
+}
+
+// wrapResult is a cached result of wrapping a text.
+type wrapResult struct {
+	text  string
+	style Style
+	size  float32
+	width float32
+	lines []string
+}
+
+// wrapLines breaks the text into lines no wider than width.
+func (t *Text) wrapLines(width float32) []string {
+	now := wrapResult{text: t.text, style: t.style, size: t.style.fontSize(), width: width}
+	for _, b := range t.wrapCache {
+		if b.lines != nil && b.text == now.text && b.style == now.style && b.size == now.size && b.width == now.width {
+			return b.lines
+		}
+	}
+	now.lines = wrap(t.text, t.style, width)
+	t.wrapCache[0], t.wrapCache[1] = now, t.wrapCache[0]
+	return now.lines
+}
+
+// NewText creates a Text. Line feeds are preserved.
+func NewText(text string, s Style) *Text {
+	t := &Text{text: text, style: s}
+	t.ExtendBaseWidget(t)
+	return t
+}
+
+// SetText changes the text.
+func (t *Text) SetText(text string) {
+	if t.text == text {
+		return
+	}
+	t.text = text
+	t.Refresh()
+}
+
+// Text returns the text.
+func (t *Text) Text() string { return t.text }
+
+// SetStyle changes the style.
+func (t *Text) SetStyle(s Style) {
+	if t.style == s {
+		return
+	}
+	t.style = s
+	t.Refresh()
+}
+
+// HeightFor implements Wrapping.
+func (t *Text) HeightFor(width float32) float32 {
+	if t.text == "" {
+		return 0
+	}
+	return float32(len(t.wrapLines(width))) * t.style.measure("Ặg").Height
+}
+
+// NaturalWidth is the width at which no line has to wrap.
+func (t *Text) NaturalWidth() float32 {
+	widest := float32(0)
+	for line := range strings.SplitSeq(t.text, "\n") {
+		widest = max(widest, t.style.measure(line).Width)
+	}
+	return widest
+}
+
+func (t *Text) minWidth() float32 { return min(t.longestWordWidth(), minWrapWidth) }
+
+// longestWordWidth returns the width below which a word must be broken.
+func (t *Text) longestWordWidth() float32 {
+	widest := float32(0)
+	font := t.style.font()
+	for word := range strings.FieldsSeq(t.text) {
+		widest = max(widest, font.wordWidth(word))
+	}
+	return widest
+}
+
+// CreateRenderer implements fyne.Widget.
+func (t *Text) CreateRenderer() fyne.WidgetRenderer {
+	d := &funcRenderer{size: t.Size}
+	d.layout = func(size fyne.Size) {
+		wrapped := t.wrapLines(size.Width)
+		if t.text == "" {
+			wrapped = nil
+		}
+		for len(t.lines) < len(wrapped) {
+			t.lines = append(t.lines, &canvas.Text{})
+		}
+		t.lines = t.lines[:len(wrapped)]
+		d.objects = d.objects[:0]
+		h := t.style.measure("Ặg").Height
+		for i, words := range wrapped {
+			styleText(t.lines[i], words, t.style)
+			place(t.lines[i], 0, float32(i)*h-t.style.baselineShift(), size.Width, h)
+			d.objects = append(d.objects, t.lines[i])
+		}
+	}
+	d.refresh = func() {}
+	d.min = func() fyne.Size {
+		width := t.Size().Width
+		if width == 0 {
+			width = t.NaturalWidth()
+		}
+		return fyne.NewSize(t.minWidth(), t.HeightFor(width))
+	}
+	return d.init()
+}
+
+// wrap breaks text into lines no wider than width; a width of 0 or less breaks only at line feeds.
+func wrap(text string, s Style, width float32) []string {
+	var lines []string
+	for paragraph := range strings.SplitSeq(text, "\n") {
+		// A paragraph of several hundred characters never fits on one line, so skip measuring it.
+		if width <= 0 || len(paragraph) < 600 && s.fits(paragraph, width+0.5) {
+			lines = append(lines, paragraph)
+			continue
+		}
+		lines = append(lines, wrapParagraph(paragraph, s, width+0.5)...)
+	}
+	return lines
+}
+
+// wrapTolerance is how much a line's width can differ from the sum of its word widths. Only lines within this distance
+// of the limit are measured whole, which is expensive because words repeat but lines do not.
+const wrapTolerance = 4
+
+// fits reports whether text fits on one line.
+func (s Style) fits(text string, width float32) bool {
+	font := s.font()
+	space, wide := font.wordWidth(" "), float32(0)
+	for word := range strings.FieldsSeq(text) {
+		if wide += font.wordWidth(word); wide > width+wrapTolerance {
+			return false
+		}
+		wide += space
+	}
+	return s.measure(text).Width <= width // repeated spaces count too
+}
+
+func wrapParagraph(paragraph string, s Style, width float32) []string {
+	var lines []string
+	font := s.font()
+	line, wide, space := "", float32(0), font.wordWidth(" ")
+	for word := range strings.FieldsSeq(paragraph) {
+		alone := font.wordWidth(word)
+		candidate, length := word, alone
+		if line != "" {
+			candidate, length = line+" "+word, wide+space+length
+		}
+		if math.Abs(float64(length-width)) < wrapTolerance {
+			length = s.measure(candidate).Width
+		}
+		if length <= width {
+			line, wide = candidate, length
+			continue
+		}
+		if line != "" {
+			lines = append(lines, line)
+		}
+		if alone <= width {
+			line, wide = word, alone
+			continue
+		}
+		pieces := breakWord(word, s, width)
+		lines = append(lines, pieces[:len(pieces)-1]...)
+		line = pieces[len(pieces)-1]
+		wide = s.measure(line).Width
+	}
+	return append(lines, line)
+}
+
+// breakWord splits a word that is wider than a line, such as a URL or file name. Text is NFC, so an accented letter is
+// one rune.
+func breakWord(word string, s Style, width float32) []string {
+	var pieces []string
+	font := s.font()
+	for rest := []rune(word); len(rest) > 0; {
+		n, wide := 0, float32(0)
+		for n < len(rest) && wide <= width {
+			wide += font.wordWidth(string(rest[n]))
+			n++
+		}
+		// Because of kerning, the sum of single-character widths is only an estimate.
+		for n < len(rest) && s.measure(string(rest[:n+1])).Width <= width {
+			n++
+		}
+		for n > 1 && s.measure(string(rest[:n])).Width > width {
+			n--
+		}
+		pieces = append(pieces, string(rest[:n]))
+		rest = rest[n:]
+	}
+	return pieces
+}

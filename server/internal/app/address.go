@@ -1,0 +1,95 @@
+package app
+
+import (
+	"net"
+	"net/netip"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/auth/pki"
+	"phonghop/shared/discovery"
+)
+
+// Port returns the TLS port.
+func (s *Server) Port() int {
+	if a, ok := s.listener.Addr().(*net.TCPAddr); ok {
+		return a.Port
+	}
+	return 0
+}
+
+// Addresses lists the addresses at which devices reach the server, best first: configured names, then the machine's
+// own addresses.
+func (s *Server) Addresses() []discovery.Address {
+	var named []discovery.Address
+	if c := s.opt.Cluster; c.Host != "" {
+		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.data.RoomID})
+	}
+	if s.opt.Cluster.HostOnly {
+		return named
+	}
+	var only net.IP
+	if a, ok := s.listener.Addr().(*net.TCPAddr); ok && !a.IP.IsUnspecified() {
+		only = a.IP
+	}
+	return append(named, s.addressesAt(only, s.Port())...)
+}
+
+// addressesAt lists the addresses of a server that listens on only, or on all interfaces if only is nil.
+func (s *Server) addressesAt(only net.IP, port int) []discovery.Address {
+	hosts := slices.Clone(s.opt.Names)
+	if only != nil {
+		hosts = append(hosts, only.String())
+	} else {
+		for _, a := range s.localAddresses() {
+			if !slices.Contains(hosts, a.String()) {
+				hosts = append(hosts, a.String())
+			}
+		}
+	}
+	out := make([]discovery.Address, 0, len(hosts))
+	for _, h := range hosts {
+		out = append(out, discovery.Address{Host: h, Port: uint16(port), //nolint:gosec // a port has 16 bits
+			Fingerprint: s.Fingerprint(), Room: s.data.RoomID})
+	}
+	return out
+}
+
+// advertisedAddress returns the host:port that other devices should use, or "" if this connection's local address will
+// do. It will not if the operator configured a name, or the connection is local, via a container network or VPN, or
+// IPv6.
+func (s *Server) advertisedAddress(local, remote netip.Addr) string {
+	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
+	if len(s.opt.Names) == 0 && s.opt.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.Virtual && p.Addr == local }) {
+		return ""
+	}
+	for _, a := range s.Addresses() {
+		if ip, err := netip.ParseAddr(a.Host); err != nil || !ip.IsLoopback() {
+			return a.HostPort()
+		}
+	}
+	return ""
+}
+
+// addressCacheTTL is how long the machine's addresses are cached, as many devices connect at once.
+const addressCacheTTL = 3 * time.Second
+
+// localAddresses returns the machine's IP addresses.
+func (s *Server) localAddresses() []pki.LocalAddr {
+	s.addresses.Lock()
+	defer s.addresses.Unlock()
+	if now := time.Now(); s.addresses.at.IsZero() || now.Sub(s.addresses.at) > addressCacheTTL {
+		if all, err := pki.Addresses(); err == nil {
+			s.addresses.all, s.addresses.at = all, now
+		}
+	}
+	return s.addresses.all
+}
+
+// addressCache caches the machine's IP addresses.
+type addressCache struct {
+	sync.Mutex
+	all []pki.LocalAddr
+	at  time.Time
+}

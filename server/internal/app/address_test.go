@@ -1,0 +1,47 @@
+package app
+
+import (
+	"net"
+	"net/netip"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/pki"
+)
+
+func TestAdvertisedAddress(t *testing.T) {
+	l, err := net.Listen("tcp", ":0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = l.Close() }()
+	l = fixedPort{l}
+	docker, lan := netip.MustParseAddr("172.17.0.1"), netip.MustParseAddr("192.168.1.10")
+	s := &Server{listener: l, data: &DataDir{}}
+	s.addresses = addressCache{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{{Addr: lan}, {Addr: docker, Virtual: true}}}
+	for name, test := range map[string]struct{ local, remote, want string }{
+		"a tablet":                   {"192.168.1.10", "192.168.1.23", ""},
+		"the server's own machine":   {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},
+		"it, by its address":         {"192.168.1.10", "192.168.1.10", "192.168.1.10:8443"},
+		"it, by Docker's address":    {"::ffff:172.17.0.1", "::ffff:172.17.0.1", "192.168.1.10:8443"},
+		"a container":                {"172.17.0.1", "172.17.0.5", "192.168.1.10:8443"},
+		"IPv6":                       {"fd00::1", "fd00::7", "192.168.1.10:8443"},
+		"an address mapped to here":  {"10.1.2.3", "10.1.2.1", ""},
+		"a port without an address?": {"0.0.0.0", "0.0.0.0", "192.168.1.10:8443"},
+	} {
+		if got := s.advertisedAddress(netip.MustParseAddr(test.local), netip.MustParseAddr(test.remote)); got != test.want {
+			t.Errorf("%s: %q, want %q", name, got, test.want)
+		}
+	}
+	s.opt.Names = []string{"hop.ubnd.gov.vn"}
+	if got := s.advertisedAddress(lan, netip.MustParseAddr("192.168.1.23")); got != "hop.ubnd.gov.vn:8443" {
+		t.Errorf("the operator's name: %q", got)
+	}
+	if a := s.Addresses(); len(a) != 3 || a[0].Host != "hop.ubnd.gov.vn" || a[1].Host != "192.168.1.10" {
+		t.Errorf("addresses %v", a)
+	}
+}
+
+type fixedPort struct{ net.Listener }
+
+func (fixedPort) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv6unspecified, Port: 8443} }

@@ -1,0 +1,75 @@
+package app
+
+import (
+	"errors"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/ops/backup/sheet"
+	"phonghop/shared/protocol"
+)
+
+// ballotAlertDuration is how long administrators are warned that a secret vote may have to be repeated.
+const ballotAlertDuration = 24 * time.Hour
+
+// alerts returns the warnings for the room's secretaries, or nil if there are none.
+func (f *DataDir) alerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.QuarantinedBallots != "" && now.Sub(f.opened) < ballotAlertDuration}
+	if backups != nil {
+		if last, problem := backups.Status(); problem != backup.OK {
+			out.Backup, out.LastBackup = string(problem), last
+		}
+	}
+	out.RecoverySheet = backup.Unconfirmed(f.Path)
+	if out.Backup == "" && !out.RecoverySheet && len(out.Damaged) == 0 && !out.Ballots {
+		return nil
+	}
+	return &out
+}
+
+// setUpMaintenance registers the folder's metrics and connects the backup schedule to the room.
+func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Scheduler) {
+	gauge := func(name, help string, value func() float64) {
+		reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, value))
+	}
+	gauge("phonghop_documents_damaged", "Documents found damaged or missing on the disk: the log names them; upload the same files again.",
+		func() float64 { return float64(len(f.Documents.Damaged())) })
+	if backups == nil {
+		return
+	}
+	backups.Room, backups.Sittings = f.RoomID, f.Registry.Sittings
+	backups.Changed, backups.Damaged = f.Registry.NotifyListChanged, f.Documents.Reverify
+	gauge("phonghop_backup_last_timestamp_seconds", "When the last good backup was made; 0 where none is known.", func() float64 {
+		last, _ := backups.Status()
+		return float64(max(0, last.Unix()))
+	})
+	gauge("phonghop_backup_trouble", "1 while the last good backup is older than a day, or none can be made: the log says why and what to do.", func() float64 {
+		if _, problem := backups.Status(); problem != backup.OK {
+			return 1
+		}
+		return 0
+	})
+}
+
+// recovery implements web.Recovery.
+type recovery struct{ folder *DataDir }
+
+func (r recovery) Sheet() (*sheet.Sheet, error) {
+	key, err := backup.PendingKey(r.folder.Path)
+	if errors.Is(err, backup.ErrConfirmed) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return key.Sheet(r.folder.Registry.Roster().State().Name), nil
+}
+
+func (r recovery) Confirm(code string) (bool, error) {
+	err := backup.Confirm(r.folder.Path, code)
+	if errors.Is(err, backup.ErrWrongCode) || errors.Is(err, backup.ErrConfirmed) {
+		return false, nil
+	}
+	return err == nil, err
+}

@@ -1,0 +1,61 @@
+package app
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"phonghop/server/internal/auth/pki"
+	"phonghop/server/internal/web"
+	"phonghop/shared/protocol"
+)
+
+// certificateStore returns the store for certificates uploaded at run time, or nil if one was given at startup.
+func (s *Server) certificateStore() web.CertificateStore {
+	if a, ok := s.identity.(*pki.Authority); ok {
+		return &persistentAuthority{a, s.data.saveKeys}
+	}
+	return nil
+}
+
+// alerts returns the maintenance alerts for administrators, or nil if there are none.
+func (s *Server) alerts(now time.Time) *protocol.MaintenanceAlerts {
+	out := s.data.alerts(s.opt.Backups, now)
+	if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, now) {
+		if out == nil {
+			out = &protocol.MaintenanceAlerts{}
+		}
+		out.Certificate = c.NotAfter
+	}
+	return out
+}
+
+func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
+	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate ends, and browsers do not open the room any more; +Inf without one: the room's own is renewed by itself.",
+	}, func() float64 {
+		if c := s.identity.Institution(); c != nil {
+			return time.Until(c.NotAfter).Hours() / 24
+		}
+		return math.Inf(1)
+	}))
+}
+
+// watchCertificate logs a daily warning while the certificate is about to expire.
+func (s *Server) watchCertificate(ctx context.Context) {
+	day := time.NewTicker(24 * time.Hour)
+	defer day.Stop()
+	for {
+		if c := s.identity.Institution(); c != nil && pki.ExpiresSoon(c, time.Now()) {
+			s.opt.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
+			s.data.Registry.NotifyListChanged() // so that administrators fetch the alert
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-day.C:
+		}
+	}
+}

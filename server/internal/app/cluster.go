@@ -1,0 +1,133 @@
+package app
+
+import (
+	"bufio"
+	"crypto/tls"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"phonghop/server/internal/auth/pki"
+	"phonghop/server/internal/web"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// Cluster holds the options of a room that runs on a cluster node.
+type Cluster struct {
+	Lease       web.Lease
+	Misdirected func(*http.Request) bool // see web.Config
+	SharedPort  uint16                   // the port of all rooms that have a host name, or 0
+	Host        string                   // this room's host name, or ""
+	HostOnly    bool                     // the room has no dedicated port
+}
+
+func (c Cluster) hosts() []string {
+	if c.Host == "" {
+		return nil
+	}
+	return []string{c.Host}
+}
+
+// webDirectory returns the directory of the cluster, or nil on a single server.
+func (s *Server) webDirectory() web.Directory {
+	if s.data.directory == nil {
+		return nil
+	}
+	return linkedDirectory{s.data.directory, s.opt}
+}
+
+// linkedDirectory completes the addresses in links to other rooms.
+type linkedDirectory struct {
+	web.Directory
+	opt Options
+}
+
+// RemoteMeetings implements web.Directory.
+func (d linkedDirectory) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
+	meetings := d.Directory.RemoteMeetings(person)
+	for i := range meetings {
+		switch to := &meetings[i].Room; {
+		case to.Host != "":
+			to.HostPort = d.opt.Cluster.SharedPort
+		case d.opt.Cluster.Host != "" && len(d.opt.Names) > 0:
+			// The other room's certificate does not cover this room's host name.
+			to.Host, to.HostPort = d.opt.Names[0], to.Port
+		}
+	}
+	return meetings
+}
+
+const unknownHostText = `Không có phòng họp nào ở địa chỉ này. Hãy mở đúng tên miền của phòng họp (không dùng địa chỉ IP), quét mã QR của phòng, hoặc hỏi thư ký.
+
+There is no meeting room at this address. Open the room's host name (not an IP address), scan its QR code, or ask the secretary.
+`
+
+// UnknownHost returns the handler for cluster.Config.UnknownHost. It answers HTTP and
+// HTTPS with status 404 and an explanation, and logs at most one warning a minute. It
+// uses the certificate of opt, or else one of its own in the data folder.
+func UnknownHost(data string, opt Options) (func(c net.Conn, host string), error) {
+	var identity Identity
+	var err error
+	if opt.Cert != "" {
+		identity, err = pki.LoadFileCertificate(opt.Cert, opt.Key)
+	} else {
+		identity, err = pki.Open(filepath.Join(data, "tls-unknown-host"), time.Now(), opt.Names)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("load the certificate for unknown host names: %w", err)
+	}
+	config := identity.TLS(time.Now)
+	// A native client would pin this key, or stop for good because "the key has changed".
+	// Without a certificate it gets the alert unrecognized_name, and tries again later.
+	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+		if slices.Contains(hello.SupportedProtos, keypin.ALPNProtocol) {
+			return &tls.Config{MinVersion: tls.VersionTLS12}, nil
+		}
+		return nil, nil //nolint:nilnil // keeps the configuration
+	}
+	warn := rate.Sometimes{Interval: time.Minute}
+	return func(c net.Conn, host string) {
+		warn.Do(func() {
+			opt.Log.Warn("no room has the requested host name; correct the address, or assign the name with phonghop-server set-host",
+				"host", fmt.Sprintf("%.253s", host))
+		})
+		answerUnknownHost(c, config)
+	}, nil
+}
+
+// answerUnknownHost ignores errors, which mean that the client has gone.
+func answerUnknownHost(c net.Conn, config *tls.Config) {
+	_ = c.SetDeadline(time.Now().Add(10 * time.Second))
+	in := bufio.NewReader(c)
+	if first, err := in.Peek(1); err == nil && first[0] < 'A' { // not an HTTP method
+		c = tls.Server(bufferedConn{c, in}, config)
+		in = bufio.NewReader(c)
+	}
+	defer func() { _ = c.Close() }()
+	if _, err := http.ReadRequest(bufio.NewReader(io.LimitReader(in, maxPlainRequestBytes))); err != nil {
+		return
+	}
+	resp := http.Response{
+		StatusCode: http.StatusNotFound, ProtoMajor: 1, ProtoMinor: 1, Close: true,
+		Header: http.Header{"Content-Type": {"text/plain; charset=utf-8"}, "Cache-Control": {"no-store"}},
+		Body:   io.NopCloser(strings.NewReader(unknownHostText)), ContentLength: int64(len(unknownHostText)),
+	}
+	_ = resp.Write(c)
+}
+
+type bufferedConn struct {
+	net.Conn
+	in *bufio.Reader
+}
+
+// Read implements net.Conn.
+func (c bufferedConn) Read(p []byte) (int, error) { return c.in.Read(p) }

@@ -1,0 +1,173 @@
+package app_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+func mustOpen(t *testing.T, path string) *app.DataDir {
+	t.Helper()
+	f, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+func mustClose(t *testing.T, f *app.DataDir) {
+	t.Helper()
+	if err := f.Close(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Damaged ballots do not stop the room, and a lost database is not mistaken for a first start.
+func TestDamageIsContained(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "data")
+	f := mustOpen(t, path)
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := f.Ballots.Key(t.Context(), "m/i/v"); err != nil {
+		t.Fatal(err)
+	}
+	mustClose(t, f)
+
+	boxes := filepath.Join(path, "ballots.db")
+	data, err := os.ReadFile(boxes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	whole := string(data)
+	copy(data[len(data)/2:], strings.Repeat("\xd7", len(data)/4))
+	for name, content := range map[string]string{"overwritten": string(data), "cut off": whole[:len(whole)/2], "something else": strings.Repeat("a letter ", 99)} {
+		if err := os.WriteFile(boxes, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		f = mustOpen(t, path)
+		kept, err := os.ReadFile(f.QuarantinedBallots)
+		if err != nil || string(kept) != content || !f.HasRoom() {
+			t.Errorf("%s: aside in %q, %v", name, f.QuarantinedBallots, err)
+		}
+		if _, err := f.Ballots.Ballots(t.Context(), "m/i/v"); !errors.Is(err, ballotbox.ErrNoVote) {
+			t.Errorf("%s: the old vote: %v", name, err)
+		}
+		if _, err := f.Ballots.Key(t.Context(), "m/i/w"); err != nil {
+			t.Errorf("%s: no new vote: %v", name, err)
+		}
+		mustClose(t, f)
+	}
+
+	document := filepath.Join(path, "documents", "ab", strings.Repeat("ab", 32))
+	if err := os.MkdirAll(filepath.Dir(document), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(document, []byte("%PDF"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	mustClose(t, mustOpen(t, path))
+	db := filepath.Join(path, "phonghop.db")
+	for name, lose := range map[string]func() error{
+		"missing":        func() error { return os.Remove(db) },
+		"empty":          func() error { return os.WriteFile(db, nil, 0o600) },
+		"without tables": func() error { return copyFile(db, emptyDatabase(t)) },
+	} {
+		if err := lose(); err != nil {
+			t.Fatal(err)
+		}
+		f, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler))
+		if !errors.Is(err, app.ErrNoDatabase) || !strings.Contains(err.Error(), "1 documents") {
+			t.Errorf("a database that is %s: %v, %v", name, f, err)
+		}
+	}
+}
+
+// emptyDatabase is the database of a folder in which no room was made.
+func emptyDatabase(t *testing.T) string {
+	path := filepath.Join(t.TempDir(), "other")
+	mustClose(t, mustOpen(t, path))
+	return filepath.Join(path, "phonghop.db")
+}
+
+func copyFile(to, from string) error {
+	data, err := os.ReadFile(from) //nolint:gosec // of this test
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(to, data, 0o600)
+}
+
+// Damage found at run time stops the server, and so does the next start.
+func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "data")
+	f := mustOpen(t, path)
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+		t.Fatal(err)
+	}
+	mustClose(t, f)
+	db, err := sqlite.Open(t.Context(), path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := engine.Batch{Owner: "meeting/old"}
+	for i := range uint64(300) {
+		b.Entries = append(b.Entries, engine.Entry{Stream: "meeting/old", Seq: i + 1, Body: fmt.Appendf(nil, "%400d", i)})
+	}
+	b.Entries = append(b.Entries, engine.Entry{Stream: "item/old/i", Seq: 1, Body: make([]byte, 20_000)}) // the newest is needed
+	if err := errors.Join(db.Log().Append(t.Context(), b), db.Close()); err != nil {
+		t.Fatal(err)
+	}
+	name := filepath.Join(path, sqlite.FileName)
+	data, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const page = 4096
+	at := bytes.Index(data, fmt.Appendf(nil, "%400d", 150)) // nobody opens this meeting
+	if at < 0 {
+		t.Fatal("the entries are not where they were looked for")
+	}
+	copy(data[at/page*page:], bytes.Repeat([]byte{0xd7}, page))
+	if err := os.WriteFile(name, data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	afterPowerCut(t, path)
+
+	f = mustOpen(t, path)
+	s, err := app.New(t.Context(), f, app.Options{Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Run(t.Context()); !errors.Is(err, sqlite.ErrDamaged) {
+		t.Errorf("the server ended with %v", err)
+	}
+	mustClose(t, f)
+	if again, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {
+		t.Errorf("the next start: %v, %v", again, err)
+	}
+}
+
+// afterPowerCut makes a closed data directory look as if the server had crashed.
+func afterPowerCut(t *testing.T, path string) {
+	t.Helper()
+	name := filepath.Join(path, "phonghop.lock")
+	text, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	left := strings.Fields(string(text)) // the process, and when the database was made and changed last
+	if err := os.WriteFile(name, fmt.Appendf(nil, "%-79s\n", left[0]+"\n"+left[1]+" 0"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,115 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/vote/keyring"
+)
+
+// Location describes where a room's data is stored.
+type Location struct {
+	Dir string // the data directory
+	// Database is the URL of a PostgreSQL database to use instead of phonghop.db.
+	Database string
+	// Files is where the documents are stored: s3://BUCKET/FOLDER?endpoint=https://HOST
+	// or, in a cluster, the absolute path of a shared folder. If it is empty, a cluster
+	// uses the database and a single server its data folder.
+	Files string
+
+	// Register lists the rooms of a cluster. It is nil on a single server.
+	Register *postgres.Registry
+	// Room selects the room in a database that has several.
+	Room postgres.Room
+	// Keys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the database,
+	// otherwise in the data directory.
+	Keys *keyring.Ring
+	// Tools are shared by all rooms of the process. If it is nil, the room opens its own.
+	Tools *Tools
+}
+
+// database is what a data directory needs from its database besides the stores.
+type database interface {
+	reminder.Settings
+	RoomID(ctx context.Context) (string, error)
+	Monitor(ctx context.Context) error
+	Query(ctx context.Context) codec.Query
+	Close() error
+}
+
+// openDatabase opens the room's database and returns its stores.
+func openDatabase(ctx context.Context, at Location) (database, Dependencies, error) {
+	if at.Database == "" {
+		db, err := openSQLite(ctx, at.Dir)
+		if err != nil {
+			return nil, Dependencies{}, err
+		}
+		return db, Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}, nil
+	}
+	if _, err := os.Stat(filepath.Join(at.Dir, sqlite.FileName)); err == nil {
+		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrDirMismatch, sqlite.FileName)
+	}
+	release, err := sqlite.LockDir(at.Dir)
+	if err != nil {
+		return nil, Dependencies{}, err
+	}
+	db, err := at.Room.Open(ctx, at.Database)
+	if err != nil {
+		return nil, Dependencies{}, errors.Join(err, release())
+	}
+	held := &postgresDB{DB: db, release: release}
+	id, err := db.RoomID(ctx)
+	if err == nil {
+		err = postgres.WriteMarker(at.Dir, id)
+	}
+	if err == nil && at.Room.Schema != "" {
+		err = errors.Join(checkMoveComplete(ctx, db), held.restoreKeys(ctx, at.Dir))
+	}
+	if err != nil {
+		return nil, Dependencies{}, errors.Join(err, held.Close())
+	}
+	parts := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
+	if at.Keys != nil {
+		boxes := db.BallotStore(at.Keys)
+		if err := boxes.WaitForKeys(ctx); err != nil {
+			return nil, Dependencies{}, errors.Join(err, held.Close())
+		}
+		parts.Ballots = boxes
+	}
+	if c := at.Room.Shared; c != nil {
+		parts.Accounts, parts.Mail, parts.Directory = c.Accounts(), c.MailQueue(parts.Mail), &directory{SharedDirectory: c}
+	}
+	return held, parts, nil
+}
+
+// postgresDB is a PostgreSQL database together with the lock on its data directory.
+type postgresDB struct {
+	*postgres.DB
+	release func() error // unlocks the directory
+	keysDir string       // the TLS key directory, if it is mirrored in the database
+}
+
+// Close implements database.
+func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.release()) }
+
+// openSQLite opens the SQLite database in folder. It refuses a directory that belongs to PostgreSQL, or that has
+// documents but no database.
+func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
+	if id, err := postgres.ReadMarker(folder); err != nil || id != "" {
+		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch))
+	}
+	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
+		if err := checkNoDocuments(folder); err != nil {
+			return nil, err
+		}
+	}
+	return sqlite.Open(ctx, folder)
+}

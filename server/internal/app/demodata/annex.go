@@ -1,0 +1,199 @@
+package demodata
+
+import (
+	"io"
+	"time"
+
+	"phonghop/shared/typeset"
+)
+
+const millionsPerBillion = 1000
+
+// makeAnnex writes the budget tables on landscape A4 and A3 pages.
+func makeAnnex(w io.Writer) error {
+	date := date2026(time.November, 18)
+	opt := documentOptions("Phụ lục: Các biểu dự toán ngân sách năm 2027", date)
+	opt.Landscape, opt.BodySize = true, 13
+	opt.Margins = [4]float64{20, 16, 16, 20}
+	d := typeset.New(opt)
+	annexHeading(d, "01", "DỰ TOÁN THU NGÂN SÁCH NHÀ NƯỚC TRÊN ĐỊA BÀN NĂM 2027")
+	all, inner := sumLines(append([]budgetLine{customsRevenue}, domesticRevenue...)), sumLines(domesticRevenue)
+	rows := []typeset.Row{budgetRow("", withName("TỔNG THU TRÊN ĐỊA BÀN", all), "B"), budgetRow("A", withName("Thu nội địa", inner), "B")}
+	rows = append(rows, budgetRows(domesticRevenue)...)
+	d.DrawTable(wideBudgetTable(), append(rows, budgetRow("B", customsRevenue, "B")))
+	annexTable(d, "02", "CÂN ĐỐI THU, CHI NGÂN SÁCH ĐỊA PHƯƠNG NĂM 2027", balanceRows())
+	annexTable(d, "03", "CHI ĐẦU TƯ PHÁT TRIỂN VÀ CHI THƯỜNG XUYÊN NĂM 2027 THEO NGUỒN, LĨNH VỰC", fieldRows())
+	d.NewPageOf(typeset.A3, true)
+	annexAgencies(d)
+	d.NewPage()
+	annexCommunes(d)
+	return d.Write(w)
+}
+
+func annexHeading(d *typeset.Doc, number, title string) {
+	d.Bookmark("Biểu số "+number+". "+title, 0)
+	d.Paragraph("Biểu số "+number, typeset.ParagraphStyle{Style: "B", Align: "R", After: 1})
+	d.Paragraph(title, typeset.ParagraphStyle{Style: "B", Align: "C", After: 0.5})
+	d.Paragraph("(Kèm theo Tờ trình số 12/TTr-STC ngày 18 tháng 11 năm 2026 của Sở Tài chính)", typeset.ParagraphStyle{Style: "I", Align: "C", After: 3})
+	unit := "tỷ đồng"
+	if number > "03" {
+		unit = "triệu đồng"
+	}
+	unitNote(d, unit)
+}
+
+func annexTable(d *typeset.Doc, number, title string, rows []typeset.Row) {
+	d.NewPage()
+	annexHeading(d, number, title)
+	d.DrawTable(wideBudgetTable(), rows)
+}
+
+func wideBudgetTable() typeset.Table {
+	t := budgetTable(11)
+	t.Columns[1].Width = 120
+	t.NumberColumns = true
+	return t
+}
+
+func balanceRows() []typeset.Row {
+	rows := []typeset.Row{budgetRow("A", withName("TỔNG THU NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(localRevenue)), "B")}
+	rows = append(rows, budgetRows(localRevenue)...)
+	rows = append(rows, budgetRow("B", withName("TỔNG CHI NGÂN SÁCH ĐỊA PHƯƠNG", sumLines(spending)), "B"))
+	rows = append(rows, budgetRows(spending)...)
+	return append(rows, budgetRow("C", withName("BỘI CHI NGÂN SÁCH ĐỊA PHƯƠNG", budgetLine{}), "B"))
+}
+
+func fieldRows() []typeset.Row {
+	rows := []typeset.Row{budgetRow("A", withName("CHI ĐẦU TƯ PHÁT TRIỂN", sumLines(investmentSpending)), "B")}
+	rows = append(rows, budgetRows(investmentSpending)...)
+	rows = append(rows, budgetRow("B", withName("CHI THƯỜNG XUYÊN", sumLines(recurrentSpending)), "B"))
+	return append(rows, budgetRows(recurrentSpending)...)
+}
+
+// allocateMatrix splits each column's amount among the rows by weight, so that every column adds up exactly. amounts
+// are in billions and the result is in millions.
+func allocateMatrix(amounts []int64, rows int, weight func(row, col int) float64) [][]int64 {
+	out := make([][]int64, rows)
+	for i := range out {
+		out[i] = make([]int64, len(amounts))
+	}
+	for col, amount := range amounts {
+		w := make([]float64, rows)
+		all := 0.0
+		for row := range rows {
+			w[row] = weight(row, col)
+			all += w[row]
+		}
+		if all == 0 {
+			continue
+		}
+		for row, v := range apportion(amount*millionsPerBillion/5, w) {
+			out[row][col] = v * 5
+		}
+	}
+	return out
+}
+
+// shortFieldTitles are the category headings for wide tables.
+var shortFieldTitles = []string{
+	"Giáo dục, đào tạo và dạy nghề", "Y tế, dân số, gia đình", "Khoa học, công nghệ, chuyển đổi số", "Văn hóa, thể thao, du lịch",
+	"Bảo đảm xã hội", "Hoạt động kinh tế", "Bảo vệ môi trường", "Quản lý nhà nước, đảng, đoàn thể", "Quốc phòng, an ninh", "Chi khác",
+}
+
+func annexAgencies(d *typeset.Doc) {
+	annexHeading(d, "04", "PHÂN BỔ CHI THƯỜNG XUYÊN NGÂN SÁCH CẤP THÀNH PHỐ NĂM 2027 CHO TỪNG CƠ QUAN, ĐƠN VỊ")
+	amounts := make([]int64, len(recurrentSpending))
+	for i := range recurrentSpending {
+		amounts[i] = recurrentSpending[i].budget2027 - communeRecurrentSpending[i]
+	}
+	cells := allocateMatrix(amounts, len(agencies), func(row, col int) float64 { return agencies[row].share[col] })
+	t := typeset.Table{Size: 11, NumberColumns: true, Columns: []typeset.Column{
+		{Width: 11, Align: "C"}, {Width: 66}, {Width: 24, Align: "R"},
+	}, Head: []typeset.HeadCell{
+		{Text: "STT", RowSpan: 2}, {Text: "Cơ quan, đơn vị", Col: 1, RowSpan: 2}, {Text: "Tổng số", Col: 2, RowSpan: 2},
+		{Text: "Chia theo lĩnh vực chi", Col: 3, ColSpan: len(shortFieldTitles)}, {Text: "Thuyết minh", Col: 3 + len(shortFieldTitles), RowSpan: 2},
+	}}
+	for i, f := range shortFieldTitles {
+		t.Columns = append(t.Columns, typeset.Column{Width: 23, Align: "R"})
+		t.Head = append(t.Head, typeset.HeadCell{Text: f, Row: 1, Col: 3 + i})
+	}
+	t.Columns = append(t.Columns, typeset.Column{Width: 62})
+	s := d.StartTable(t)
+	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
+	for i, a := range agencies {
+		s.Row(matrixRow(typeset.Number(int64(i+1)), a.name, cells[i], a.note, ""))
+	}
+	s.End()
+}
+
+func columnSums(cells [][]int64) []int64 {
+	sums := make([]int64, len(cells[0]))
+	for _, row := range cells {
+		for i, v := range row {
+			sums[i] += v
+		}
+	}
+	return sums
+}
+
+func matrixRow(number, name string, values []int64, note, style string) typeset.Row {
+	total := int64(0)
+	for _, v := range values {
+		total += v
+	}
+	row := typeset.Row{Style: style, Cells: []string{number, name, typeset.Number(total)}}
+	for _, v := range values {
+		text := typeset.Number(v)
+		if v == 0 {
+			text = "-"
+		}
+		row.Cells = append(row.Cells, text)
+	}
+	row.Cells = append(row.Cells, note)
+	if style == "B" {
+		row.Fill = typeset.GroupFill()
+	}
+	return row
+}
+
+// annexCommunes writes the allocation of each of the 62 communes. The columns add up to the totals of the commune
+// level.
+func annexCommunes(d *typeset.Doc) {
+	annexHeading(d, "05", "DỰ TOÁN CHI NGÂN SÁCH CẤP XÃ NĂM 2027 CHO TỪNG PHƯỜNG, XÃ, ĐẶC KHU")
+	units := communes()
+	heads := []string{"Chi đầu tư phát triển"}
+	amounts := []int64{spendingByLevel[0][1]}
+	for i, v := range communeRecurrentSpending {
+		if v > 0 {
+			heads, amounts = append(heads, shortFieldTitles[i]), append(amounts, v)
+		}
+	}
+	heads, amounts = append(heads, "Dự phòng ngân sách"), append(amounts, spendingByLevel[4][1])
+	r := newRandom(505)
+	cells := allocateMatrix(amounts, len(units), func(row, _ int) float64 {
+		return float64(units[row].people) * (0.85 + 0.3*r.Float64())
+	})
+	t := typeset.Table{Size: 11, NumberColumns: true, Columns: []typeset.Column{
+		{Title: "STT", Width: 11, Align: "C"}, {Title: "Phường, xã, đặc khu", Width: 46}, {Title: "Tổng số", Width: 26, Align: "R"},
+	}}
+	for _, h := range heads {
+		t.Columns = append(t.Columns, typeset.Column{Title: h, Width: 25, Align: "R"})
+	}
+	t.Columns = append(t.Columns, typeset.Column{Title: "Ghi chú", Width: 34})
+	s := d.StartTable(t)
+	s.Row(matrixRow("", "TỔNG SỐ", columnSums(cells), "", "B"))
+	for i, u := range units {
+		s.Row(matrixRow(typeset.Number(int64(i+1)), u.capitalisedName(), cells[i], communeNote(u), ""))
+	}
+	s.End()
+}
+
+func communeNote(u commune) string {
+	switch u.kind {
+	case "đặc khu":
+		return "Áp dụng cơ chế đặc thù hải đảo"
+	case "xã":
+		return "Gồm hỗ trợ xây dựng nông thôn mới"
+	}
+	return ""
+}

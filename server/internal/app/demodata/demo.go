@@ -1,0 +1,138 @@
+// Package demodata holds a sample meeting: the regular November 2026 session of the People's Committee of the
+// fictional city of Hải Lam, with its people, agenda and documents. All names, figures and places are invented.
+//
+// The package does not depend on the server. Code that fills a data directory with the sample reads these structs and
+// generates the documents.
+package demodata
+
+import (
+	"io"
+	"time"
+)
+
+// The fictional city.
+const (
+	// City is the city's name as written in a document's date line.
+	City = "Hải Lam"
+	// Room is the name of the meeting room.
+	Room = "Phòng họp số 1 - UBND thành phố Hải Lam"
+)
+
+// zone is the room's time zone, UTC+7.
+var zone = time.FixedZone("+07", 7*60*60)
+
+// Day is the date of the sample meeting, which the documents refer to.
+var Day = time.Date(2026, time.November, 25, 0, 0, 0, 0, zone)
+
+// Role is a person's role in a meeting.
+type Role string
+
+// The roles of a meeting.
+const (
+	RoleChair     Role = "chair"
+	RoleSecretary Role = "secretary"
+	RoleDelegate  Role = "delegate"
+	RoleGuest     Role = "guest"
+	RoleProjector Role = "projector"
+)
+
+// Person is a user who can sign in, or the room's projector.
+type Person struct {
+	// Key identifies the person in this package's other structs. It is lower-case ASCII.
+	Key string
+	// Name, Position and Unit are written as on a name plate; the projector has
+	// neither position nor unit.
+	Name, Position, Unit string
+	// Precedence is the position in lists, from 1, without gaps or duplicates.
+	Precedence int
+	// Member is true for committee members, who may vote.
+	Member bool
+	// Role is the person's default role.
+	Role Role
+	// PIN has six digits. It is public and must never be used in a real room.
+	PIN string
+}
+
+// Kind is the purpose of an agenda item.
+type Kind string
+
+// The kinds of agenda items.
+const (
+	KindReport  Kind = "report"  // for information
+	KindDiscuss Kind = "discuss" // for comments
+	KindDecide  Kind = "decide"  // the chair concludes
+	KindVote    Kind = "vote"    // the members vote
+)
+
+// Status is the phase of a meeting.
+type Status string
+
+// The initial phases of sample meetings.
+const (
+	StatusDraft     Status = "draft"
+	StatusPublished Status = "published"
+)
+
+// Ballot is a vote prepared for an item.
+type Ballot struct {
+	Question string
+	Secret   bool
+}
+
+// Item is an item of the agenda.
+type Item struct {
+	// Number is the item's number as printed: "1", "2".
+	Number string
+	// Title is the full title. For a restricted item only its audience sees it.
+	Title string
+	// NeutralTitle is what everybody else sees; empty unless Restricted.
+	NeutralTitle string
+	Kind         Kind
+	// Unit is the agency that prepares the item. Reporter is the key of its presenter.
+	Unit, Reporter string
+	// Minutes is the planned duration.
+	Minutes int
+	// Restricted items are visible only to members, the meeting's secretaries and the item's guests. A personnel item
+	// has no guests.
+	Restricted bool
+	// Guests are the keys of the people invited for this item.
+	Guests []string
+	// Documents are the keys of the item's documents, in reading order.
+	Documents []string
+	// Ballot is the prepared vote; nil unless Kind is KindVote.
+	Ballot *Ballot
+}
+
+// Participant is a person's role in one meeting.
+type Participant struct {
+	Person string // a Person.Key
+	Role   Role
+}
+
+// Meeting is a sample meeting.
+type Meeting struct {
+	Key, Title, Place string
+	Start             time.Time
+	Status            Status
+	// Unit is the agency that holds the meeting.
+	Unit string
+	// Participants are in order of precedence. Exactly one is the chair.
+	Participants []Participant
+	Items        []Item
+}
+
+// Document is a PDF file that the package can generate.
+type Document struct {
+	// Key identifies the document in Item.Documents. It has lower-case ASCII letters and hyphens.
+	Key string
+	// FileName is a realistic file name, with diacritics.
+	FileName string
+	// Title is shown in lists.
+	Title string
+	// Kind is the document type: "Tờ trình", "Báo cáo", ...
+	Kind string
+	// Restricted documents belong to a restricted item only.
+	Restricted bool
+	// Make writes the PDF deterministically. It may run concurrently with Make of other documents.
+	Make func(io.Writer) error
+}

@@ -1,0 +1,95 @@
+package demodata
+
+import (
+	"math"
+	"testing"
+
+	"pgregory.net/rapid"
+)
+
+func TestBudgetBalances(t *testing.T) {
+	s, r := sumLines(spending), sumLines(localRevenue)
+	if s.budget2027 != r.budget2027 || s.expected2026 != r.expected2026 || s.budget2026 != r.budget2026 {
+		t.Errorf("spending %v does not equal revenue %v", s, r)
+	}
+	if got := sumLines(investmentSpending); got.budget2027 != spending[0].budget2027 || got.expected2026 != spending[0].expected2026 || got.budget2026 != spending[0].budget2026 {
+		t.Errorf("the sources of investment make %v, want %v", got, spending[0])
+	}
+	if got := sumLines(recurrentSpending); got.budget2027 != spending[1].budget2027 || got.expected2026 != spending[1].expected2026 || got.budget2026 != spending[1].budget2026 {
+		t.Errorf("the fields of current spending make %v, want %v", got, spending[1])
+	}
+	for i, l := range spendingByLevel {
+		if l[0]+l[1] != spending[i].budget2027 {
+			t.Errorf("%s: the levels make %d, want %d", spending[i].name, l[0]+l[1], spending[i].budget2027)
+		}
+	}
+	var local int64
+	for _, v := range communeRecurrentSpending {
+		local += v
+	}
+	if local != spendingByLevel[1][1] {
+		t.Errorf("current spending of the communes makes %d, want %d", local, spendingByLevel[1][1])
+	}
+}
+
+func TestProjectsUseTheWholePlan(t *testing.T) {
+	for level, groups := range [][][]project{cityList(), localList()} {
+		_, price, spent, plan := sumProjects(groups...)
+		if want := spendingByLevel[0][level] * millionsPerBillion; plan != want {
+			t.Errorf("level %d: plans make %d, want %d", level, plan, want)
+		}
+		for _, list := range groups {
+			for _, p := range list {
+				if p.plan <= 0 || p.spent < 0 || p.spent+p.plan > p.price {
+					t.Fatalf("%s: price %d, spent %d, plan %d", p.name, p.price, p.spent, p.plan)
+				}
+			}
+		}
+		if spent+plan > price {
+			t.Errorf("level %d: more is spent than the works cost", level)
+		}
+	}
+}
+
+func TestCommunes(t *testing.T) {
+	names := map[string]bool{}
+	var people int64
+	for _, c := range communes() {
+		names[c.name] = true
+		people += c.people
+	}
+	if len(names) != 62 || people != population {
+		t.Errorf("%d names, %d people; want 62 and %d", len(names), people, int64(population))
+	}
+}
+
+func TestPlanAreas(t *testing.T) {
+	p := layOut()
+	all := 0.0
+	for i, a := range p.area {
+		if a <= 0 {
+			t.Errorf("%s has no area", landUses[i].name)
+		}
+		all += a
+	}
+	if math.Abs(all-p.total) > 1e-6*p.total {
+		t.Errorf("the uses make %.1f m², the site %.1f", all, p.total)
+	}
+}
+
+func TestApportionSumsToTotal(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		whole := rapid.Int64Range(0, 50_000_000).Draw(t, "whole")
+		weights := rapid.SliceOfN(rapid.Float64Range(0.01, 1000), 1, 80).Draw(t, "weights")
+		var got int64
+		for _, v := range apportion(whole, weights) {
+			if v < 0 {
+				t.Fatalf("a part is negative: %d", v)
+			}
+			got += v
+		}
+		if got != whole {
+			t.Fatalf("the parts make %d, want %d", got, whole)
+		}
+	})
+}

@@ -1,0 +1,196 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"reflect"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/web"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Directory is a room's access to the other rooms of its cluster.
+type Directory interface {
+	web.Directory
+	// Bring publishes the room's people to the cluster and detects ID conflicts.
+	Bring(ctx context.Context, state roster.State) error
+	// Guests returns this room's people who belong to other rooms, with their details from there.
+	Guests(ctx context.Context) ([]roster.Person, error)
+	// Refresh reloads the meetings of other rooms and reports whether they changed.
+	Refresh(ctx context.Context) (changed bool, err error)
+	// PublishRoom publishes how devices find this room.
+	PublishRoom(ctx context.Context, id, title, fingerprint string) error
+}
+
+// ErrIDTaken reports that a new person's ID belongs to someone in another room or to a removed person.
+var ErrIDTaken = errors.New("this person ID is already taken")
+
+// directory implements Directory.
+type directory struct {
+	*postgres.SharedDirectory
+	conflicts sync.Map // set of person IDs
+	remote    atomic.Pointer[[]postgres.RemoteMeeting]
+}
+
+// Refresh implements Directory.
+func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
+	now, err := d.SharedDirectory.RemoteMeetings(ctx)
+	if err != nil {
+		return false, err // keep the last known list
+	}
+	before := d.remote.Swap(&now)
+	return before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now), nil
+}
+
+// RemoteMeetings implements web.Directory.
+func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.OtherRoomMeeting) {
+	all := d.remote.Load()
+	if all == nil || d.HasIDConflict(person) {
+		return nil
+	}
+	for _, e := range *all {
+		if !slices.Contains(e.People, string(person)) {
+			continue
+		}
+		if line, ok := e.Meeting.SummaryFor(string(person)); ok {
+			out = append(out, protocol.OtherRoomMeeting{Room: e.Room, Meeting: line})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b protocol.OtherRoomMeeting) int {
+		a1, b1 := a.Meeting.Starts, b.Meeting.Starts
+		if a1.IsZero() != b1.IsZero() { // meetings without a start time sort last
+			return b1.Compare(a1)
+		}
+		return a1.Compare(b1)
+	})
+	return out[:min(len(out), protocol.MaxOtherRoomMeetings)]
+}
+
+// Bring implements Directory.
+func (d *directory) Bring(ctx context.Context, state roster.State) error {
+	found, err := d.SharedDirectory.SyncRoster(ctx, state)
+	for _, id := range found {
+		d.conflicts.Store(id, true)
+	}
+	return err
+}
+
+// HasIDConflict implements web.Directory.
+func (d *directory) HasIDConflict(person roster.PersonID) bool {
+	_, is := d.conflicts.Load(person)
+	return is
+}
+
+// claimPersonID reserves an id for this room. It returns false for the id of a removed person, or of another room's.
+func (s *Services) claimPersonID(ctx context.Context, person roster.PersonID) (bool, error) {
+	if s.Registry.Roster().State().Removed[person] {
+		return false, nil
+	}
+	if s.directory == nil {
+		return true, nil
+	}
+	return s.directory.Claim(ctx, person)
+}
+
+// claimFreeID reserves and returns preferred, or preferred with a numeric suffix if it is taken.
+func (s *Services) claimFreeID(ctx context.Context, preferred roster.PersonID) (roster.PersonID, error) {
+	for n, id := 2, preferred; ; n++ {
+		ok, err := s.claimPersonID(ctx, id)
+		if err != nil || ok {
+			return id, err
+		}
+		number := fmt.Sprint("-", n)
+		id = preferred[:min(len(preferred), text.MaxID-len(number))] + roster.PersonID(number)
+	}
+}
+
+// publishPeople publishes the room's people to the cluster and logs ID conflicts.
+func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
+	if f.directory == nil {
+		return nil
+	}
+	people := f.Registry.Roster().State()
+	if err := f.directory.Bring(ctx, people); err != nil {
+		return err
+	}
+	for id, p := range people.People {
+		if f.directory.HasIDConflict(id) {
+			log.Error("a person cannot sign in because their ID is used in another room; remove them and add them again with a PIN", "person", p.Name)
+		}
+	}
+	return nil
+}
+
+// HasAdmin reports whether the room has an administrator who can sign in. In an imported room, the only administrator
+// may have an ID conflict.
+func (f *DataDir) HasAdmin() bool {
+	for id, p := range f.Registry.Roster().State().People {
+		if p.Admin && (f.directory == nil || !f.directory.HasIDConflict(id)) {
+			return f.HasRoom()
+		}
+	}
+	return false
+}
+
+// clusterPollInterval is how often a room checks for changes in other rooms.
+const clusterPollInterval = 2 * time.Second
+
+// pollTimeout limits one round of pollCluster, so that a hung database cannot stall it.
+const pollTimeout = 10 * time.Second
+
+// pollCluster tracks meetings, sessions and people of other rooms until ctx ends.
+func (s *Server) pollCluster(ctx context.Context) {
+	look := time.NewTicker(clusterPollInterval)
+	defer look.Stop()
+	for presented, away := false, false; ; {
+		var err error
+		poll, cancel := context.WithTimeout(ctx, pollTimeout)
+		if !presented {
+			err = s.data.directory.PublishRoom(poll, s.data.RoomID, s.data.Registry.Roster().State().Name, s.fingerprint.String())
+			presented = err == nil
+		}
+		listed, unseen := s.data.directory.Refresh(poll)
+		if listed {
+			s.data.Registry.NotifyListChanged()
+		}
+		err = errors.Join(err, unseen, s.web.RecheckSessions(poll), s.data.syncGuests(poll))
+		cancel()
+		if away != (err != nil) && ctx.Err() == nil {
+			away = err != nil
+			s.opt.Log.Warn("cluster directory availability changed", "away", away, "err", err)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-look.C:
+		}
+	}
+}
+
+// syncGuests copies changes to guests' details from their home rooms.
+func (f *DataDir) syncGuests(ctx context.Context) error {
+	guests, err := f.directory.Guests(ctx)
+	if err != nil {
+		return err
+	}
+	for _, p := range guests {
+		here, ok := f.Registry.Roster().State().People[p.ID]
+		p.Order, p.Admin, p.Kind = here.Order, here.Admin, here.Kind // these are local to each room
+		if !ok || p == here || f.directory.HasIDConflict(p.ID) {
+			continue
+		}
+		if err := f.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetPerson{Person: p}); err != nil {
+			return err
+		}
+	}
+	return nil
+}

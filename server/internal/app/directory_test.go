@@ -1,0 +1,372 @@
+//go:build unix
+
+package app_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// testTenant is one of several rooms of an installation, with its first secretary's sign-in.
+type testTenant struct {
+	t          *testing.T
+	address    string
+	adminToken string // his token
+	person     string // his id
+	idle       func() bool
+}
+
+const pin = "480263"
+
+// openTenants opens rooms of one database as a server of a cluster does. All have a first secretary of the same name.
+func openTenants(t *testing.T, names ...string) (out []*testTenant) {
+	t.Helper()
+	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
+	register, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(register.Close)
+	tools, err := app.OpenTools(filepath.Join(folder, "data"), log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = tools.Close() })
+	all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
+	for i, name := range names {
+		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+			t.Fatal(err)
+		}
+		at, err := all.ForRoom(name, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := app.Open(t.Context(), at, log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		first, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
+		if err != nil {
+			t.Fatal(err)
+		}
+		mustClose(t, f)
+		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+			t.Fatal(err)
+		}
+		tenant, address := run(t, at, log)
+		h := &testTenant{t: t, address: address, person: string(first.ID), idle: tenant.Idle}
+		h.adminToken = h.signIn(h.person)
+		out = append(out, h)
+	}
+	return out
+}
+
+// run serves a room until the test ends.
+func run(t *testing.T, at app.Location, log *slog.Logger) (_ *app.Tenant, address string) {
+	t.Helper()
+	var lc net.ListenConfig
+	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	h, err := app.OpenTenant(t.Context(), at, app.Options{Listener: l, Log: log})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, end := context.WithCancel(context.Background())
+	ended := make(chan error, 1)
+	go func() { ended <- h.Run(ctx) }()
+	t.Cleanup(func() {
+		end()
+		if err := <-ended; err != nil {
+			t.Errorf("the room has ended: %v", err)
+		}
+	})
+	return h, l.Addr().String()
+}
+
+// A cluster moves idle rooms between nodes, which would disconnect a meeting in progress.
+func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
+	room := openTenants(t, "a")[0]
+	if !room.idle() {
+		t.Fatal("a room without clients is not idle")
+	}
+	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
+	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{"Authorization": {"Bearer " + room.adminToken}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	_ = resp.Body.Close()
+	defer conn.Close()
+	for deadline := time.Now().Add(20 * time.Second); room.idle(); time.Sleep(time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatal("a room with a connected client is idle")
+		}
+	}
+}
+
+var client = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
+
+// ask sends a request, and returns the status and the code of a refusal.
+func (h *testTenant) ask(token, method, path string, body, answer any) (status int, said protocol.Problem) {
+	h.t.Helper()
+	data, err := json.Marshal(body)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	r, err := http.NewRequestWithContext(h.t.Context(), method, "https://"+h.address+path, bytes.NewReader(data))
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("Authorization", "Bearer "+token)
+	resp, err := client.Do(r)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	got, err := io.ReadAll(resp.Body)
+	_ = resp.Body.Close()
+	if err == nil && resp.StatusCode >= 300 {
+		answer = &said
+	}
+	if err == nil && answer != nil {
+		err = json.Unmarshal(got, answer)
+	}
+	if err != nil {
+		h.t.Fatalf("%s %s: %d %s: %v", method, path, resp.StatusCode, got, err)
+	}
+	return resp.StatusCode, said
+}
+
+// want is ask for what has to be answered so.
+func (h *testTenant) want(status int, code, token, method, path string, body, answer any) {
+	h.t.Helper()
+	if got, said := h.ask(token, method, path, body, answer); got != status || said.Code != code {
+		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, said.Code, said.What, status, code)
+	}
+}
+
+func (h *testTenant) signIn(person string) string {
+	h.t.Helper()
+	var s protocol.Session
+	h.want(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
+	return s.Token
+}
+
+// A person added from another room keeps their session and still belongs to their home room.
+func TestOnePersonOfTwoRooms(t *testing.T) {
+	all := openTenants(t, "a", "b")
+	a, b := all[0], all[1]
+	if a.person == b.person {
+		t.Fatalf("the secretaries of two rooms are both %s", a.person)
+	}
+	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
+	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
+	b.want(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
+	token := a.signIn("p-lam")
+	b.want(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
+
+	var found protocol.Directory
+	b.want(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)
+	if len(found.People) != 1 || found.People[0] != (protocol.DirectoryPerson{Person: lam, Room: "Phòng a"}) {
+		t.Fatalf("found are %+v", found.People)
+	}
+	for range 2 { // sent again after a lost answer
+		b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
+	}
+	var me roster.Person
+	b.want(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
+	if me != lam {
+		t.Errorf("he is %+v", me)
+	}
+	var reached protocol.Contacts
+	b.want(http.StatusOK, "", b.adminToken, "GET", "/v1/contacts", nil, &reached)
+	if reached.Contacts["p-lam"].Mail != "lam@hailam.gov.vn" {
+		t.Errorf("contacts are %+v", reached)
+	}
+	b.checkGuestIsReadOnly(lam)
+	lam.Position, lam.Kind = "Chủ tịch", roster.KindProjector
+	a.want(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
+	a.want(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
+	for { // until the other room has noticed
+		if status, said := b.ask(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
+			if said.Wipe != protocol.WipeSynced {
+				t.Errorf("the device is told %+v", said)
+			}
+			break
+		}
+	}
+	var room protocol.RoomInfo
+	for !strings.Contains(string(mustJSON(t, room.People)), "Chủ tịch") {
+		b.want(http.StatusOK, "", "", "GET", "/v1/room", nil, &room)
+	}
+	if strings.Contains(string(mustJSON(t, room.People)), string(roster.KindProjector)) {
+		t.Errorf("another room has made him a big screen of this one, which sees all its meetings: %+v", room.People)
+	}
+}
+
+// The same person may return to a room, but no room gives the id to somebody else.
+func TestNoRoomReusesAnID(t *testing.T) {
+	all := openTenants(t, "a", "b")
+	a, b := all[0], all[1]
+	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	for range 2 { // the same one may come back
+		b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+		b.want(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
+	}
+	a.want(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
+	for _, h := range all {
+		h.want(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	}
+	b.checkCannotAdd("p-lam", "lam")
+}
+
+// checkCannotAdd checks that somebody of another room is neither offered nor let in.
+func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
+	h.t.Helper()
+	var found protocol.Directory
+	if h.want(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
+		h.t.Errorf("offered are %+v", found.People)
+	}
+	h.want(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
+}
+
+// An imported room has a person whose ID is taken in another room. That other person never gets their meetings or
+// notes, even after the removal.
+func TestPersonIDConflict(t *testing.T) {
+	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
+	register, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(register.Close)
+	tools, err := app.OpenTools(filepath.Join(folder, "data"), log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = tools.Close() })
+	var b app.Location
+	for i, name := range []string{"a", "b"} {
+		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+			t.Fatal(err)
+		}
+		all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
+		if b, err = all.ForRoom(name, nil); err != nil {
+			t.Fatal(err)
+		}
+		alone := b
+		if name == "b" {
+			alone.Room.Shared = nil
+		}
+		f, err := app.Open(t.Context(), alone, log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng " + name, Secretary: "Trần Thu Vân", PIN: pin})
+		if err == nil {
+			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Admin: true}, pin)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		mustClose(t, f)
+	}
+	_, address := run(t, b, log)
+	h := &testTenant{t: t, address: address}
+	h.adminToken = h.signIn("nam-b")
+	const two = "tran-thu-van"
+	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
+	h.want(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+two, nil, nil)
+	h.checkCannotAdd(two, "van")
+}
+
+// Who takes part in a meeting of another room sees it in his own, as long as it is not
+// over, and no one else does.
+func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
+	all := openTenants(t, "a", "b")
+	a, b := all[0], all[1]
+	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+	token := a.signIn("p-lam")
+	for i, preferred := range []string{
+		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,
+		`{"kind":"participant.set","data":{"participant":{"person":"p-lam","functions":["chair"]}}}`,
+		`{"kind":"item.add","data":{"id":"i-1","type":"other","brief":{"title":"Báo cáo"}}}`,
+		`{"kind":"meeting.publish"}`,
+	} {
+		b.want(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(preferred)}, nil)
+	}
+	var here, there protocol.Meetings
+	for len(here.OtherRooms) == 0 { // until it has noticed
+		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
+	}
+	var info protocol.RoomInfo
+	b.want(http.StatusOK, "", "", "GET", "/v1/room", nil, &info)
+	b.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
+	want := []protocol.OtherRoomMeeting{{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]}}
+	if len(here.Meetings) > 0 || len(there.OtherRooms) > 0 || !reflect.DeepEqual(here.OtherRooms, want) {
+		t.Errorf("he sees\n%+v\nwant\n%+v", here, want)
+	}
+	var others protocol.Meetings
+	a.want(http.StatusOK, "", a.adminToken, "GET", "/v1/meetings", nil, &others)
+	if len(others.OtherRooms) > 0 {
+		t.Errorf("who does not take part sees %+v", others.OtherRooms)
+	}
+	b.want(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
+	for len(here.OtherRooms) > 0 {
+		here = protocol.Meetings{}
+		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
+	}
+}
+
+func mustJSON(t *testing.T, v any) []byte {
+	t.Helper()
+	out, err := json.Marshal(v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out
+}
+
+// checkGuestIsReadOnly checks what the secretaries of a room may not change of a guest, and what is theirs.
+func (h *testTenant) checkGuestIsReadOnly(guest roster.Person) {
+	h.t.Helper()
+	path := "/v1/people/" + string(guest.ID)
+	renamed := guest
+	renamed.Name = "Người khác"
+	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
+		if status, said := h.ask(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
+			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, said)
+		}
+	}
+	var his protocol.Devices
+	h.want(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &his)
+	for _, what := range []string{"", "/sign-in"} {
+		h.want(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
+	}
+	guest.Order = 99
+	h.want(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)
+}

@@ -1,0 +1,159 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/blob/s3"
+	"phonghop/server/internal/store/postgres"
+)
+
+// s3MarkerFile marks a data directory whose documents are in S3, so the directory alone is incomplete.
+const s3MarkerFile = "documents-in-s3"
+
+// ErrDocumentStoreMismatch reports that the data directory belongs to a different document store.
+var ErrDocumentStoreMismatch = errors.New("the documents of this data folder are kept elsewhere")
+
+// openDocuments opens the room's document store. With PostgreSQL the data folder cannot
+// tell which store that is, so the choice is checked against the database.
+func (f *DataDir) openDocuments(ctx context.Context, at Location, log *slog.Logger) (document.Blobs, error) {
+	held, ok := f.db.(*postgresDB)
+	if !ok {
+		return openFiles(ctx, at, nil, f.RoomID, log)
+	}
+	files, err := openFiles(ctx, at, held.DB, f.RoomID, log)
+	if err != nil {
+		return nil, err
+	}
+	return files, checkStore(ctx, held.DB, at.storeName(), files)
+}
+
+// settingStore is the storeName with which the room was last opened.
+const settingStore = "document_store"
+
+const (
+	storeInDatabase = "the database"
+	storeInFolder   = "the data folder"
+)
+
+// storeName identifies the document store. It contains no credentials.
+func (p Location) storeName() string {
+	switch {
+	case p.Files != "":
+		return p.Files
+	case p.Room.Schema != "":
+		return storeInDatabase
+	}
+	return storeInFolder
+}
+
+const (
+	storeSample       = 5 // documents looked up in a new store
+	storeCheckTimeout = 10 * time.Second
+)
+
+// checkStore accepts a store other than the last one only if it has the room's newest
+// documents. A room from a version that recorded no store may have lost some of them,
+// so there one is enough, and an unreachable store is checked at the next start.
+func checkStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
+	last, recorded, err := db.Setting(ctx, settingStore)
+	if err != nil || last == name {
+		return err
+	}
+	newest, err := db.Documents().Newest(ctx, storeSample)
+	if err != nil {
+		return err
+	}
+	missing, err := countMissing(ctx, files, newest)
+	switch {
+	case err != nil && !recorded:
+		return nil
+	case err != nil:
+		return fmt.Errorf("check the new document store: %w", err)
+	case missing > 0 && (recorded || missing == len(newest)):
+		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
+			ErrDocumentStoreMismatch, name, missing, len(newest), cmp.Or(last, "another value of --files"))
+	}
+	return db.SetSetting(ctx, settingStore, name)
+}
+
+func countMissing(ctx context.Context, files document.Blobs, hashes []string) (missing int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, storeCheckTimeout)
+	defer cancel()
+	for _, hash := range hashes {
+		if cache, ok := files.(*blob.Cache); ok {
+			err = cache.Check(ctx, hash)
+		} else {
+			_, err = files.Path(hash)
+		}
+		if errors.Is(err, fs.ErrNotExist) {
+			missing++
+		} else if err != nil && !errors.Is(err, blob.ErrDamaged) {
+			return 0, err
+		}
+	}
+	return missing, nil
+}
+
+// openFiles opens the document store that at names. db is nil for a room in SQLite.
+func openFiles(ctx context.Context, at Location, db *postgres.DB, room string, log *slog.Logger) (document.Blobs, error) {
+	switch {
+	case at.Room.Schema != "" && at.Files == "":
+		remote, err := db.Blobs(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return blob.OpenCache(filepath.Join(at.Dir, "cache", "documents"), remote)
+	case at.Room.Schema != "" && filepath.IsAbs(at.Files):
+		if _, err := os.Stat(at.Files); err != nil && at.Room.Claim != nil { // add-room created it
+			return nil, fmt.Errorf("%w: is the shared folder mounted? %w", ErrDocumentStoreMismatch, err)
+		}
+		return blob.Open(at.Files)
+	}
+	return openLocalOrS3(ctx, at, room, log)
+}
+
+func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logger) (document.Blobs, error) {
+	mark := filepath.Join(at.Dir, s3MarkerFile)
+	_, err := os.Stat(mark)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	known := err == nil
+	switch {
+	case at.Files == "" && known:
+		return nil, fmt.Errorf("%w: in an S3 store", ErrDocumentStoreMismatch)
+	case at.Files == "":
+		files, err := blob.Open(filepath.Join(at.Dir, "documents"))
+		if err != nil {
+			return nil, fmt.Errorf("open the documents' folder: %w", err)
+		}
+		return files, nil
+	case !known && checkNoDocuments(at.Dir) != nil:
+		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away", ErrDocumentStoreMismatch)
+	}
+	files, err := s3.Open(ctx, at.Files, filepath.Join(at.Dir, "cache", "documents"), room, func(err error) error {
+		if !known && at.Room.Claim == nil { // a claimed room is only new to this server
+			return err
+		}
+		log.Warn("the document store is unreachable: only cached documents can be read, and uploads will fail", "err", err)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	if !known {
+		// Backups and copies expect this directory, even if it is empty.
+		err = errors.Join(os.MkdirAll(filepath.Join(at.Dir, "documents"), 0o700), os.WriteFile(mark, nil, 0o600))
+	}
+	return files, err
+}

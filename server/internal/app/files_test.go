@@ -1,0 +1,90 @@
+//go:build unix
+
+package app_test
+
+import (
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/store/blob/s3/s3test"
+	"phonghop/server/internal/store/postgres/pgtest"
+)
+
+// folderWithDocument creates a closed single-server room that has one document.
+func folderWithDocument(t *testing.T) (folder, hash string) {
+	t.Helper()
+	folder = filepath.Join(t.TempDir(), "data")
+	f, err := app.OpenDataDir(t.Context(), folder, slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+		t.Fatal(err)
+	}
+	mustClose(t, f)
+	return folder, addDocument(t, folder)
+}
+
+// A room that has documents opens only with the store that has them, also if an
+// earlier version did not record which one that is.
+func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
+	server, quiet := pgtest.Start(t), slog.New(slog.DiscardHandler)
+	for _, home := range []string{"database", "folder", "bucket"} {
+		t.Run(home, func(t *testing.T) {
+			url, node := server.Database(t), t.TempDir()
+			pgtest.AcquireRoom(t, url, "a")
+			place := func(files string) app.Location {
+				at, err := app.Location{Dir: node, Database: url, Files: files}.ForRoom("a", nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				return at
+			}
+			stores := map[string]string{"database": "", "folder": t.TempDir(), "bucket": s3test.New(t).Address}
+			stores["other folder"], stores["other bucket"] = t.TempDir(), s3test.New(t).Address
+			folder, hash := folderWithDocument(t)
+			if err := app.Move(t.Context(), folder, place(stores[home]), quiet); err != nil {
+				t.Fatal(err)
+			}
+			for _, recorded := range []bool{false, true} { // the second time, the document is cached too
+				for name, files := range stores {
+					if name == home {
+						continue
+					}
+					if f, err := app.Open(t.Context(), place(files), quiet); err == nil {
+						t.Errorf("opened with the empty %s (store recorded: %t)", name, recorded)
+						mustClose(t, f)
+					} else if !errors.Is(err, app.ErrDocumentStoreMismatch) {
+						t.Errorf("%s: %v", name, err)
+					}
+				}
+				f, err := app.Open(t.Context(), place(stores[home]), quiet)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if file, err := f.Documents.Open(t.Context(), hash); err != nil || file.Close() != nil {
+					t.Errorf("the document: %v", err)
+				}
+				mustClose(t, f)
+			}
+		})
+	}
+}
+
+// Documents in an S3 store are not in the data folder, and must not be left behind.
+func TestMoveRefusesDocumentsInS3(t *testing.T) {
+	url := pgtest.Database(t)
+	pgtest.AcquireRoom(t, url, "a")
+	folder, _ := folderWithDocument(t)
+	to, err := app.Location{Dir: t.TempDir(), Database: url}.ForRoom("a", nil)
+	if err = errors.Join(err, os.WriteFile(filepath.Join(folder, "documents-in-s3"), nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if err := app.Move(t.Context(), folder, to, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
+		t.Errorf("Move: %v, want ErrFilesElsewhere", err)
+	}
+}

@@ -1,0 +1,68 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	"phonghop/server/internal/web"
+)
+
+// RunSetupPage serves the first-run page on the server's port, on loopback only, and passes its URL to tell. It
+// returns when the room has been created or ctx ends.
+func RunSetupPage(ctx context.Context, f *DataDir, opt Options, tell func(url string)) error {
+	s := &Server{data: f, opt: opt}
+	if err := s.loadIdentity(); err != nil {
+		return fmt.Errorf("the room's certificate: %w", err)
+	}
+	host, port, err := net.SplitHostPort(opt.Listen)
+	if err != nil {
+		return fmt.Errorf("listen on %s: %w", opt.Listen, err)
+	}
+	var lc net.ListenConfig
+	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
+		return fmt.Errorf("listen for the setup page: %w", err)
+	}
+	first := &web.Setup{Code: s.Fingerprint().Code(), Recovery: recovery{f}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
+		_, err := f.CreateRoom(ctx, RoomSetup{Room: room, Secretary: secretary, PIN: pin})
+		return err
+	}}
+	only := net.ParseIP(host)
+	if only.IsUnspecified() {
+		only = nil
+	}
+	for _, a := range s.addressesAt(only, s.Port()) {
+		first.Addresses = append(first.Addresses, a.URL())
+	}
+	page, err := web.NewSetupHandler(first, web.Config{Log: opt.Log, TrustedProxies: opt.TrustedProxies})
+	if err != nil {
+		return errors.Join(err, s.listener.Close())
+	}
+	h := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
+	configureHTTP(h, page, opt.Log)
+	ended := make(chan error, 1)
+	go func() { ended <- h.Serve(s.listener) }()
+	tell("http://" + s.listener.Addr().String())
+	select {
+	case err := <-ended:
+		return wrapServeError(s.listener, err)
+	case <-ctx.Done():
+	case <-first.Done():
+	}
+	return shutdownSetupPage(context.WithoutCancel(ctx), h)
+}
+
+// setupShutdownTimeout is how long the setup page's last response may take.
+const setupShutdownTimeout = 5 * time.Second
+
+func shutdownSetupPage(ctx context.Context, h *http.Server) error {
+	ctx, cancel := context.WithTimeout(ctx, setupShutdownTimeout)
+	defer cancel()
+	if err := h.Shutdown(ctx); err != nil {
+		return h.Close()
+	}
+	return nil
+}

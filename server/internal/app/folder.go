@@ -1,0 +1,174 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/document/pdf"
+	"phonghop/server/internal/ops/verifylog"
+	"phonghop/server/internal/store/sqlite/ballots"
+)
+
+// DataDir is an open data directory:
+//
+//	phonghop.db   events, people, sessions, texts
+//	ballots.db    secret ballots, separate from everything else
+//	documents/    files by hash
+//	tls/          the room's CA and certificate
+//	cache/        page images and compiled code; can be rebuilt
+//
+// The database may instead be in PostgreSQL and the documents in S3; see Location.
+type DataDir struct {
+	*Services
+	Path   string
+	RoomID string
+
+	// QuarantinedBallots is where the ballot database was moved, if it was found damaged on opening.
+	QuarantinedBallots string
+
+	opened time.Time
+
+	db          database
+	ballotStore *ballots.Store // nil if the ballots are in PostgreSQL
+	tools       *Tools
+	ownsTools   bool // close the tools with the directory
+}
+
+// Tools holds the PDF renderer pool and the office converter. Several rooms may share it.
+type Tools struct {
+	pool      *pdf.Pool
+	converter *office.Converter
+}
+
+// OpenTools starts the tools, with their caches under folder.
+func OpenTools(folder string, log *slog.Logger) (t *Tools, err error) {
+	t = &Tools{}
+	t.pool, err = pdf.NewPool(pdf.Config{CacheDir: filepath.Join(folder, "cache", "code"), Authorities: filepath.Join(folder, "authorities")})
+	if err != nil {
+		return nil, err
+	}
+	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pool, log); err != nil {
+		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pool.Close())
+	}
+	return t, nil
+}
+
+// Close stops the tools.
+func (t *Tools) Close() error {
+	t.converter.Close()
+	return t.pool.Close()
+}
+
+// OpenDataDir opens a data directory, creating it if needed, and locks it until Close. It returns ErrNoDatabase if
+// there are documents but no room.
+func OpenDataDir(ctx context.Context, path string, log *slog.Logger) (*DataDir, error) {
+	return Open(ctx, Location{Dir: path}, log)
+}
+
+// Open is like OpenDataDir, but the database and documents may be stored elsewhere.
+func Open(ctx context.Context, at Location, log *slog.Logger) (*DataDir, error) {
+	path := at.Dir
+	db, parts, err := openDatabase(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	f := &DataDir{Path: path, db: db, opened: time.Now()}
+	err = f.open(ctx, at, parts, log)
+	if err == nil && !f.HasRoom() {
+		if err = checkNoDocuments(path); err != nil {
+			err = errors.Join(err, f.Services.Close())
+		}
+	}
+	if err != nil {
+		if f.ownsTools {
+			err = errors.Join(err, f.tools.Close())
+		}
+		if f.ballotStore != nil {
+			err = errors.Join(err, f.ballotStore.Close())
+		}
+		return nil, errors.Join(err, db.Close())
+	}
+	return f, nil
+}
+
+func (f *DataDir) open(ctx context.Context, at Location, parts Dependencies, log *slog.Logger) (err error) {
+	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
+		return err
+	}
+	if err := verifylog.EnsureBaseline(ctx, f.db.Query(ctx), parts.Log); err != nil {
+		return fmt.Errorf("add the room's records to the hash chain: %w", err)
+	}
+	blobs, err := f.openDocuments(ctx, at, log)
+	if err != nil {
+		return err
+	}
+	if parts.Ballots == nil {
+		if err = f.openBallots(ctx, log); err != nil {
+			return err
+		}
+		parts.Ballots = f.ballotStore
+	}
+	if f.tools = at.Tools; f.tools == nil {
+		if f.tools, err = OpenTools(f.Path, log); err != nil {
+			return err
+		}
+		f.ownsTools = true
+	}
+	parts.Blobs, parts.Renderer, parts.Converter = blobs, f.tools.pool, f.tools.converter
+	parts.ImageCacheDir, parts.Now, parts.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
+	if f.Services, err = NewServices(ctx, parts); err != nil {
+		return err
+	}
+	if err = f.publishPeople(ctx, log); err != nil {
+		err = errors.Join(err, f.Services.Close())
+	}
+	return err
+}
+
+// openBallots opens the ballot database. A damaged one is moved aside and replaced, since vote results are in the
+// event log.
+func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error) {
+	f.ballotStore, err = ballots.Open(ctx, f.Path)
+	if !errors.Is(err, ballots.ErrDamaged) {
+		return err
+	}
+	aside, failed := ballots.Quarantine(f.Path)
+	if failed != nil {
+		return errors.Join(err, failed)
+	}
+	log.Error("the ballots of secret votes were damaged, and are set aside; the room goes on. Repeat a secret vote that was under way. "+
+		"The lists of earlier ones are in the last backup, their results in the room", "file", aside, "err", err)
+	f.QuarantinedBallots = aside
+	f.ballotStore, err = ballots.Open(ctx, f.Path)
+	return err
+}
+
+// ErrNoDatabase reports that a data directory has documents but no room.
+var ErrNoDatabase = errors.New("the room's database is missing or empty")
+
+// checkNoDocuments returns ErrNoDatabase if path has documents. Creating a new room there would hide the loss of its
+// meetings.
+func checkNoDocuments(path string) error {
+	found, err := filepath.Glob(filepath.Join(path, "documents", "[0-9a-f][0-9a-f]", "*"))
+	if err != nil || len(found) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w: %s has %d documents and no meetings", ErrNoDatabase, path, len(found))
+}
+
+// Close stops all services and unlocks the directory.
+func (f *DataDir) Close() error {
+	err := f.Services.Close()
+	if f.ownsTools {
+		err = errors.Join(err, f.tools.Close())
+	}
+	if f.ballotStore != nil {
+		err = errors.Join(err, f.ballotStore.Close())
+	}
+	return errors.Join(err, f.db.Close())
+}

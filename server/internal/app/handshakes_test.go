@@ -1,0 +1,102 @@
+package app
+
+import (
+	"log/slog"
+	"net"
+	"net/http"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// testConn is a connection at the server's end, and who is at the other.
+type testConn struct {
+	net.Conn
+	peer net.Conn
+}
+
+func newTestConn(t *testing.T, l handshakeLimiter) testConn {
+	here, there := net.Pipe()
+	t.Cleanup(func() { _ = there.Close() })
+	return testConn{&limitedConn{Conn: here, slots: l.slots}, there}
+}
+
+// listen has the server read, and tells whether it has got something by now.
+func (c testConn) listen() (heard func() bool) {
+	read := make(chan error, 1)
+	go func() { _, err := c.Read(make([]byte, 1)); read <- err }()
+	return func() bool { synctest.Wait(); return len(read) > 0 }
+}
+
+// hello is the same with a peer who says something.
+func (c testConn) hello() (heard func() bool) {
+	go func() { _, _ = c.peer.Write([]byte{22}) }()
+	return c.listen()
+}
+
+func TestHandshakesAreLimited(t *testing.T) {
+	for name, next := range map[string]func(testConn){
+		"is answered, and does not read": func(c testConn) { go func() { _, _ = c.Write([]byte{22}) }() },
+		"has more to say, and is silent": func(c testConn) { c.listen() },
+		"is closed":                      func(c testConn) { _ = c.Close() },
+	} {
+		t.Run("the first "+name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				l := limitHandshakes(nil, 2)
+				newTestConn(t, l).listen() // who says nothing takes no turn
+				first := newTestConn(t, l)
+				if !first.hello()() {
+					t.Fatal("the first waits")
+				}
+				second := newTestConn(t, l).hello()
+				if second() {
+					t.Fatal("two at once")
+				}
+				if next(first); !second() {
+					t.Fatal("the second still waits")
+				}
+			})
+		})
+	}
+}
+
+func TestEstablishedConnectionNeedsNoSlot(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := limitHandshakes(nil, 1)
+		in := newTestConn(t, l)
+		in.hello()()
+		go func() { _, _ = in.peer.Read(make([]byte, 1)) }()
+		if _, err := in.Write([]byte{22}); err != nil {
+			t.Fatal(err)
+		}
+		if !newTestConn(t, l).hello()() || !in.hello()() {
+			t.Error("one of both waits")
+		}
+	})
+}
+
+func TestSlotWaitIsShorterThanHandshakeTimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, s, began := limitHandshakes(nil, 1), &http.Server{}, time.Now() //nolint:gosec // bound sets the timeouts
+		configureHTTP(s, nil, slog.Default())
+		newTestConn(t, l).hello()()
+		late := newTestConn(t, l)
+		go func() { _, _ = late.peer.Write([]byte{22}) }()
+		if _, err := late.Read(make([]byte, 1)); err == nil || time.Since(began) >= s.ReadHeaderTimeout {
+			t.Errorf("after %s: %v", time.Since(began), err)
+		}
+	})
+}
+
+func TestClosedConnectionReleasesSlot(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := limitHandshakes(nil, 1)
+		first, second := newTestConn(t, l), newTestConn(t, l)
+		first.hello()()
+		second.hello()()
+		_, _ = second.Close(), first.Close()
+		if synctest.Wait(); !newTestConn(t, l).hello()() {
+			t.Error("nobody gets in any more")
+		}
+	})
+}

@@ -1,0 +1,109 @@
+package app
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"phonghop/server/internal/auth/pki"
+)
+
+// In a cluster the room's TLS keys are also stored in the database, so devices see the same identity on every node.
+
+// settingKeys is the setting that holds the files of the tls directory, by name.
+const settingKeys = "keys"
+
+const keySaveTimeout = 10 * time.Second
+
+// regeneratedKeyFiles are not saved, because they are recreated when missing.
+var regeneratedKeyFiles = map[string]bool{pki.ServerFile: true}
+
+// restoreKeys replaces the local TLS keys with those in the database, if it has any.
+func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
+	h.keysDir = filepath.Join(folder, "tls")
+	said, ok, err := h.Setting(ctx, settingKeys)
+	if err != nil || !ok {
+		return err
+	}
+	var files map[string][]byte
+	if err := json.Unmarshal([]byte(said), &files); err != nil {
+		return fmt.Errorf("the room's keys in the database: %w", err)
+	}
+	if err := os.RemoveAll(h.keysDir); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(h.keysDir, 0o700); err != nil {
+		return err
+	}
+	for name, data := range files {
+		if err := os.WriteFile(filepath.Join(h.keysDir, filepath.Base(name)), data, 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// saveKeys copies the local TLS keys to the database.
+func (h *postgresDB) saveKeys() error {
+	if h.keysDir == "" {
+		return nil
+	}
+	files := map[string][]byte{}
+	found, err := os.ReadDir(h.keysDir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, f := range found {
+		if f.IsDir() || regeneratedKeyFiles[f.Name()] {
+			continue
+		}
+		if files[f.Name()], err = os.ReadFile(filepath.Join(h.keysDir, f.Name())); err != nil {
+			return err
+		}
+	}
+	said, err := json.Marshal(files)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
+	defer cancel()
+	if was, ok, err := h.Setting(ctx, settingKeys); err != nil || ok && was == string(said) {
+		return err
+	}
+	return h.SetSetting(ctx, settingKeys, string(said))
+}
+
+// saveKeys copies the TLS keys to the database if the room is in a cluster.
+func (f *DataDir) saveKeys() error {
+	if h, ok := f.db.(*postgresDB); ok {
+		return h.saveKeys()
+	}
+	return nil
+}
+
+// persistentAuthority is a CA that saves certificate changes to the database before acknowledging them.
+type persistentAuthority struct {
+	*pki.Authority
+	save func() error
+}
+
+// InstallInstitution implements web.CertificateStore.
+func (a *persistentAuthority) InstallInstitution(g *pki.Bundle) error {
+	if err := a.Authority.InstallInstitution(g); err != nil {
+		return err
+	}
+	return a.save()
+}
+
+// RemoveInstitution implements web.CertificateStore.
+func (a *persistentAuthority) RemoveInstitution() error {
+	if err := a.Authority.RemoveInstitution(); err != nil {
+		return err
+	}
+	return a.save()
+}

@@ -1,0 +1,159 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+)
+
+// errMoveIncomplete reports that Move was interrupted.
+var errMoveIncomplete = errors.New("only a part of the room has been brought here: repeat add-room with --from")
+
+// checkMoveComplete returns an error if the room is only partly imported.
+func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
+	half, err := db.IsImporting(ctx)
+	if half {
+		err = errMoveIncomplete
+	}
+	return err
+}
+
+// Move copies a stopped room from its data directory to PostgreSQL, including its keys and sessions. Open secret votes
+// must be closed first. The directory keeps its data and is marked so that no server opens it by mistake. Move can be
+// repeated after an interruption, and does nothing after success.
+func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
+	mark, err := postgres.ReadMarker(folder)
+	if err != nil {
+		return err
+	}
+	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil && mark != "" {
+		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
+	} else if err != nil {
+		return fmt.Errorf("no room there: %w", err)
+	}
+	if _, err := os.Stat(filepath.Join(folder, s3MarkerFile)); err == nil && !strings.HasPrefix(to.Files, "s3:") {
+		return fmt.Errorf("%w: in an S3 store; copy the bucket's folders into %s, delete the file %s and try again",
+			ErrDocumentStoreMismatch, filepath.Join(folder, "documents"), filepath.Join(folder, s3MarkerFile))
+	}
+	old, err := sqlite.Open(ctx, folder)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, old.Close()) }()
+	id, err := old.RoomID(ctx)
+	if err != nil {
+		return err
+	}
+	boxes, err := ballots.Open(ctx, folder)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, boxes.Close()) }()
+	votes, err := boxes.ClosedVotes(ctx)
+	if err != nil {
+		return err
+	}
+	db, err := to.Room.Open(ctx, to.Database)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	half, err := db.IsImporting(ctx)
+	if err != nil {
+		return err
+	}
+	if mark != "" && !half {
+		if there, err := db.RoomID(ctx); err != nil || there == id {
+			return err
+		}
+		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
+	}
+	if err = db.Import(ctx, old); err == nil {
+		err = moveVotes(ctx, votes, boxes, db.BallotStore(nil))
+	}
+	if err == nil {
+		err = moveRest(ctx, folder, id, db, to, log)
+	}
+	return err
+}
+
+// moveRest copies the documents and keys, then marks the move as complete.
+func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Location, log *slog.Logger) error {
+	files, err := openFiles(ctx, to, db, id, log)
+	if err != nil {
+		return err
+	}
+	if err := moveFiles(ctx, filepath.Join(folder, "documents"), files); err != nil {
+		return fmt.Errorf("copy documents: %w", err)
+	}
+	if err := (&postgresDB{DB: db, keysDir: filepath.Join(folder, "tls")}).saveKeys(); err != nil {
+		return fmt.Errorf("copy TLS keys: %w", err)
+	}
+	if err := postgres.WriteMarker(folder, id); err != nil {
+		return err
+	}
+	return db.FinishImport(ctx)
+}
+
+// moveVotes copies the ballots of closed secret votes.
+func moveVotes(ctx context.Context, votes []string, from *ballots.Store, to *postgres.BallotStore) error {
+	for _, vote := range votes {
+		b, err := from.Find(ctx, vote)
+		if err != nil {
+			return err
+		}
+		all, err := from.Ballots(ctx, vote)
+		if err == nil {
+			err = to.ImportClosed(ctx, b, all)
+		}
+		if err != nil {
+			return fmt.Errorf("copy ballots of %s: %w", vote, err)
+		}
+	}
+	return nil
+}
+
+// moveFiles copies all files of a blob directory to another store.
+func moveFiles(ctx context.Context, folder string, to document.Blobs) error {
+	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
+	for _, path := range found {
+		if err := moveFile(ctx, path, to); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func moveFile(ctx context.Context, path string, to document.Blobs) error {
+	f, err := os.Open(path) //nolint:gosec // inside the data directory
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	info, err := f.Stat()
+	if err != nil || info.IsDir() {
+		return err
+	}
+	got, err := to.Put(ctx, f, info.Size())
+	if err == nil && got.Hash != filepath.Base(path) {
+		err = fmt.Errorf("%s is damaged: bring it back from a backup", path)
+	}
+	if cache, ok := to.(*blob.Cache); ok && err == nil {
+		err = cache.Uncache(got.Hash) // the temporary folder may be smaller than the documents
+	}
+	return err
+}

@@ -1,0 +1,238 @@
+//go:build unix
+
+package app_test
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// A room that began small goes on in a cluster: people, meetings, documents, their
+// words and the room's key are as before.
+func TestMove(t *testing.T) {
+	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
+	folder := filepath.Join(t.TempDir(), "data")
+	f, err := app.OpenDataDir(t.Context(), folder, quiet)
+	if err != nil {
+		t.Fatal(err)
+	}
+	who, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	create(t, f, who.ID)
+	mustClose(t, f)
+	hash := addDocument(t, folder)
+	// As an earlier version began the log: only the last entry is in the chain.
+	sqlitetest.Alter(t, folder, `UPDATE entry SET hash = NULL WHERE id < (SELECT max(id) FROM entry)`)
+	if f, err = app.OpenDataDir(t.Context(), folder, quiet); err != nil {
+		t.Fatal(err)
+	}
+	was := viewRoom(t, f, who.ID)
+	mustClose(t, f)
+
+	register, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer register.Close()
+	if err := errors.Join(register.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), register.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
+		t.Fatal(err)
+	}
+	to, err := app.Location{Dir: t.TempDir(), Database: url}.ForRoom("old", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	moveAgain(t, folder, hash, to)
+	if f, err = app.Open(t.Context(), to, quiet); err != nil {
+		t.Fatal(err)
+	}
+	defer mustClose(t, f)
+	now := viewRoom(t, f, who.ID)
+	if now.room != was.room || now.key != was.key || now.found == 0 || now.found != was.found || !reflect.DeepEqual(now.meetings, was.meetings) {
+		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
+	}
+	for i := range was.view {
+		if !reflect.DeepEqual(now.view[i], was.view[i]) {
+			t.Errorf("%s is another", was.view[i].Stream)
+		}
+	}
+	if _, _, err := f.Accounts.SignIn(t.Context(), who.ID, "480263", protocol.Device{ID: "d"}, "10.0.0.1"); err != nil {
+		t.Errorf("signing in: %v", err)
+	}
+	if file, err := f.Documents.Open(t.Context(), hash); err != nil {
+		t.Errorf("the document: %v", err)
+	} else if err := file.Close(); err != nil {
+		t.Error(err)
+	}
+	if again, err := app.OpenDataDir(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrDirMismatch) {
+		t.Errorf("the old folder: %v, %v", again, err)
+	}
+	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Entries == 0 {
+		t.Errorf("the chain: %+v, %v", found, err)
+	}
+}
+
+// moveAgain moves a room whose document is damaged at first, and then once more, as who
+// was interrupted does: each time to a place of which only the database is kept.
+func moveAgain(t *testing.T, folder, hash string, to app.Location) {
+	t.Helper()
+	quiet, paper := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
+	sound, err := os.ReadFile(paper)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []struct {
+		content []byte
+		fails   bool
+	}{{[]byte("damaged"), true}, {sound, false}, {sound, false}} {
+		if err := os.WriteFile(paper, step.content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		at := to
+		at.Dir = t.TempDir()
+		if err := app.Move(t.Context(), folder, at, quiet); (err != nil) != step.fails {
+			t.Fatalf("the document is %q: %v", step.content, err)
+		}
+		if step.fails {
+			if f, err := app.Open(t.Context(), at, quiet); err == nil {
+				t.Errorf("half a room is opened: %v", f.Close())
+			}
+		}
+	}
+	other, err := app.Location{Dir: t.TempDir(), Database: to.Database, Files: t.TempDir()}.ForRoom("other", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := app.Move(t.Context(), folder, other, quiet); !errors.Is(err, postgres.ErrDirMismatch) {
+		t.Errorf("the room at a second place: %v", err)
+	}
+}
+
+// A server on which the documents' share is not mounted leaves the room to others, and
+// makes no folder in its place.
+func TestShareThatIsNotMounted(t *testing.T) {
+	url, share, quiet := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
+	pgtest.AcquireRoom(t, url, "xa_1")
+	at, err := app.Location{Dir: t.TempDir(), Database: url, Files: share}.ForRoom("xa_1", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := app.Open(t.Context(), at, quiet)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+		t.Fatal(err)
+	}
+	mustClose(t, f)
+	if err := os.Rename(share, share+"-away"); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := app.OpenTenant(t.Context(), at, app.Options{Listen: "127.0.0.1:0", Log: quiet}); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("the room was opened: %v", err)
+	}
+	if _, err := os.Stat(share); err == nil {
+		t.Error("documents would stay on this machine")
+	}
+}
+
+// create makes a meeting.
+func create(t *testing.T, f *app.DataDir, by roster.PersonID) {
+	t.Helper()
+	answer := make(chan engine.Result, 1)
+	err := f.Registry.Submit(t.Context(), "m", engine.Command{
+		Key: engine.CommandKey{Person: string(by), Client: "c", Command: "1"}, Actor: meeting.Actor{Person: by}, Payload: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
+		OnResult: func(r engine.Result) { answer <- r },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := <-answer; r.Code != "" {
+		t.Fatal(r.Code, r.What)
+	}
+}
+
+// addDocument puts a document with words into the folder of a room that is closed.
+func addDocument(t *testing.T, folder string) (hash string) {
+	t.Helper()
+	files, err := blob.Open(filepath.Join(folder, "documents"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	info, err := files.Put(t.Context(), strings.NewReader("a paper"), 100)
+	if err != nil {
+		t.Fatal(err)
+	}
+	db, err := sqlite.Open(t.Context(), folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	words := document.Text{RendererVersion: 1_000, Lines: []document.Line{{Words: []document.Word{{Text: "Ngân"}, {Text: "sách"}}}}}
+	store := db.Documents()
+	err = errors.Join(
+		store.PutDocument(t.Context(), document.Record{Hash: info.Hash, Bytes: info.Bytes, Info: document.Info{Sizes: make([]document.Size, 2)}}),
+		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.Original{Hash: info.Hash, Name: "a.docx", Bytes: 7}),
+		store.PutText(t.Context(), info.Hash, 1, words), store.PutText(t.Context(), info.Hash, 2, document.Text{RendererVersion: 1_000}), db.Close(),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return info.Hash
+}
+
+// roomView is what somebody sees of a room.
+type roomView struct {
+	room, key string
+	meetings  []protocol.MeetingSummary
+	view      []protocol.StreamView
+	found     int
+}
+
+func viewRoom(t *testing.T, f *app.DataDir, who roster.PersonID) (s roomView) {
+	t.Helper()
+	key, err := f.Fingerprint(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.room, s.key, s.meetings = f.RoomID, key.String(), f.Registry.Meetings(string(who))
+	if len(s.meetings) == 0 {
+		t.Fatal("there is no meeting")
+	}
+	if s.view, err = f.Registry.View(t.Context(), string(who), s.meetings[0].ID); err != nil {
+		t.Fatal(err)
+	}
+	for i := range s.view {
+		s.view[i].Snapshot = bytes.Clone(s.view[i].Snapshot)
+	}
+	q, _ := text.ParseQuery("ngân sách")
+	pages, err := f.Documents.SearchAll(t.Context(), q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, n := range pages {
+		s.found += n
+	}
+	return s
+}

@@ -1,0 +1,92 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"strconv"
+	"time"
+)
+
+// plainServer is an HTTP server without TLS.
+type plainServer struct {
+	http.Server
+	listener net.Listener
+}
+
+// listenPlain opens the configured non-TLS listeners: for devices, metrics and ACME challenges.
+func (s *Server) listenPlain(ctx context.Context) (err error) {
+	inClear := s.web.PlainHTTPHandler()
+	if s.renewal != nil {
+		inClear = s.renewal.HTTPHandler(inClear)
+	}
+	if s.plainHTTP, err = s.newPlainServer(ctx, s.opt.PlainHTTPListen, inClear); err != nil {
+		return fmt.Errorf("listen for plain HTTP on %s: %w", s.opt.PlainHTTPListen, err)
+	}
+	if s.plainHTTP != nil {
+		s.opt.Log.Warn("also serving plain HTTP: anyone on this network can read all traffic, including PINs", "at", s.plainHTTP.listener.Addr().String())
+	}
+	if s.metrics, err = s.newPlainServer(ctx, s.opt.Metrics, s.web.Metrics()); err != nil {
+		err = fmt.Errorf("serve metrics on %s: %w", s.opt.Metrics, err)
+		if s.plainHTTP != nil {
+			err = errors.Join(err, s.plainHTTP.listener.Close())
+		}
+		return err
+	}
+	if s.metrics != nil {
+		s.opt.Log.Info("metrics served", "at", s.metrics.listener.Addr().String())
+	}
+	s.listenACME(ctx)
+	return nil
+}
+
+// listenACME listens for ACME HTTP challenges and redirects other requests to the room. Failure is not fatal, because
+// the CA can also validate on port 443.
+func (s *Server) listenACME(ctx context.Context) {
+	if s.renewal == nil || s.opt.ACMEListen == "" || s.opt.ACMEListen == s.opt.PlainHTTPListen {
+		return
+	}
+	room := "https://" + net.JoinHostPort(s.opt.Issuer.Name, strconv.Itoa(s.Port())) + "/"
+	var err error
+	s.acme, err = s.newPlainServer(ctx, s.opt.ACMEListen, s.renewal.HTTPHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, room, http.StatusTemporaryRedirect)
+	})))
+	if err != nil {
+		s.opt.Log.Warn("cannot listen for ACME HTTP challenges; the CA must reach the room on port 443", "err", err)
+	}
+}
+
+func (s *Server) newPlainServer(ctx context.Context, address string, handler http.Handler) (*plainServer, error) {
+	if address == "" {
+		return nil, nil //nolint:nilnil // not configured
+	}
+	var lc net.ListenConfig
+	l, err := lc.Listen(ctx, "tcp", address)
+	if err != nil {
+		return nil, err
+	}
+	p := &plainServer{listener: l}
+	configureHTTP(&p.Server, handler, s.opt.Log)
+	return p, nil
+}
+
+// PlainHTTPPort returns the plain HTTP port, or 0 if it is disabled.
+func (s *Server) PlainHTTPPort() int {
+	if s.plainHTTP == nil {
+		return 0
+	}
+	if a, ok := s.plainHTTP.listener.Addr().(*net.TCPAddr); ok {
+		return a.Port
+	}
+	return 0
+}
+
+// configureHTTP sets a server's handler, timeouts and header limit.
+func configureHTTP(s *http.Server, handler http.Handler, log *slog.Logger) {
+	s.Handler, s.ReadHeaderTimeout, s.IdleTimeout, s.MaxHeaderBytes = handler, 10*time.Second, 2*time.Minute, 32<<10
+	// Handshake errors from devices that do not trust the certificate yet are routine.
+	s.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)
+}

@@ -1,0 +1,224 @@
+//go:build unix
+
+package app_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"reflect"
+	"testing"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/store/blob/s3/s3test"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/vote/keyring"
+	"phonghop/shared/ballot"
+	"phonghop/shared/domain/poll"
+)
+
+// A room in PostgreSQL is as one in a file; its folder belongs to it alone.
+func TestRoomInPostgreSQL(t *testing.T) {
+	server := pgtest.Start(t)
+	here, other := server.Database(t), server.Database(t)
+	folder, empty := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "data")
+	open := func(at app.Location) (*app.DataDir, error) {
+		return app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
+	}
+	f, err := open(app.Location{Dir: folder, Database: here})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		at   app.Location
+		want error
+	}{
+		"two servers, one folder":   {app.Location{Dir: folder, Database: other}, sqlite.ErrLocked},
+		"two servers, one database": {app.Location{Dir: empty, Database: here}, postgres.ErrLocked},
+	} {
+		if f, err := open(c.at); !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, %v", name, f, err)
+		}
+	}
+	mustClose(t, f)
+	for name, at := range map[string]app.Location{"the folder alone": {Dir: folder}, "another database": {Dir: folder, Database: other}} {
+		if f, err := open(at); !errors.Is(err, postgres.ErrDirMismatch) {
+			t.Errorf("%s: %v, %v", name, f, err)
+		}
+	}
+	if f, err = open(app.Location{Dir: folder, Database: here}); err != nil {
+		t.Fatal(err)
+	}
+	defer mustClose(t, f)
+	if again := f.Registry.Roster().State().People[p.ID]; !f.HasRoom() || again.Name != "Trần Thu Vân" {
+		t.Errorf("after a start the secretary is %+v", again)
+	}
+}
+
+// A server that never had a room takes it over while the store of its documents is away.
+func TestRoomWithoutItsDocuments(t *testing.T) {
+	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
+	store.SetUnavailable(true)
+	at, err := app.Location{Dir: folder, Database: url, Files: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	mustClose(t, f)
+}
+
+// openNode is a server of a cluster, with the room on it.
+func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string) {
+	t.Helper()
+	register, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(register.Close)
+	folder = t.TempDir()
+	keys, err := keyring.Open(filepath.Join(folder, "vote-keys"), register.KeyExchange(), slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan struct{})
+	go func() { keys.Run(ctx); close(ended) }()
+	t.Cleanup(func() { cancel(); <-ended })
+	at, err := app.Location{Dir: folder, Database: url, Files: filepath.Join(folder, "documents"), Keys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if room, err := app.Open(t.Context(), at, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
+		t.Fatalf("without the folder that all servers see: %v, %v", room, err)
+	}
+	if err := os.MkdirAll(at.Files, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if room, err = app.Open(t.Context(), at, slog.New(slog.DiscardHandler)); err != nil {
+		t.Fatal(err)
+	}
+	return room, folder
+}
+
+const vote = "m/i/v"
+
+// credential gets a ballot that is signed, as a device does.
+func credential(t *testing.T, at *app.DataDir, person string, seed byte) ballotbox.Ballot {
+	t.Helper()
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	key, err := at.Ballots.Key(t.Context(), vote)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := ballot.NewRequest(vote, key, append(make([]byte, ballot.SeedSize-1), seed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := at.Ballots.Claim(t.Context(), vote, question, 5, person, r.Blinded()); err != nil {
+		t.Fatal(err)
+	}
+	answer, err := at.Ballots.Sign(t.Context(), vote, person, r.Blinded())
+	if err != nil {
+		t.Fatal(err)
+	}
+	signature, err := r.Finish(answer)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return ballotbox.Ballot{Vote: vote, Token: r.Token(), Signature: signature, Marks: []int{0}}
+}
+
+// In a room that can have any of several servers a secret vote goes on when another
+// one takes the room: between the credential and the ballot, and after it.
+func TestSecretVoteOutlivesItsServer(t *testing.T) {
+	url := pgtest.Start(t).Database(t)
+	first, folder := openNode(t, url, "a")
+	cast := func(at *app.DataDir, b ballotbox.Ballot, known bool) {
+		t.Helper()
+		if again, err := at.Ballots.Cast(t.Context(), b); again != known || err != nil {
+			t.Errorf("cast: again %t, %v", again, err)
+		}
+	}
+	an, binh := credential(t, first, "an", 1), credential(t, first, "binh", 2)
+	cast(first, an, false)
+
+	second, _ := openNode(t, url, "a")
+	defer mustClose(t, second)
+	if _, err := first.Ballots.Cast(t.Context(), binh); !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("the server that lost the room: %v", err)
+	}
+	cast(second, an, true)
+	cast(second, binh, false)
+	cast(second, credential(t, second, "chi", 3), false)
+	if list, err := second.Ballots.Seal(t.Context(), vote); len(list) != 3 || err != nil {
+		t.Errorf("%d ballots, %v", len(list), err)
+	}
+	_ = first.Close() // it has lost the room
+	if _, err := os.Stat(filepath.Join(folder, "rooms", "a", "ballots.db")); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("there is a ballot box in a file: %v", err)
+	}
+}
+
+// The list of a secret vote comes along when its room moves into a cluster; one that is
+// under way has to end first.
+func TestMoveBringsSecretVotes(t *testing.T) {
+	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
+	folder := filepath.Join(t.TempDir(), "data")
+	f, err := app.OpenDataDir(t.Context(), folder, quiet)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{Room: "Phòng họp", Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := f.Fingerprint(nil); err != nil {
+		t.Fatal(err)
+	}
+	for i, who := range []string{"an", "binh"} {
+		if _, err := f.Ballots.Cast(t.Context(), credential(t, f, who, byte(i))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	mustClose(t, f)
+	to, err := app.Location{Dir: t.TempDir(), Database: url, Files: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
+	if err == nil {
+		err = os.MkdirAll(to.Files, 0o700)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := app.Move(t.Context(), folder, to, quiet); !errors.Is(err, ballots.ErrVoteInProgress) {
+		t.Fatalf("during the vote: %v", err)
+	}
+	if f, err = app.OpenDataDir(t.Context(), folder, quiet); err != nil {
+		t.Fatal(err)
+	}
+	_, err = f.Ballots.Seal(t.Context(), vote)
+	want, failed := f.Ballots.Ballots(t.Context(), vote)
+	if err = errors.Join(err, failed); err != nil || len(want) != 2 {
+		t.Fatal(want, err)
+	}
+	mustClose(t, f)
+	if err := app.Move(t.Context(), folder, to, quiet); err != nil {
+		t.Fatal(err)
+	}
+	f, _ = openNode(t, url, "moved")
+	defer mustClose(t, f)
+	if got, err := f.Ballots.Ballots(t.Context(), vote); err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("the list is %v, %v, want %v", got, err, want)
+	}
+}

@@ -1,0 +1,102 @@
+package app
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"phonghop/server/internal/web"
+)
+
+// redirectListener wraps the TLS port's listener. It redirects plain HTTP requests, from users who omit https://, to
+// the same URL over TLS. The pages needed to trust the room's CA are served directly.
+type redirectListener struct {
+	net.Listener
+	handler http.Handler
+}
+
+// Accept implements net.Listener.
+func (l redirectListener) Accept() (net.Conn, error) {
+	c, err := l.Listener.Accept()
+	if err != nil {
+		return nil, err
+	}
+	return &sniffingConn{Conn: c, handler: l.handler}, nil
+}
+
+// sniffingConn detects plain HTTP from the first byte. That read belongs to the TLS handshake, so it has the
+// handshake's deadline and is not concurrent.
+type sniffingConn struct {
+	net.Conn
+	handler http.Handler
+	sniffed bool
+}
+
+// Read implements net.Conn.
+func (c *sniffingConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if c.sniffed || n == 0 {
+		return n, err
+	}
+	c.sniffed = true
+	if p[0] < 'A' || p[0] > 'Z' { // TLS begins with 22 (RFC 8446, 5.1), HTTP with a method
+		return n, err
+	}
+	c.servePlainHTTP(io.MultiReader(bytes.NewReader(p[:n]), c.Conn))
+	return 0, io.EOF
+}
+
+// maxPlainRequestBytes limits the size of a plain HTTP request.
+const maxPlainRequestBytes = 16 << 10
+
+// servePlainHTTP answers one plain HTTP request. It ignores errors, which mean that the peer has gone or does not
+// speak HTTP.
+func (c *sniffingConn) servePlainHTTP(from io.Reader) {
+	r, err := http.ReadRequest(bufio.NewReader(io.LimitReader(from, maxPlainRequestBytes)))
+	if err != nil {
+		return
+	}
+	if !web.IsTrustBootstrap(r) {
+		redirectToHTTPS(c.Conn, r)
+		return
+	}
+	r.RemoteAddr = c.RemoteAddr().String()
+	a := &bufferedResponse{header: http.Header{}, status: http.StatusOK}
+	c.handler.ServeHTTP(a, r.WithContext(context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())))
+	resp := http.Response{StatusCode: a.status, ProtoMajor: 1, ProtoMinor: 1, Header: a.header, Body: io.NopCloser(&a.body), ContentLength: int64(a.body.Len()), Close: true}
+	_ = resp.Write(c.Conn)
+}
+
+// bufferedResponse is an http.ResponseWriter that buffers a small response.
+type bufferedResponse struct {
+	header http.Header
+	status int
+	body   bytes.Buffer
+}
+
+// Header implements http.ResponseWriter.
+func (a *bufferedResponse) Header() http.Header { return a.header }
+
+func (a *bufferedResponse) WriteHeader(status int) { a.status = status }
+
+func (a *bufferedResponse) Write(p []byte) (int, error) { return a.body.Write(p) }
+
+// redirectToHTTPS redirects a plain HTTP request to its https URL.
+func redirectToHTTPS(c net.Conn, r *http.Request) {
+	host := r.Host
+	if u, err := url.Parse("https://" + host); err != nil || u.Host != host || u.Hostname() == "" {
+		host = c.LocalAddr().String()
+	}
+	to := "https://" + host + r.URL.RequestURI()
+	if !strings.HasPrefix(r.URL.RequestURI(), "/") {
+		to = "https://" + host + "/"
+	}
+	// Not 308: browsers would cache it, and the operator may reconfigure the port.
+	_, _ = fmt.Fprintf(c, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nCache-Control: no-store\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", to)
+}

@@ -1,0 +1,251 @@
+// Package sample seeds an empty tenant with the demo people, meetings and documents.
+package sample
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/app"
+	"phonghop/server/internal/app/demodata"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// Person is a demo person with their sign-in PIN.
+type Person struct {
+	ID       string `json:"id"`
+	Name     string `json:"name"`
+	Position string `json:"position,omitempty"`
+	Role     string `json:"role"` // chair, secretary, delegate, guest or projector
+	PIN      string `json:"pin"`
+}
+
+// Seed creates the demo people, and the meetings on and after day with their documents. It returns the people in order
+// of precedence.
+func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error) {
+	people, err := addPeople(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	files, err := uploadDocuments(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range demodata.Meetings(day) {
+		if err := createMeeting(ctx, s, m, files); err != nil {
+			return nil, fmt.Errorf("sample meeting %s: %w", m.Key, err)
+		}
+	}
+	return people, nil
+}
+
+func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
+	if err := s.Registry.Roster().Do(ctx, roster.Actor{Owner: true}, roster.SetRoomName{Name: demodata.Room}); err != nil {
+		return nil, fmt.Errorf("sample room: %w", err)
+	}
+	var out []Person
+	for _, p := range demodata.People() {
+		kind := roster.KindPerson
+		if p.Role == demodata.RoleProjector {
+			kind = roster.KindProjector
+		}
+		err := s.AddPerson(ctx, roster.Person{
+			ID: roster.PersonID(p.Key), Kind: kind, Name: p.Name, Position: p.Position, Unit: p.Unit,
+			Order: p.Precedence, Admin: p.Role == demodata.RoleSecretary,
+		}, p.PIN)
+		if err != nil {
+			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
+		}
+		out = append(out, Person{p.Key, p.Name, p.Position, string(p.Role), p.PIN})
+	}
+	return out, nil
+}
+
+// uploadedFile is a demo document with its stored hash.
+type uploadedFile struct {
+	demodata.Document
+	hash string
+}
+
+func uploadDocuments(ctx context.Context, s *app.Services) (map[string]uploadedFile, error) {
+	out := map[string]uploadedFile{}
+	for _, d := range demodata.Documents() {
+		stored, err := uploadOne(ctx, s, d)
+		if err != nil {
+			return nil, fmt.Errorf("sample document %s: %w", d.Key, err)
+		}
+		out[d.Key] = uploadedFile{d, stored.Hash}
+	}
+	return out, nil
+}
+
+func uploadOne(ctx context.Context, s *app.Services, d demodata.Document) (document.Document, error) {
+	r, w := io.Pipe()
+	made := make(chan struct{})
+	go func() {
+		defer close(made)
+		_ = w.CloseWithError(d.Make(w)) // always returns nil
+	}()
+	stored, err := s.Documents.Upload(ctx, d.FileName, r)
+	_ = r.CloseWithError(io.ErrClosedPipe) // unblocks the writer if the upload stopped early
+	<-made
+	return stored, err
+}
+
+// commandSubmitter submits commands to one meeting as its secretary.
+type commandSubmitter struct {
+	stack   *app.Services
+	meeting string
+	by      string
+	count   int
+}
+
+func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Command) error {
+	for _, c := range commands {
+		w.count++
+		answered := make(chan engine.Result, 1)
+		err := w.stack.Registry.Submit(ctx, w.meeting, engine.Command{
+			Key:      engine.CommandKey{Person: w.by, Client: "sample", Command: fmt.Sprintf("sample-%d", w.count)},
+			Actor:    meeting.Actor{Person: meeting.PersonID(w.by)},
+			Payload:  c,
+			OnResult: func(r engine.Result) { answered <- r },
+		})
+		if err != nil {
+			return err
+		}
+		select {
+		case r := <-answered:
+			if r.Code != "" {
+				return fmt.Errorf("%s: %s: %s", c.Kind(), r.Code, r.What)
+			}
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, files map[string]uploadedFile) error {
+	at := slices.IndexFunc(m.Participants, func(p demodata.Participant) bool { return p.Role == demodata.RoleSecretary })
+	if at < 0 {
+		return fmt.Errorf("has no secretary")
+	}
+	w := &commandSubmitter{stack: s, meeting: m.Key, by: m.Participants[at].Person}
+	minutes := 0
+	for _, i := range m.Items {
+		minutes += i.Minutes
+	}
+	err := w.submit(ctx, meeting.Create{Description: meeting.Description{
+		Title: m.Title, Place: m.Place, Starts: m.Start.UTC(),
+		Ends: m.Start.Add(time.Duration(minutes) * time.Minute).UTC(), Address: meeting.Comrade,
+	}})
+	if err != nil {
+		return err
+	}
+	if err := addParticipants(ctx, w, m); err != nil {
+		return err
+	}
+	for i, item := range m.Items {
+		if err := addItem(ctx, w, fmt.Sprintf("item-%d", i+1), m, item, files); err != nil {
+			return err
+		}
+	}
+	if m.Status == demodata.StatusPublished {
+		return w.submit(ctx, meeting.Publish{})
+	}
+	return nil
+}
+
+func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meeting) error {
+	members := map[string]bool{}
+	for _, p := range demodata.People() {
+		members[p.Key] = p.Member
+	}
+	chairman := demodata.People()[0].Key
+	for _, p := range m.Participants {
+		part := meeting.Participant{
+			Person: meeting.PersonID(p.Person), Member: members[p.Person], Chairman: p.Person == chairman,
+		}
+		if p.Role != demodata.RoleDelegate {
+			part.Roles = []meeting.Role{meeting.Role(p.Role)}
+		}
+		if err := w.submit(ctx, meeting.SetParticipant{Participant: part}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Meeting, i demodata.Item, files map[string]uploadedFile) error {
+	add := meeting.AddItem{
+		ID: meeting.ItemID(id), Type: meeting.ItemKind(i.Kind), Minutes: i.Minutes, Restricted: i.Restricted,
+		Details: meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.Reporter)},
+	}
+	for _, guest := range i.Guests {
+		add.Audience = append(add.Audience, meeting.PersonID(guest))
+	}
+	if i.Restricted {
+		add.Audience = append(add.Audience, restrictedAudience(m)...)
+	}
+	if err := w.submit(ctx, add); err != nil {
+		return err
+	}
+	for n, key := range i.Documents {
+		f := files[key]
+		if err := w.stack.Documents.RecordUploader(ctx, f.hash, w.by); err != nil {
+			return err
+		}
+		err := w.submit(ctx, meeting.AttachDocument{
+			Item: add.ID, Document: meeting.DocumentID(fmt.Sprintf("%s-%d", id, n+1)),
+			Title: f.Title, Type: f.Kind, Hash: f.hash, Name: document.CleanName(f.FileName),
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if i.Ballot == nil {
+		return nil
+	}
+	plan, err := votePlan(*i.Ballot)
+	if err != nil {
+		return err
+	}
+	if len(i.Documents) > 0 {
+		plan.About = meeting.PageRef{Document: meeting.DocumentID(id + "-1"), Page: 1}
+	}
+	return w.submit(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
+}
+
+// votePlan returns the plan of a demo vote: a committee resolution, or a secret personnel vote.
+func votePlan(b demodata.Ballot) (meeting.VotePlan, error) {
+	name := meeting.TemplateResolution
+	if b.Secret {
+		name = meeting.TemplatePersonnel
+	}
+	plan, ok := meeting.VoteTemplate(name)
+	if !ok {
+		return plan, fmt.Errorf("unknown vote template %s", name)
+	}
+	plan.Question = b.Question
+	return plan, nil
+}
+
+// restrictedAudience returns who may see a restricted item: the members and the secretaries.
+func restrictedAudience(m demodata.Meeting) []meeting.PersonID {
+	members := map[string]bool{}
+	for _, p := range demodata.People() {
+		members[p.Key] = p.Member
+	}
+	var out []meeting.PersonID
+	for _, p := range m.Participants {
+		if members[p.Person] || p.Role == demodata.RoleSecretary {
+			out = append(out, meeting.PersonID(p.Person))
+		}
+	}
+	return out
+}

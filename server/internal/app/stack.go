@@ -1,0 +1,113 @@
+// Package app wires up a room's server. DataDir opens the stores and services, Server adds TLS, the HTTP handlers,
+// background jobs and mDNS, and Tenant combines both for a cluster node.
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/web"
+)
+
+// Dependencies holds the stores and tools that Services are built from.
+type Dependencies struct {
+	Log      engine.Log
+	Accounts account.Store
+	// Directory is nil unless the room is in a cluster.
+	Directory Directory
+	SignIns   audit.Store
+	KV        kvstore.Store
+	Documents document.Store
+	Notes     privatenotes.Store
+	Ballots   ballotbox.Store
+	Mail      mailqueue.Store
+	Blobs     document.Blobs
+	Renderer  document.Renderer
+	// Converter converts other formats to PDF. If it is nil, they are refused.
+	Converter document.Converter
+
+	ImageCacheDir string             // for rendered pages
+	HashParams    account.HashParams // for hashing PINs; zero means the defaults
+	Now           func() time.Time
+	Logger        *slog.Logger
+}
+
+// Services holds a room's services, without the network layer.
+type Services struct {
+	Registry  *engine.Registry
+	Accounts  *account.Service
+	SignIns   *audit.Log
+	KV        kvstore.Store
+	Documents *document.Service
+	Notes     *privatenotes.Service
+	Ballots   *ballotbox.Service
+	Mail      mailqueue.Store
+	Stats     *engine.Stats
+
+	directory Directory // nil on a single server
+}
+
+// NewServices opens a room's services.
+func NewServices(ctx context.Context, p Dependencies) (*Services, error) {
+	docs, err := document.New(document.Config{
+		Store: p.Documents, Blobs: p.Blobs, Renderer: p.Renderer, Converter: p.Converter, Log: p.Logger, CacheDir: p.ImageCacheDir,
+	})
+	if err != nil {
+		return nil, fmt.Errorf("open the documents: %w", err)
+	}
+	accounts, err := account.New(account.Config{Store: p.Accounts, Now: p.Now, Params: p.HashParams})
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
+	}
+	stats, box := &engine.Stats{}, ballotbox.Open(p.Ballots)
+	hall, err := engine.Open(ctx, engine.Options{Log: p.Log, Files: documentFiles{docs}, BallotBox: box, Now: p.Now, Prepare: web.Prepare, Stats: stats})
+	if err != nil {
+		box.Close()
+		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
+	}
+	notes := privatenotes.New(privatenotes.Config{Store: p.Notes, Meetings: hall, Epoch: hall.Epoch(), Now: p.Now, Log: p.Logger})
+	return &Services{Registry: hall, Accounts: accounts, SignIns: audit.New(p.SignIns, p.Now), KV: p.KV, Documents: docs, Notes: notes, Ballots: box, Mail: p.Mail, Stats: stats, directory: p.Directory}, nil
+}
+
+// Close stops the meetings, then the document service. All acknowledged changes are already durable.
+func (s *Services) Close() error {
+	s.Notes.Close()
+	s.Registry.Close()
+	s.Ballots.Close()
+	return errors.Join(s.SignIns.Flush(context.Background()), s.Documents.Close())
+}
+
+// HasSent implements engine.FileStore.
+func (f documentFiles) HasSent(ctx context.Context, hash, person string) (bool, error) {
+	return f.documents.UploadedBy(ctx, hash, person)
+}
+
+// documentFiles adapts the document service to engine.FileStore.
+type documentFiles struct{ documents *document.Service }
+
+func (f documentFiles) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
+	d, err := f.documents.Document(ctx, hash)
+	var refused *document.Refusal
+	switch {
+	case errors.As(err, &refused):
+		return engine.FileInfo{}, false, nil
+	case err != nil:
+		return engine.FileInfo{}, false, err
+	}
+	sizes := make([][2]float64, len(d.Info.Sizes))
+	for i, page := range d.Info.Sizes {
+		sizes[i] = [2]float64{float64(page.W), float64(page.H)}
+	}
+	return engine.FileInfo{Pages: d.Info.Pages(), Bytes: d.Bytes, Sizes: sizes}, true, nil
+}

@@ -1,0 +1,110 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/ops/verifylog"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/blob/s3"
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+// Verified is the result of Verify. Report is empty if the chain of events is broken.
+type Verified struct {
+	codec.ChainReports
+	verifylog.Report
+}
+
+// Verify checks a room's hash chains and compares what it stores with its events (see
+// package audit). It does not open the room, so a server may be running.
+//
+// at gives Folder, Database and Files as for Open; what is left out is reported as
+// unchecked. room is the room's name in a cluster, otherwise "". seen are heads that
+// were noted earlier.
+func Verify(ctx context.Context, at Location, room string, seen []string) (out Verified, err error) {
+	settings := map[string]string{}
+	inspect := func(view codec.View) (err error) {
+		if view.Chains.Events.Broken != nil {
+			return nil // there is nothing trustworthy to compare with
+		}
+		if room == "" && at.Dir != "" {
+			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) { return ballots.Read(ctx, at.Dir, vote) }
+		}
+		if out.Report, err = verifylog.Verify(view); err != nil {
+			return err
+		}
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{settingRoomID, settingStore}, func(scan codec.Scan) error {
+			var name, value string
+			err := scan(&name, &value)
+			settings[name] = value
+			return err
+		})
+	}
+	if at.Database != "" {
+		out.ChainReports, err = postgres.VerifyChains(ctx, at.Database, room, seen, inspect)
+	} else {
+		out.ChainReports, err = sqlite.VerifyChains(ctx, filepath.Join(at.Dir, sqlite.FileName), seen, inspect)
+	}
+	if err != nil || out.Events.Broken != nil {
+		return out, err
+	}
+	err = checkFiles(ctx, at, room, settings, &out.Report)
+	return out, err
+}
+
+// settingRoomID is the setting in which both databases keep the room's id.
+const settingRoomID = "room"
+
+// checkFiles finds the documents as openFiles does, but leaves the server's folders alone.
+func checkFiles(ctx context.Context, at Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
+	if room != "" {
+		if at, err = at.ForRoom(room, nil); err != nil {
+			return err
+		}
+	}
+	_, notS3 := os.Stat(filepath.Join(at.Dir, s3MarkerFile))
+	root := at.Files
+	switch {
+	case at.Files == "" && room != "" && settings[settingStore] == storeInDatabase:
+		return postgres.VerifyBlobs(ctx, at.Database, room, report.CheckFiles)
+	case at.Files == "" && at.Dir == "":
+		return report.CheckFiles(nil)
+	case at.Files == "" && (room != "" || notS3 == nil):
+		// The chain covers neither the setting nor the marker file, so they must not turn the check off.
+		report.Problems = append(report.Problems, "document files: the room names another store; give --files as for serve. "+
+			"If serve has no --files, the setting "+settingStore+" or the file "+s3MarkerFile+" was tampered with")
+		return nil
+	case at.Files == "":
+		root = filepath.Join(at.Dir, "documents")
+	case !filepath.IsAbs(at.Files):
+		return checkBucket(ctx, at.Files, settings[settingRoomID], report)
+	}
+	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
+}
+
+// checkBucket downloads one file at a time into a temporary folder.
+func checkBucket(ctx context.Context, address, roomID string, report *verifylog.Report) (err error) {
+	scratch, err := os.MkdirTemp("", "phonghop-verify-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+	store, err := s3.Open(ctx, address, scratch, roomID, func(err error) error { return err })
+	if err != nil {
+		return err
+	}
+	return report.CheckFiles(func(hash string) error {
+		path, err := store.Path(hash) // verifies the hash
+		if err != nil {
+			return err
+		}
+		return os.Remove(path)
+	})
+}

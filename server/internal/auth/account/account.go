@@ -1,0 +1,156 @@
+// Package account manages sign-in secrets (PINs and passwords) and sessions.
+//
+// Secrets are stored as argon2id hashes and tokens as SHA-256 hashes, so reading the database is not enough to sign in
+// or to use a session. Guesses are rate limited per account and per source; no account is locked permanently.
+package account
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Errors returned by Service. Store errors are wrapped.
+var (
+	// ErrWrong means that the PIN is wrong or the person does not exist; the two are deliberately indistinguishable
+	// (protocol.CodeWrongPIN).
+	ErrWrong = errors.New("the person and the PIN do not match")
+	// ErrNoSession means that a token has no session, or its session has ended (protocol.CodeSignIn).
+	ErrNoSession = errors.New("no session: sign in again")
+	// ErrDevice means that a client's device details are invalid. The ID must be 1 to 64 characters of [A-Za-z0-9_-],
+	// and the name one line of at most 80 runes.
+	ErrDevice = errors.New("the description of the device is not valid")
+	// ErrPerson means that a person ID is not 1 to 64 characters of [A-Za-z0-9_-].
+	ErrPerson = errors.New("the person's id is not valid")
+)
+
+// Errors returned by Store.
+var (
+	// ErrNoSecret means that a person has no secret.
+	ErrNoSecret = errors.New("the person has no secret")
+	// ErrChanged means that a compare-and-swap failed: the stored value is no longer the expected one.
+	ErrChanged = errors.New("the secret has changed meanwhile")
+)
+
+// SlowDownError reports that a rate limit refused the attempt
+// (protocol.CodeSlowDown).
+type SlowDownError struct {
+	RetryAfter time.Duration // more than 0, at most a minute
+	// Blocked is set if a budget that others share is used up, so that waiting
+	// may not help. Otherwise the device is in its own backoff.
+	Blocked bool
+}
+
+func (e *SlowDownError) Error() string {
+	return fmt.Sprintf("too many wrong PINs: try again in %s", e.RetryAfter.Round(time.Second/10))
+}
+
+// SessionRevokedError reports that a session was revoked and its device has not yet confirmed the wipe. It wraps
+// ErrNoSession.
+type SessionRevokedError struct{ Session Session }
+
+func (e *SessionRevokedError) Error() string {
+	return "the session was ended, and its device is to wipe: " + e.Session.Wipe
+}
+
+// Unwrap returns ErrNoSession.
+func (e *SessionRevokedError) Unwrap() error { return ErrNoSession }
+
+// Weakness is the reason why a secret is rejected.
+type Weakness string
+
+// Reasons for rejecting a secret.
+const (
+	TooShort   Weakness = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
+	TooLong    Weakness = "too_long"   // more than 128 bytes
+	TooCommon  Weakness = "too_common" // easy to guess: common, sequential or repeating
+	Unreadable Weakness = "unreadable" // control characters, or not UTF-8
+)
+
+// WeakSecretError reports that a secret was rejected (protocol.CodeWeakPIN).
+type WeakSecretError struct{ Weakness Weakness }
+
+func (e *WeakSecretError) Error() string { return "the PIN is not accepted: " + string(e.Weakness) }
+
+// Session is a person's sign-in on one device.
+type Session struct {
+	ID      string // public identifier; not the token, and grants no access
+	Person  roster.PersonID
+	Device  protocol.Device
+	Started time.Time // UTC, millisecond precision, like Expires
+	Expires time.Time // the session is invalid from this instant
+	// Wipe is "" for an active session. For a revoked one it says what the device must erase: protocol.WipeSynced or
+	// protocol.WipeAll.
+	Wipe string
+}
+
+// Hash is the SHA-256 of a session's token.
+type Hash [sha256.Size]byte
+
+// Record is a stored session with its token hash.
+type Record struct {
+	Hash Hash
+	Session
+}
+
+// Account is what is stored beside a person's secret, and removed with it.
+type Account struct {
+	Generation int64  // incremented when SetSecret or ChangeSecret replaces the secret
+	State      string // opaque to the store; "" at first
+}
+
+// Store persists secrets and sessions. Each method is atomic, durable on return and safe for concurrent use.
+//
+// Methods that end sessions return their previous state, oldest first; expired sessions count until they are deleted.
+// Changing or removing a secret marks the ended sessions with WipeSent, so that their devices can be notified.
+type Store interface {
+	// Secret returns a person's hashed secret, or ErrNoSecret.
+	Secret(ctx context.Context, person roster.PersonID) (string, error)
+	// SetSecret sets a person's secret and ends the person's sessions.
+	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []Record, err error)
+	// ChangeSecret replaces a person's secret if it still equals old, and ends all their sessions except keep.
+	// Otherwise it returns ErrChanged.
+	ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep Hash) (ended []Record, err error)
+	// RehashSecret replaces a person's secret if it still equals old, without ending sessions. Otherwise it returns
+	// ErrChanged.
+	RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error
+	// RemoveSecret removes a person's secret, if any, and ends the person's
+	// sessions.
+	RemoveSecret(ctx context.Context, person roster.PersonID) (ended []Record, err error)
+
+	// Account returns a person's account. The error is ErrNoSecret.
+	Account(ctx context.Context, person roster.PersonID) (Account, error)
+	// SwapState sets Account.State if it is still old. The error is ErrChanged,
+	// also if there is no such account.
+	SwapState(ctx context.Context, person roster.PersonID, old, state string) error
+
+	// AddSession adds a session if the person's secret still equals secret, and returns ErrChanged otherwise. It
+	// deletes all sessions that expired by r.Started without returning them; those with a pending wipe stay
+	// WipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
+	AddSession(ctx context.Context, r Record, secret string, limit int) (ended []Record, err error)
+	// Session returns a session, even if it has expired or has a pending wipe, or ErrNoSession.
+	Session(ctx context.Context, token Hash) (Record, error)
+	// Sessions returns all of a person's stored sessions, newest first.
+	Sessions(ctx context.Context, person roster.PersonID) ([]Record, error)
+	// EndSession deletes a session, or returns ErrNoSession.
+	EndSession(ctx context.Context, token Hash) (ended Record, err error)
+	// WipeSession marks a person's session with WipeAll, even if it is already marked WipeSent, or returns
+	// ErrNoSession.
+	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended Record, err error)
+}
+
+// SharedStore is a Store in which other rooms or nodes can also end sessions.
+type SharedStore interface {
+	Store
+	// EndedSessions returns those of the session IDs that are no longer active.
+	EndedSessions(ctx context.Context, ids []string) ([]string, error)
+}
+
+// WipeRetention is how long a session with a pending wipe is kept after it expires, because a lost device may
+// reconnect much later.
+const WipeRetention = 366 * 24 * time.Hour

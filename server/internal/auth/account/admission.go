@@ -1,0 +1,92 @@
+package account
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"math/big"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// ErrAdmitted means that the PIN field held a valid admission code. There is no
+// session; the device may now try the PIN (protocol.CodeAdmitted).
+var ErrAdmitted = errors.New("the device is admitted: now enter the PIN")
+
+const (
+	admissionDigits   = 9
+	admissionTTL      = 10 * time.Minute
+	admissionAttempts = 5
+)
+
+// admissionRate keeps a secretary from using admissions to guess a PIN.
+var admissionRate = rate{3, time.Hour}
+
+// admission gives one device a few attempts outside all other limits.
+type admission struct {
+	Code     string    `json:"code"` // its digest
+	Expires  time.Time `json:"expires"`
+	Device   deviceRef `json:"device,omitzero"` // the first that sent the code
+	Attempts int       `json:"attempts"`        // that are left
+}
+
+func (a *admission) take(d deviceRef, now time.Time) bool {
+	if a.Device != d || d.ID == "" || a.Attempts <= 0 || !now.Before(a.Expires) {
+		return false
+	}
+	a.Attempts--
+	return true
+}
+
+// Admit issues a code with which one device gets 5 attempts at the person's PIN
+// within 10 minutes, even if the account or the address is blocked. The code
+// does not sign anybody in. It replaces the previous one. The errors are
+// ErrNoSecret, and *SlowDownError after three codes (then one an hour).
+func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.Admission, error) {
+	n, err := rand.Int(s.rand, big.NewInt(1e9))
+	if err != nil {
+		return protocol.Admission{}, fmt.Errorf("get random bytes: %w", err)
+	}
+	now := s.now().UTC().Truncate(time.Millisecond)
+	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionTTL)}
+	err = s.update(ctx, person, func(st *state) error {
+		if !st.Admissions.take(admissionRate, now) {
+			return newSlowDownError(st.Admissions.wait(admissionRate, now), false)
+		}
+		st.Admission = admission{Code: digest(out.Code), Expires: out.Expires, Attempts: admissionAttempts}
+		return nil
+	})
+	if err != nil {
+		return protocol.Admission{}, err
+	}
+	return out, nil
+}
+
+// redeem returns ErrAdmitted if typed is the account's admission code, and nil
+// if it is not. It is not rate limited, because an attacker could exhaust that
+// limit too; a guessed code is worth only admissionAttempts guesses.
+func (s *Service) redeem(ctx context.Context, a attempt, typed string) error {
+	typed = strings.ReplaceAll(typed, " ", "") // it is displayed in groups
+	if len(typed) != admissionDigits {
+		return nil
+	}
+	err := s.update(ctx, a.person, func(st *state) error {
+		open := &st.Admission
+		if open.Code != digest(typed) || !s.now().Before(open.Expires) || open.Device.ID != "" && open.Device != a.device {
+			return ErrWrong
+		}
+		open.Device = a.device
+		return nil
+	})
+	switch {
+	case err == nil:
+		return ErrAdmitted
+	case errors.Is(err, ErrWrong), errors.Is(err, ErrNoSecret):
+		return nil
+	}
+	return err
+}

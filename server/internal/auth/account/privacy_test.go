@@ -1,0 +1,51 @@
+package account_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// brokenStore is a store whose methods fail.
+type brokenStore struct{ account.Store }
+
+func (brokenStore) Secret(_ context.Context, _ roster.PersonID) (string, error) {
+	return "", errors.New("torn")
+}
+
+func (brokenStore) RemoveSecret(context.Context, roster.PersonID) ([]account.Record, error) {
+	return nil, errors.New("torn")
+}
+
+func (brokenStore) WipeSession(context.Context, roster.PersonID, string) (account.Record, error) {
+	return account.Record{}, errors.New("torn")
+}
+
+func (brokenStore) Sessions(context.Context, roster.PersonID) ([]account.Record, error) {
+	return nil, errors.New("torn")
+}
+
+// Errors are logged, and person IDs can be derived from names, so errors must not contain them.
+func TestErrorsContainNoPersonID(t *testing.T) {
+	s, err := account.New(account.Config{Store: brokenStore{account.NewMemoryStore()}, Params: account.HashParams{Memory: 64, Passes: 1}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, who, pin := context.Background(), roster.PersonID("nguyen-thi-van"), "402917"
+	_, _, signIn := s.SignIn(ctx, who, pin, protocol.Device{ID: "tablet-of-the-room"}, "10.0.0.1")
+	_, lost := s.RevokeAndWipe(ctx, who, "s1")
+	_, list := s.Sessions(ctx, who)
+	for what, err := range map[string]error{
+		"sign in": signIn, "set": s.SetSecret(ctx, who, pin), "change": s.ChangeSecret(ctx, who, pin, "583026", ""),
+		"remove": s.RemoveSecret(ctx, who), "lose": lost, "list": list,
+	} {
+		if err == nil || strings.Contains(err.Error(), string(who)) || strings.Contains(err.Error(), pin) {
+			t.Errorf("%s: %v", what, err)
+		}
+	}
+}

@@ -1,0 +1,105 @@
+package account
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+const (
+	// Whoever reset a PIN can sign in with it, and the server cannot tell that
+	// from the owner. So no sign-in clears a notice: it is repeated for this long,
+	// and once more after that.
+	resetNoticeTTL = 90 * 24 * time.Hour
+	resetRetryTime = time.Minute // a reset by the same person within it is a retry
+	resetTimeout   = time.Minute
+	maxResets      = 10
+)
+
+type reset struct {
+	protocol.PINReset
+	Final bool `json:"final,omitempty"` // reported to a sign-in after resetNoticeTTL
+}
+
+// addReset records a reset. A full list keeps its oldest entries, so that more
+// resets cannot hide the first one.
+func (st *state) addReset(r protocol.PINReset) {
+	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < resetRetryTime {
+		return
+	}
+	st.Resets = append(st.Resets[:min(len(st.Resets), maxResets-1)], reset{PINReset: r})
+}
+
+// ageResets runs at each sign-in.
+func (st *state) ageResets(now time.Time) {
+	st.Resets = slices.DeleteFunc(st.Resets, func(r reset) bool { return r.Final })
+	for i, r := range st.Resets {
+		st.Resets[i].Final = now.Sub(r.At) >= resetNoticeTTL
+	}
+}
+
+// ResetSecret is SetSecret by a secretary. It also leaves a notice for the
+// person; see Resets.
+func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin string, by roster.Person) error {
+	if err := ValidateSecret(pin); err != nil {
+		return err
+	}
+	// Once begun, a reset is not cut short between its writes.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), resetTimeout)
+	defer cancel()
+	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), By: string(by.ID), Name: by.Name}
+	record := func(st *state) error { st.addReset(notice); return nil }
+	// The notice comes first, so that a crash cannot leave a reset without one.
+	err := s.update(ctx, person, record)
+	hadNone := errors.Is(err, ErrNoSecret)
+	if err != nil && !hadNone {
+		return err
+	}
+	if err := s.SetSecret(ctx, person, pin); err != nil || !hadNone {
+		return err
+	}
+	return s.update(ctx, person, record)
+}
+
+// Resets returns the PIN resets to report to a person who has just signed in,
+// the oldest first, at most 10. The error is ErrNoSecret.
+func (s *Service) Resets(ctx context.Context, person roster.PersonID) (out []protocol.PINReset, err error) {
+	st, _, err := s.load(ctx, person)
+	if err != nil {
+		return nil, fmt.Errorf("read the PIN resets: %w", err)
+	}
+	for _, r := range st.Resets {
+		out = append(out, r.PINReset)
+	}
+	return out, nil
+}
+
+// Generation returns a number that changes with each new PIN of a person.
+// Credentials other than sessions store it, and are valid while it is the same.
+// The error is ErrNoSecret.
+func (s *Service) Generation(ctx context.Context, person roster.PersonID) (int64, error) {
+	account, err := s.store.Account(ctx, person)
+	if err != nil {
+		return 0, fmt.Errorf("read the account: %w", err)
+	}
+	return account.Generation, nil
+}
+
+// SessionGeneration is Generation for issuing a credential to the holder of a
+// token. It then checks the session in the store, bypassing the cache: a session
+// that a new PIN has just ended gets ErrNoSession, never the new generation.
+func (s *Service) SessionGeneration(ctx context.Context, person roster.PersonID, token string) (int64, error) {
+	generation, err := s.Generation(ctx, person)
+	if err != nil {
+		return 0, err
+	}
+	s.cache.evict(sha256.Sum256([]byte(token)))
+	_, err = s.Authenticate(ctx, token)
+	return generation, err
+}

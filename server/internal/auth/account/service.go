@@ -1,0 +1,312 @@
+package account
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Session lifetimes and limits.
+const (
+	OwnDeviceLife    = 30 * 24 * time.Hour
+	SharedDeviceLife = 12 * time.Hour
+	MaxSessions      = 20 // per person; beyond this the oldest is ended
+	MaxDeviceName    = 80 // runes
+)
+
+const (
+	tokenBytes     = 32
+	sessionIDBytes = 16
+	// maxSignInTries limits how often a sign-in restarts because the secret changed during the comparison.
+	maxSignInTries = 3
+)
+
+// Config configures a Service.
+type Config struct {
+	Store  Store
+	Now    func() time.Time // defaults to time.Now
+	Rand   io.Reader        // defaults to crypto/rand.Reader
+	Params HashParams       // zero means the defaults
+}
+
+// Service signs people in and manages their sessions. It is safe for concurrent use. It wraps store errors and returns
+// context errors unchanged.
+type Service struct {
+	store    Store
+	now      func() time.Time
+	rand     io.Reader
+	hasher   *hasher
+	throttle *throttle
+	alerts   alerts
+	cache    *sessionCache
+
+	mu        sync.RWMutex
+	onRevoked []func(sessionID string)
+}
+
+// New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
+func New(c Config) (*Service, error) {
+	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newCache()}
+	s.alerts.active = map[roster.PersonID]alert{}
+	if s.now == nil {
+		s.now = time.Now
+	}
+	if s.rand == nil {
+		s.rand = rand.Reader
+	}
+	var err error
+	if s.hasher, err = newHasher(c.Params, s.rand); err != nil {
+		return nil, fmt.Errorf("set up sign-in: %w", err)
+	}
+	return s, nil
+}
+
+// OnRevoked registers f to be called with the ID of each session that ends early: by sign-out, revocation, the session
+// limit or a change of the secret. The session is already invalid when f is called. f must not block. Normal expiry is
+// not reported; see Session.Expires.
+//
+// A caller that tracks connections must check the token again after registering a connection, or it can miss a
+// revocation in between.
+func (s *Service) OnRevoked(f func(sessionID string)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.onRevoked = append(s.onRevoked, f)
+}
+
+// SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8 characters, at most 128 bytes), whatever it
+// was. It refills the account's guess budgets. It ends the person's sessions unless the secret is unchanged, so a
+// retry does no harm. The errors are ErrPerson and *WeakSecretError.
+func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin string) error {
+	if !text.ValidID(string(person)) {
+		return ErrPerson
+	}
+	secret, err := normaliseAndValidate(pin)
+	if err != nil {
+		return err
+	}
+	same, err := s.hasSecret(ctx, person, secret)
+	if err != nil {
+		return err
+	}
+	if same {
+		return s.refill(ctx, person)
+	}
+	hashed, err := s.hasher.hashSecret(ctx, secret)
+	if err != nil {
+		return err
+	}
+	ended, err := s.store.SetSecret(ctx, person, hashed)
+	if err != nil {
+		return fmt.Errorf("set a PIN: %w", err)
+	}
+	s.evictAndNotify(ended...)
+	return s.refill(ctx, person)
+}
+
+// refill lifts the limits that earlier failures have put on an account.
+func (s *Service) refill(ctx context.Context, person roster.PersonID) error {
+	s.throttle.clearBackoffs(person)
+	return s.update(ctx, person, func(st *state) error { st.refill(); return nil })
+}
+
+// hasSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
+// corrupt.
+func (s *Service) hasSecret(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
+	stored, err := s.store.Secret(ctx, person)
+	if errors.Is(err, ErrNoSecret) {
+		return false, nil
+	}
+	if err != nil {
+		return false, fmt.Errorf("read a PIN: %w", err)
+	}
+	want, err := parseHash(stored)
+	if err != nil {
+		return false, nil // a corrupt hash is simply replaced
+	}
+	if err := s.hasher.acquire(ctx); err != nil {
+		return false, err
+	}
+	defer s.hasher.release()
+	return want.matches(secret), nil
+}
+
+// RemoveSecret deletes a person's secret, so that they cannot sign in, and ends their sessions. A missing secret is
+// not an error.
+func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) error {
+	ended, err := s.store.RemoveSecret(ctx, person)
+	if err != nil {
+		return fmt.Errorf("remove a PIN: %w", err)
+	}
+	s.evictAndNotify(ended...)
+	return nil
+}
+
+// ChangeSecret replaces a person's secret if old is the current one, and ends all their sessions except that of
+// keepToken, which may be "". Wrong guesses count towards the same limits as in SignIn. The errors are ErrWrong,
+// *SlowDownError and *WeakSecretError.
+func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old, pin, keepToken string) error {
+	secret, err := normaliseAndValidate(pin)
+	if err != nil {
+		return err
+	}
+	stored, err := s.verify(ctx, attempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, old, func(*state) {})
+	if err != nil {
+		return err
+	}
+	hashed, err := s.hasher.hashSecret(ctx, secret)
+	if err != nil {
+		return err
+	}
+	var keep Hash
+	if keepToken != "" {
+		keep = sha256.Sum256([]byte(keepToken))
+	}
+	ended, err := s.store.ChangeSecret(ctx, person, stored, hashed, keep)
+	if errors.Is(err, ErrChanged) {
+		return ErrWrong // old is no longer the current secret
+	}
+	if err != nil {
+		return fmt.Errorf("change a PIN: %w", err)
+	}
+	s.evictAndNotify(ended...)
+	return nil
+}
+
+// deviceOf returns the device of a session. The token proves the device, so the
+// stored key is filled in. After any error the caller counts as an unknown device.
+func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token string) deviceRef {
+	session, err := s.Authenticate(ctx, token)
+	if err != nil || session.Person != person {
+		return deviceRef{}
+	}
+	if st, _, err := s.load(ctx, person); err == nil {
+		for _, k := range st.Devices {
+			if k.ID == session.Device.ID {
+				return k.deviceRef
+			}
+		}
+	}
+	return deviceRef{ID: session.Device.ID}
+}
+
+// SignIn is SignInWithKey for a device without a key.
+func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, from string) (token string, _ Session, err error) {
+	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, from)
+}
+
+// SignInWithKey starts a session. from is the client's address, with or without
+// a port. The errors are ErrWrong, *SlowDownError, ErrAdmitted and ErrDevice.
+// The token is 43 characters of base64url and is not stored.
+func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignInRequest, from string) (token string, _ Session, err error) {
+	device, err := checkDevice(in.Device)
+	if err != nil || len(in.DeviceKey) > protocol.MaxPIN {
+		return "", Session{}, ErrDevice
+	}
+	a := attempt{validPerson(roster.PersonID(in.Person)), deviceRef{device.ID, digest(in.DeviceKey)}, cmp.Or(from, "unknown")}
+	if err := s.redeem(ctx, a, in.PIN); err != nil {
+		return "", Session{}, err
+	}
+	for range maxSignInTries {
+		stored, err := s.verify(ctx, a, in.PIN, func(st *state) {
+			st.rememberDevice(a.device, device.Shared)
+			st.ageResets(s.now())
+		})
+		if err != nil {
+			return "", Session{}, err
+		}
+		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, in.PIN, stored))
+		if !errors.Is(err, ErrChanged) {
+			return token, session, err
+		}
+	}
+	return "", Session{}, fmt.Errorf("sign in: %w", ErrChanged)
+}
+
+// validPerson returns "" for an id that nobody can have.
+func validPerson(person roster.PersonID) roster.PersonID {
+	if !text.ValidID(string(person)) {
+		return ""
+	}
+	return person
+}
+
+func checkDevice(d protocol.Device) (protocol.Device, error) {
+	name, ok := text.CleanLine(d.Name, 0, MaxDeviceName)
+	if !ok || !text.ValidID(d.ID) {
+		return protocol.Device{}, ErrDevice
+	}
+	d.Name = name
+	return d, nil
+}
+
+// loadSecret returns a person's stored hash as a string and parsed. For a person without one it returns "" and a dummy
+// hash.
+func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (string, hash, error) {
+	if person == "" {
+		return "", s.hasher.dummy, nil
+	}
+	stored, err := s.store.Secret(ctx, person)
+	if errors.Is(err, ErrNoSecret) {
+		return "", s.hasher.dummy, nil
+	}
+	var want hash
+	if err == nil {
+		want, err = parseHash(stored)
+	}
+	if err != nil {
+		return "", hash{}, fmt.Errorf("read a PIN: %w", err)
+	}
+	return stored, want, nil
+}
+
+// rehashIfNeeded rehashes a verified secret if the parameters have changed, and returns the stored hash. Errors are
+// ignored, because the next sign-in tries again.
+func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pin, stored string) string {
+	have, err := parseHash(stored)
+	if err != nil || !s.hasher.needsRehash(have) {
+		return stored
+	}
+	secret, _ := normalise(pin)
+	hashed, err := s.hasher.hashSecret(ctx, secret)
+	if err != nil || s.store.RehashSecret(ctx, person, stored, hashed) != nil {
+		return stored
+	}
+	return hashed
+}
+
+// startSession creates a session if the person's secret still equals stored.
+func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, stored string) (string, Session, error) {
+	var random [tokenBytes + sessionIDBytes]byte
+	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
+		return "", Session{}, fmt.Errorf("get random bytes: %w", err)
+	}
+	token := base64.RawURLEncoding.EncodeToString(random[:tokenBytes])
+	now := s.now().UTC().Truncate(time.Millisecond)
+	ttl := OwnDeviceLife
+	if device.Shared {
+		ttl = SharedDeviceLife
+	}
+	r := Record{Hash: sha256.Sum256([]byte(token)), Session: Session{
+		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
+		Person: person, Device: device, Started: now, Expires: now.Add(ttl),
+	}}
+	_, _, asOf := s.cache.get(r.Hash)
+	ended, err := s.store.AddSession(ctx, r, stored, MaxSessions)
+	if err != nil {
+		return "", Session{}, fmt.Errorf("start a session: %w", err)
+	}
+	s.cache.put(r, asOf) // saves a lookup on the device's next request
+	s.evictAndNotify(ended...)
+	return token, r.Session, nil
+}

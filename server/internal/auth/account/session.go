@@ -1,0 +1,215 @@
+package account
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Authenticate returns the session of a token. The error is ErrNoSession, or a *SessionRevokedError if the device must
+// wipe its data. Recently used tokens are served from a cache.
+func (s *Service) Authenticate(ctx context.Context, token string) (Session, error) {
+	if len(token) != base64.RawURLEncoding.EncodedLen(tokenBytes) {
+		return Session{}, ErrNoSession
+	}
+	h := Hash(sha256.Sum256([]byte(token)))
+	session, ok, asOf := s.cache.get(h)
+	if !ok {
+		r, err := s.store.Session(ctx, h)
+		if errors.Is(err, ErrNoSession) {
+			return Session{}, ErrNoSession
+		}
+		if err != nil {
+			return Session{}, fmt.Errorf("look up session: %w", err)
+		}
+		if r.Wipe != "" {
+			return Session{}, &SessionRevokedError{r.Session}
+		}
+		session = r.Session
+		s.cache.put(r, asOf)
+	}
+	if !s.now().Before(session.Expires) {
+		s.cache.evict(h)
+		return Session{}, ErrNoSession
+	}
+	return session, nil
+}
+
+// SignOut ends the session of a token. For a revoked session it confirms the wipe and deletes the session. The error
+// is ErrNoSession if there is none.
+func (s *Service) SignOut(ctx context.Context, token string) error {
+	r, err := s.store.EndSession(ctx, sha256.Sum256([]byte(token)))
+	if errors.Is(err, ErrNoSession) {
+		return ErrNoSession
+	}
+	if err != nil {
+		return fmt.Errorf("sign out: %w", err)
+	}
+	s.evictAndNotify(r)
+	return nil
+}
+
+// Sessions lists a person's sessions, newest first, including revoked ones whose devices have not confirmed the wipe.
+func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []Session, err error) {
+	all, err := s.store.Sessions(ctx, person)
+	if err != nil {
+		return nil, fmt.Errorf("list sessions: %w", err)
+	}
+	for _, r := range all {
+		out = append(out, r.Session)
+	}
+	return out, nil
+}
+
+// EndSession ends a person's session by ID and returns its previous state. The device keeps its data, as after normal
+// expiry. It returns ErrNoSession if there is no such session or it has a pending wipe.
+func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+	all, err := s.store.Sessions(ctx, person)
+	if err != nil {
+		return Session{}, fmt.Errorf("look up session: %w", err)
+	}
+	at := slices.IndexFunc(all, func(r Record) bool { return r.ID == id && r.Wipe == "" })
+	if at < 0 {
+		return Session{}, ErrNoSession
+	}
+	r, err := s.store.EndSession(ctx, all[at].Hash)
+	if errors.Is(err, ErrNoSession) {
+		return Session{}, ErrNoSession
+	}
+	if err != nil {
+		return Session{}, fmt.Errorf("end a session: %w", err)
+	}
+	s.evictAndNotify(r)
+	return r.Session, nil
+}
+
+// RevokeAndWipe ends the session of a lost device, which must erase all its data when it next connects. It returns the
+// previous state of the session, or ErrNoSession.
+func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id string) (Session, error) {
+	r, err := s.store.WipeSession(ctx, person, id)
+	if errors.Is(err, ErrNoSession) {
+		return Session{}, ErrNoSession
+	}
+	if err != nil {
+		return Session{}, fmt.Errorf("end a session: %w", err)
+	}
+	s.evictAndNotify(r)
+	err = s.update(ctx, person, func(st *state) error { st.forgetDevice(r.Device.ID); return nil })
+	if errors.Is(err, ErrNoSecret) {
+		err = nil
+	}
+	return r.Session, err
+}
+
+// SyncRevocations checks whether cached sessions, or the sessions with the IDs in open, have been ended elsewhere in a
+// SharedStore, and revokes them here too.
+func (s *Service) SyncRevocations(ctx context.Context, open []string) error {
+	store, ok := s.store.(SharedStore)
+	ids := append(s.cache.ids(), open...)
+	if !ok || len(ids) == 0 {
+		return nil
+	}
+	slices.Sort(ids)
+	ended, err := store.EndedSessions(ctx, slices.Compact(ids))
+	if err != nil {
+		return fmt.Errorf("check for revoked sessions: %w", err)
+	}
+	if len(ended) == 0 {
+		return nil
+	}
+	s.cache.evictIDs(ended)
+	s.notifyRevoked(ended)
+	return nil
+}
+
+// evictAndNotify removes ended sessions from the cache and calls the OnRevoked callbacks.
+func (s *Service) evictAndNotify(ended ...Record) {
+	for _, r := range ended {
+		s.cache.evict(r.Hash)
+	}
+	ids := make([]string, len(ended))
+	for i, r := range ended {
+		ids[i] = r.ID
+	}
+	s.notifyRevoked(ids)
+}
+
+func (s *Service) notifyRevoked(ended []string) {
+	s.mu.RLock()
+	callbacks := s.onRevoked
+	s.mu.RUnlock()
+	for _, id := range ended {
+		for _, f := range callbacks {
+			f(id)
+		}
+	}
+}
+
+// maxCached limits the session cache to about 5 MB.
+const maxCached = 20_000
+
+// sessionCache holds recently used sessions.
+type sessionCache struct {
+	mu        sync.RWMutex
+	sessions  map[Hash]Session
+	evictions uint64
+}
+
+func newCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
+
+// get returns a cached session. Pass asOf to put.
+func (c *sessionCache) get(h Hash) (s Session, ok bool, asOf uint64) {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	s, ok = c.sessions[h]
+	return s, ok, c.evictions
+}
+
+// put caches a session that was read or written after get. It does nothing if any session was evicted since, because
+// it may have been this one.
+func (c *sessionCache) put(r Record, asOf uint64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.evictions != asOf {
+		return
+	}
+	if len(c.sessions) >= maxCached {
+		for h := range c.sessions { // evict an arbitrary entry
+			delete(c.sessions, h)
+			break
+		}
+	}
+	c.sessions[r.Hash] = r.Session
+}
+
+func (c *sessionCache) evict(h Hash) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.evictions++
+	delete(c.sessions, h)
+}
+
+// ids returns the IDs of the cached sessions.
+func (c *sessionCache) ids() []string {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	out := make([]string, 0, len(c.sessions))
+	for _, s := range c.sessions {
+		out = append(out, s.ID)
+	}
+	return out
+}
+
+func (c *sessionCache) evictIDs(ids []string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.evictions++
+	maps.DeleteFunc(c.sessions, func(_ Hash, s Session) bool { return slices.Contains(ids, s.ID) })
+}

@@ -1,0 +1,49 @@
+package account_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"slices"
+	"testing"
+
+	"phonghop/server/internal/auth/account"
+)
+
+// fakeSharedStore reports sessions as ended elsewhere.
+type fakeSharedStore struct {
+	account.Store
+	over []string
+}
+
+func (s *fakeSharedStore) EndedSessions(context.Context, []string) ([]string, error) {
+	return s.over, nil
+}
+
+func TestSyncRevocations(t *testing.T) {
+	b := newFixture(t, "p1", "p2")
+	store := &fakeSharedStore{Store: b.store}
+	room := newFixtureWithStore(t, store, fastParams)
+	token, gone := room.signIn("p1")
+	other, _ := room.signIn("p2")
+	for _, one := range []string{token, other} {
+		if _, err := room.Authenticate(t.Context(), one); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if _, err := b.store.EndSession(t.Context(), sha256.Sum256([]byte(token))); err != nil {
+		t.Fatal(err)
+	}
+	var callbacks []string
+	room.OnRevoked(func(id string) { callbacks = append(callbacks, id) })
+	store.over = []string{gone.ID}
+	if err := room.SyncRevocations(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.over) {
+		t.Errorf("told of %v, %v", callbacks, err)
+	}
+	if _, err := room.Authenticate(t.Context(), token); !errors.Is(err, account.ErrNoSession) {
+		t.Errorf("it goes on here: %v", err)
+	}
+	if _, err := room.Authenticate(t.Context(), other); err != nil {
+		t.Errorf("another one has ended: %v", err)
+	}
+}

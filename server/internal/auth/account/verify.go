@@ -1,0 +1,144 @@
+package account
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// refundTimeout bounds a refund, which is written even if the caller has gone.
+const refundTimeout = 10 * time.Second
+
+// verify checks a PIN within all limits and returns the stored hash. If the PIN
+// is right, onSuccess changes the account's state in the same write as the
+// refund. The errors are ErrWrong and *SlowDownError.
+//
+// The attempt is stored as a failure before the PIN is compared, so concurrent
+// requests and crashes give no extra guesses.
+func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess func(*state)) (stored string, err error) {
+	var c charge
+	err = s.update(ctx, a.person, func(st *state) (err error) {
+		if c, err = st.charge(a.device, s.now()); err != nil {
+			return err
+		}
+		return s.throttle.check(a, c.from, s.now())
+	})
+	if errors.Is(err, ErrNoSecret) {
+		err = s.throttle.check(a, c.from, s.now())
+	}
+	if err != nil {
+		if c.alert { // alerts are in memory, and the attack may have begun before a restart
+			s.alerts.raise(a.person, s.now())
+		}
+		return "", err
+	}
+	stored, err = s.compare(ctx, a, c.from, pin)
+	if errors.Is(err, ErrWrong) {
+		s.alerts.failed(a.person, c.alert, s.now())
+		return "", err
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), refundTimeout)
+	defer cancel()
+	refundErr := s.update(ctx, a.person, func(st *state) error {
+		if st.refund(a.device, c); err == nil {
+			onSuccess(st)
+		}
+		return nil
+	})
+	if err == nil && errors.Is(refundErr, ErrNoSecret) {
+		return "", ErrWrong // removed meanwhile
+	}
+	if err == nil {
+		err = refundErr
+	}
+	return stored, err
+}
+
+// compare hashes the PIN and returns the stored hash if it matches. The source
+// is charged only once a hashing slot is free: a whole hall that signs in at
+// the same moment from one address then holds only a few tokens at a time.
+func (s *Service) compare(ctx context.Context, a attempt, from budget, pin string) (string, error) {
+	if err := s.hasher.acquire(ctx); err != nil {
+		return "", err
+	}
+	defer s.hasher.release()
+	stored, want, err := s.loadSecret(ctx, a.person)
+	if err != nil {
+		return "", err
+	}
+	if err := s.throttle.charge(a, from, s.now()); err != nil {
+		return "", err
+	}
+	// Without a secret it takes just as long, and nothing matches.
+	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
+		return "", ErrWrong
+	}
+	s.throttle.refund(a, from)
+	return stored, nil
+}
+
+// roomAlertRate is how many failures at all accounts together raise no alert.
+var roomAlertRate = rate{100, time.Minute}
+
+// alertDuration is how long an alert lasts, and how often it is repeated.
+const alertDuration = time.Hour
+
+// alerts tracks where guessing is under way. The key "" stands for many accounts.
+type alerts struct {
+	mu       sync.Mutex
+	failures bucket
+	active   map[roster.PersonID]alert
+	notify   func(roster.PersonID)
+}
+
+type alert struct{ last, notified time.Time }
+
+// failed counts a wrong PIN. targeted is set if the account had too many.
+func (a *alerts) failed(person roster.PersonID, targeted bool, now time.Time) {
+	a.mu.Lock()
+	spread := !a.failures.take(roomAlertRate, now)
+	a.mu.Unlock()
+	if targeted {
+		a.raise(person, now)
+	}
+	if spread {
+		a.raise("", now)
+	}
+}
+
+func (a *alerts) raise(person roster.PersonID, now time.Time) {
+	a.mu.Lock()
+	entry, notify := a.active[person], a.notify
+	due := now.Sub(entry.notified).Abs() >= alertDuration
+	if entry.last = now; due {
+		entry.notified = now
+	}
+	a.active[person] = entry
+	a.mu.Unlock()
+	if due && notify != nil {
+		notify(person)
+	}
+}
+
+// OnGuessing sets the function that is called when PINs are being guessed, at
+// most once an hour per person. The person is "" for guesses at many accounts.
+// f runs in the goroutine of the failed attempt.
+func (s *Service) OnGuessing(f func(roster.PersonID)) {
+	s.alerts.mu.Lock()
+	defer s.alerts.mu.Unlock()
+	s.alerts.notify = f
+}
+
+// Guessing returns the sorted targets of the last hour, as OnGuessing reports them.
+func (s *Service) Guessing() []roster.PersonID {
+	now := s.now()
+	s.alerts.mu.Lock()
+	defer s.alerts.mu.Unlock()
+	maps.DeleteFunc(s.alerts.active, func(_ roster.PersonID, a alert) bool { return now.Sub(a.last).Abs() >= alertDuration })
+	return slices.Sorted(maps.Keys(s.alerts.active))
+}

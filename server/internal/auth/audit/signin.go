@@ -1,0 +1,193 @@
+// Package audit is the log of sign-ins, refused sign-ins and credential changes, which the room's secretaries can
+// read. It never stores a PIN or an address, only the kind of address.
+//
+// Entries are deleted by age only, so an attacker cannot push one out. To bound the size, frequent entries are
+// aggregated into one entry with a count.
+package audit
+
+import (
+	"context"
+	"net/netip"
+	"sync"
+	"time"
+
+	"phonghop/shared/protocol"
+)
+
+// Retention is how long entries are kept. It is limited because they are personal data.
+const Retention = 365 * 24 * time.Hour
+
+// Query selects entries. Zero filter fields match everything; Limit is the maximum number of results.
+type Query struct {
+	Person      string
+	Refused     bool // only refusals
+	From, Until time.Time
+	Before      int64 // only entries with smaller IDs, for paging
+	Limit       int
+}
+
+// Store persists the entries in a hash chain.
+type Store interface {
+	// Add durably appends entries, assigns their IDs, and deletes entries older than Retention.
+	Add(ctx context.Context, entries ...protocol.SignInRecord) error
+	// Find returns the matching entries, newest first.
+	Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error)
+	// Head returns the hash of the newest entry, or "" if there is none.
+	Head(ctx context.Context) (string, error)
+}
+
+const (
+	window = time.Hour // of aggregation
+	// maxEntriesPerWindow is how many entries of one kind and person are written before aggregation starts.
+	maxEntriesPerWindow = 30
+	// maxGroups is the number of groups above which refusals are no longer
+	// grouped by network, because an attacker can have any number of those.
+	maxGroups = 200
+)
+
+// Log writes and reads audit entries. It is safe for concurrent use.
+type Log struct {
+	store Store
+	now   func() time.Time
+
+	mu     sync.Mutex
+	groups map[groupKey]*group
+}
+
+type groupKey struct {
+	what, person, code string
+	from               netip.Prefix
+}
+
+// group counts similar entries within one window.
+type group struct {
+	until   time.Time
+	seen    int
+	pending protocol.SignInRecord // the latest unwritten entry; Times holds the count
+}
+
+// New returns a Log.
+func New(store Store, now func() time.Time) *Log {
+	return &Log{store: store, now: now, groups: map[groupKey]*group{}}
+}
+
+// Record writes an entry that is not a refusal; from is the client's address. A secretary's action (By is set) is
+// always written at once. So are other entries, up to 30 an hour per kind and person; the rest are aggregated into
+// one.
+func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, from string) error {
+	entry.At, entry.From = l.timestamp(), addressKind(parseAddress(from))
+	if entry.By != "" {
+		return l.store.Add(ctx, entry)
+	}
+	return l.aggregate(ctx, groupKey{what: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
+}
+
+// RecordRefusal writes a refused sign-in. The first is written at once; further ones for the same person and network
+// within an hour are aggregated into one entry.
+func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, from string) error {
+	address := parseAddress(from)
+	entry.What, entry.At, entry.From, entry.Times = protocol.SignInRefused, l.timestamp(), addressKind(address), 1
+	return l.aggregate(ctx, groupKey{entry.What, entry.Person, entry.Code, network(address)}, entry, 1)
+}
+
+// aggregate writes the entry if it is among the first of its group, and counts it otherwise. It also writes the counts
+// of expired groups.
+func (l *Log) aggregate(ctx context.Context, key groupKey, entry protocol.SignInRecord, singly int) error {
+	l.mu.Lock()
+	due := l.expire(entry.At)
+	if l.groups[key] == nil && len(l.groups) >= maxGroups {
+		key.from = netip.Prefix{}
+	}
+	g := l.groups[key]
+	if g == nil {
+		g = &group{until: entry.At.Add(window)}
+		l.groups[key] = g
+	}
+	if g.seen++; g.seen <= singly {
+		due = append(due, entry)
+	} else {
+		entry.Times = g.pending.Times + 1
+		g.pending = entry
+	}
+	l.mu.Unlock()
+	if len(due) == 0 {
+		return nil
+	}
+	return l.store.Add(ctx, due...)
+}
+
+// Find flushes the pending counts and returns the matching entries, newest first.
+func (l *Log) Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error) {
+	if err := l.Flush(ctx); err != nil {
+		return nil, err
+	}
+	return l.store.Find(ctx, q)
+}
+
+// Head returns the hash of the newest entry, or "" if there is none.
+func (l *Log) Head(ctx context.Context) (string, error) { return l.store.Head(ctx) }
+
+// Flush writes the pending counts.
+func (l *Log) Flush(ctx context.Context) error {
+	l.mu.Lock()
+	var counted []protocol.SignInRecord
+	for _, g := range l.groups {
+		if g.pending.Times > 0 {
+			counted = append(counted, g.pending)
+			g.pending = protocol.SignInRecord{}
+		}
+	}
+	l.mu.Unlock()
+	if len(counted) == 0 {
+		return nil
+	}
+	return l.store.Add(ctx, counted...)
+}
+
+// expire removes the groups whose window has ended and returns their pending entries. The caller must hold l.mu.
+func (l *Log) expire(now time.Time) (entries []protocol.SignInRecord) {
+	for key, g := range l.groups {
+		if !now.Before(g.until) || g.until.Sub(now) > 2*window { // the latter: the clock was set back
+			if g.pending.Times > 0 {
+				entries = append(entries, g.pending)
+			}
+			delete(l.groups, key)
+		}
+	}
+	return entries
+}
+
+func (l *Log) timestamp() time.Time { return l.now().UTC().Truncate(time.Millisecond) }
+
+func parseAddress(from string) netip.Addr {
+	if p, err := netip.ParseAddrPort(from); err == nil {
+		return p.Addr().Unmap().WithZone("")
+	}
+	a, err := netip.ParseAddr(from)
+	if err != nil {
+		return netip.Addr{}
+	}
+	return a.Unmap().WithZone("")
+}
+
+// network returns the IPv4 address or the IPv6 /64 as a prefix.
+func network(a netip.Addr) netip.Prefix {
+	bits := a.BitLen()
+	if a.Is6() {
+		bits = 64
+	}
+	p, _ := a.Prefix(bits) // the zero prefix for an invalid address
+	return p
+}
+
+func addressKind(a netip.Addr) string {
+	switch {
+	case !a.IsValid():
+		return ""
+	case a.IsLoopback():
+		return protocol.FromServer
+	case a.IsPrivate(), a.IsLinkLocalUnicast():
+		return protocol.FromNetwork
+	}
+	return protocol.FromOutside
+}

@@ -1,0 +1,128 @@
+package pki
+
+import (
+	"crypto/tls"
+	"encoding/base64"
+	"encoding/pem"
+	"io"
+	"log"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/letsencrypt/pebble/v2/ca"
+	"github.com/letsencrypt/pebble/v2/db"
+	"github.com/letsencrypt/pebble/v2/va"
+	"github.com/letsencrypt/pebble/v2/wfe"
+	"github.com/miekg/dns"
+
+	"phonghop/shared/keypin"
+)
+
+// startLoopbackDNS starts a DNS server that resolves every name to this machine.
+func startLoopbackDNS(t *testing.T) string {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &dns.Server{Listener: l, Handler: dns.HandlerFunc(func(w dns.ResponseWriter, q *dns.Msg) {
+		m := new(dns.Msg).SetReply(q)
+		if q.Question[0].Qtype == dns.TypeA {
+			m.Answer = append(m.Answer, &dns.A{Hdr: dns.RR_Header{Name: q.Question[0].Name, Rrtype: dns.TypeA, Class: dns.ClassINET}, A: net.IPv4(127, 0, 0, 1)})
+		}
+		_ = w.WriteMsg(m)
+	})}
+	go func() { _ = s.ActivateAndServe() }()
+	t.Cleanup(func() { _ = s.Shutdown() })
+	return l.Addr().String()
+}
+
+func portOf(l net.Listener) int {
+	if a, ok := l.Addr().(*net.TCPAddr); ok {
+		return a.Port
+	}
+	return 0
+}
+
+// Both tls-alpn-01 and http-01 work, and apps are not affected.
+func TestACMECertificate(t *testing.T) {
+	t.Setenv("PEBBLE_VA_NOSLEEP", "1")
+	t.Setenv("PEBBLE_WFE_NONCEREJECT", "0")
+	t.Setenv("PEBBLE_AUTHZREUSE", "0")
+	const name, account, secret = "phonghop.hailam.test", "room-1", "zWNDZM6eQGHWpSRTPal5eIUYFTu7EajVIoguysqZ9wG44nMEtx3MUAsUDkMTQ12W"
+	key, err := base64.RawURLEncoding.DecodeString(secret)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, way := range []string{"TLS", "HTTP"} {
+		dir := t.TempDir()
+		a := open(t, dir, time.Now(), "127.0.0.1")
+		quiet, store := log.New(io.Discard, "", 0), db.NewMemoryStore()
+		if err := store.AddExternalAccountKeyByID(account, secret); err != nil {
+			t.Fatal(err)
+		}
+		room, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var answers http.Handler
+		plain := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			r.Host = name // on port 80, which tests cannot use, Host has no port
+			answers.ServeHTTP(w, r)
+		}))
+		defer plain.Close()
+		tlsPort := portOf(room)
+		if way == "HTTP" {
+			tlsPort = portOf(plain.Listener) // a port without TLS
+		}
+		office := ca.New(quiet, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: 86400 * 90}})
+		front := wfe.New(quiet, store, va.New(quiet, portOf(plain.Listener), tlsPort, false, startLoopbackDNS(t), store), office, nil, false, true, 0, 0)
+		directory := httptest.NewTLSServer(front.Handler())
+		defer directory.Close()
+
+		r, err := a.EnableACME(ACMEConfig{
+			Directory: directory.URL + wfe.DirectoryPath, Name: name, KeyID: account, HMACKey: key,
+			Roots: pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: directory.Certificate().Raw}),
+		}, slog.New(slog.DiscardHandler))
+		if err != nil {
+			t.Fatal(err)
+		}
+		answers = r.HTTPHandler(http.NotFoundHandler())
+		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLS(time.Now), ErrorLog: quiet} //nolint:gosec // test server
+		go func() { _ = server.ServeTLS(room, "", "") }()
+		defer func() { _ = server.Close() }()
+
+		if err := r.refresh(t.Context()); err != nil {
+			t.Fatalf("%s: %v", way, err)
+		}
+		root := office.GetRootCert(0).PEM()
+		c := browserConfig(t, root, name, time.Now())
+		c.NextProtos = []string{"h2", "http/1.1"}
+		conn, err := tls.Dial("tcp", room.Addr().String(), c)
+		if err != nil {
+			t.Fatalf("%s: a browser: %v", way, err)
+		}
+		_ = conn.Close()
+		app := keypin.ClientConfig(pinned(t, a))
+		app.ServerName = name
+		if conn, err = tls.Dial("tcp", room.Addr().String(), app); err != nil {
+			t.Fatalf("%s: an app: %v", way, err)
+		}
+		_ = conn.Close()
+
+		// A restart does not contact the CA.
+		directory.Close()
+		again := open(t, dir, time.Now(), "127.0.0.1")
+		r, err = again.EnableACME(ACMEConfig{Directory: directory.URL, Name: name}, slog.New(slog.DiscardHandler))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := r.refresh(t.Context()); err != nil || !again.Institution().Equal(a.Institution()) {
+			t.Errorf("%s: after a restart: %v", way, err)
+		}
+	}
+}

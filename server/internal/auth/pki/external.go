@@ -1,0 +1,118 @@
+package pki
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/shared/keypin"
+)
+
+// InstitutionFile holds the institution's certificate with its key and chain, if one was installed.
+const InstitutionFile = "institution.pem"
+
+// The institution's certificate is served alongside the room's own. Browsers that ask for its name get it. Apps pin
+// the room's key and never do, so it can be added, rekeyed or removed without affecting them.
+
+// openInstitution loads the installed certificate. A corrupt file is ignored, so that it cannot lock users out.
+func (a *Authority) openInstitution(now time.Time) error {
+	path := filepath.Join(a.dir, InstitutionFile)
+	data, err := readFile(path)
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, errInvalidKeyPair) {
+		return nil
+	}
+	if err == nil {
+		err = restrictPermissions(path, 0o600)
+	}
+	if err != nil {
+		return fmt.Errorf("read the institution's certificate: %w", err)
+	}
+	var p parsedFiles
+	if p.add(data, "") == nil {
+		if g, err := p.buildBundle(now); err == nil {
+			a.institution.Store(g.tlsCertificate())
+		}
+	}
+	return nil
+}
+
+// InstallInstitution saves the institution's certificate and serves it on new connections. Open connections are not
+// affected.
+func (a *Authority) InstallInstitution(g *Bundle) error {
+	data, err := g.encodePEM()
+	if err != nil {
+		return err
+	}
+	if err := writeFile(filepath.Join(a.dir, InstitutionFile), data); err != nil {
+		return fmt.Errorf("save the institution's certificate: %w", err)
+	}
+	a.institution.Store(g.tlsCertificate())
+	return nil
+}
+
+// RemoveInstitution removes the institution's certificate.
+func (a *Authority) RemoveInstitution() error {
+	if err := os.Remove(filepath.Join(a.dir, InstitutionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("remove the institution's certificate: %w", err)
+	}
+	a.institution.Store(nil)
+	return syncDir(a.dir)
+}
+
+// Renews reports whether the institution's certificate comes from ACME, in which case it cannot be installed manually.
+func (a *Authority) Renews() bool { return a.renewal != nil }
+
+// Institution returns the institution's certificate, or nil.
+func (a *Authority) Institution() *x509.Certificate {
+	if c := a.institution.Load(); c != nil {
+		return c.Leaf
+	}
+	return nil
+}
+
+// ExpiresSoon reports whether cert expires within 60 days or a quarter of its lifetime, whichever is shorter.
+func ExpiresSoon(cert *x509.Certificate, now time.Time) bool {
+	return cert.NotAfter.Sub(now) < min(renewBefore, cert.NotAfter.Sub(cert.NotBefore)/4)
+}
+
+// HostName returns a host name for which cert is valid, or an IP address if it has no names. For a wildcard
+// certificate it returns a likely name.
+func HostName(cert *x509.Certificate) string {
+	for _, name := range cert.DNSNames {
+		if !strings.HasPrefix(name, "*.") {
+			return name
+		}
+	}
+	if len(cert.DNSNames) > 0 {
+		return "phonghop" + cert.DNSNames[0][1:]
+	}
+	return cert.IPAddresses[0].String()
+}
+
+// institutionCertFor returns the institution's certificate if this client should get it, or nil. It never returns an
+// expired certificate.
+func (a *Authority) institutionCertFor(hello *tls.ClientHelloInfo, now time.Time) *tls.Certificate {
+	c := a.institution.Load()
+	if c == nil || now.After(c.Leaf.NotAfter) || hello == nil || slices.Contains(hello.SupportedProtos, keypin.ALPNProtocol) {
+		return nil
+	}
+	name := hello.ServerName
+	if name == "" {
+		// Clients that connect by IP address send no SNI. Browsers send ALPN; apps older than keypin.ALPNProtocol do not.
+		if len(hello.SupportedProtos) == 0 {
+			return nil
+		}
+		name = localAddrOf(hello).String()
+	}
+	if c.Leaf.VerifyHostname(name) != nil || hello.SupportsCertificate(c) != nil {
+		return nil
+	}
+	return c
+}

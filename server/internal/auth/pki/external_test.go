@@ -1,0 +1,164 @@
+package pki
+
+import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"net"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/shared/keypin"
+)
+
+func bundleOf(t *testing.T, o testCA) *Bundle {
+	t.Helper()
+	key, err := x509.MarshalPKCS8PrivateKey(o.key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	g, err := ParseBundle([][]byte{o.leaf.Raw, o.intermediate.cert.Raw, key}, "", today)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return g
+}
+
+// Browsers get the institution's certificate once it is installed. Apps that pin the room's key are not affected when
+// it is added, rekeyed or removed.
+func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
+	dir := t.TempDir()
+	a := open(t, dir, today, "192.168.1.10")
+	server := a.TLS(clock(today))
+	app := keypin.ClientConfig(pinned(t, a))
+	app.ServerName = "phonghop.hailam.gov.vn"
+	sees := func(o testCA, name string) bool {
+		c := browserConfig(t, pemOf(blockCert, o.root.cert.Raw), name, today)
+		c.NextProtos = []string{"h2", "http/1.1"}
+		_, err := handshake(t, server, c)
+		return err == nil
+	}
+	first, second := newTestCA(t, nil), newTestCA(t, nil)
+	if sees(first, "phonghop.hailam.gov.vn") {
+		t.Fatal("trusted before it was there")
+	}
+	for _, o := range []testCA{first, second} {
+		if err := a.InstallInstitution(bundleOf(t, o)); err != nil {
+			t.Fatal(err)
+		}
+		if !sees(o, "phonghop.hailam.gov.vn") {
+			t.Error("a browser does not trust the room")
+		}
+		if sees(o, "192.168.1.10") || !a.Institution().Equal(o.leaf) {
+			t.Error("shown under a name that it is not for, or another is shown")
+		}
+		cs, err := handshake(t, server, app)
+		if err != nil || cs.NegotiatedProtocol != "http/1.1" {
+			t.Errorf("an app: %v, speaks %q", err, cs.NegotiatedProtocol)
+		}
+		before := &tls.Config{InsecureSkipVerify: true, VerifyConnection: pinned(t, a).VerifyConnection, ServerName: "192.168.1.10"} //nolint:gosec // like older apps
+		if _, err := handshake(t, server, before); err != nil {
+			t.Errorf("an earlier app: %v", err)
+		}
+	}
+	path := filepath.Join(dir, InstitutionFile)
+	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
+		t.Errorf("the key's file: %v %v", info, err)
+	}
+	a = open(t, dir, today, "192.168.1.10")
+	server = a.TLS(clock(today))
+	if !sees(second, "phonghop.hailam.gov.vn") {
+		t.Error("a restart has lost it")
+	}
+	if err := a.RemoveInstitution(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(path); err == nil || sees(second, "phonghop.hailam.gov.vn") || a.Institution() != nil {
+		t.Error("it is still there")
+	}
+	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if a = open(t, dir, today); a.Institution() != nil {
+		t.Error("a damaged file is shown")
+	}
+}
+
+func TestInstitutionCertForIPAddress(t *testing.T) {
+	o := newTestCA(t, func(c *x509.Certificate) { c.DNSNames, c.IPAddresses = nil, []net.IP{net.IPv4(127, 0, 0, 1)} })
+	a := open(t, t.TempDir(), today)
+	if err := a.InstallInstitution(bundleOf(t, o)); err != nil {
+		t.Fatal(err)
+	}
+	c := browserConfig(t, pemOf(blockCert, o.root.cert.Raw), "127.0.0.1", today)
+	c.NextProtos = []string{"http/1.1"}
+	if _, err := handshake(t, a.TLS(clock(today)), c); err != nil {
+		t.Errorf("a browser: %v", err)
+	}
+	if _, err := handshake(t, a.TLS(clock(today)), keypin.ClientConfig(pinned(t, a))); err != nil {
+		t.Errorf("an app: %v", err)
+	}
+	if name := HostName(a.Institution()); name != "127.0.0.1" {
+		t.Errorf("its name is %q", name)
+	}
+}
+
+func TestExpiresSoon(t *testing.T) {
+	for _, c := range []struct {
+		life, left time.Duration
+		want       bool
+	}{
+		{397 * day, 61 * day, false}, {397 * day, 59 * day, true}, {90 * day, 30 * day, false}, {90 * day, 20 * day, true}, {day, 12 * time.Hour, false}, {day, -day, true},
+	} {
+		cert := &x509.Certificate{NotBefore: today.Add(c.left - c.life), NotAfter: today.Add(c.left)}
+		if got := ExpiresSoon(cert, today); got != c.want {
+			t.Errorf("%v left of %v: %v", c.left, c.life, got)
+		}
+	}
+}
+
+// Browsers that do not support its key type get the room's own certificate.
+func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
+	a, o := open(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
+	public, key, err := ed25519.GenerateKey(rand.Reader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	der := must[[]byte](t)(x509.CreateCertificate(rand.Reader, o.leaf, o.intermediate.cert, public, o.intermediate.key))
+	g, err := ParseBundle([][]byte{der, o.intermediate.cert.Raw, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key))}, "", today)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := a.InstallInstitution(g); err != nil {
+		t.Fatal(err)
+	}
+	hello := &tls.ClientHelloInfo{
+		ServerName: o.leaf.DNSNames[0], SupportedProtos: []string{"h2", "http/1.1"}, SupportedVersions: []uint16{tls.VersionTLS13},
+		SupportedCurves: []tls.CurveID{tls.X25519}, SignatureSchemes: []tls.SignatureScheme{tls.ECDSAWithP256AndSHA256, tls.PSSWithSHA256},
+	}
+	if a.institutionCertFor(hello, today) != nil {
+		t.Error("a browser is shown what it cannot read")
+	}
+	if hello.SignatureSchemes = append(hello.SignatureSchemes, tls.Ed25519); a.institutionCertFor(hello, today) == nil {
+		t.Error("who speaks it is not shown it")
+	}
+}
+
+// Devices that trust the room's CA can still connect after the institution's certificate expires.
+func TestExpiredInstitutionCertFallsBack(t *testing.T) {
+	a, o := open(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
+	if err := a.InstallInstitution(bundleOf(t, o)); err != nil {
+		t.Fatal(err)
+	}
+	for days, root := range map[int][]byte{-1: pemOf(blockCert, o.root.cert.Raw), 1: a.CertificatePEM()} {
+		at := o.leaf.NotAfter.AddDate(0, 0, days)
+		c := browserConfig(t, root, o.leaf.DNSNames[0], at)
+		c.NextProtos = []string{"h2", "http/1.1"}
+		if _, err := handshake(t, a.TLS(clock(at)), c); err != nil {
+			t.Errorf("%d days after its end: %v", days, err)
+		}
+	}
+}

@@ -1,0 +1,326 @@
+// Package pki provides the server's TLS identity. [Authority] is a private CA, created at first start, whose key
+// devices pin (see package pin); it issues and renews the server certificate. [FileCertificate] serves a certificate
+// provided by the institution instead.
+package pki
+
+import (
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io/fs"
+	"math/big"
+	"net/netip"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/crypto/acme"
+
+	"phonghop/shared/keypin"
+)
+
+// Files in the key directory. Each holds a key and its certificate in PEM.
+const (
+	AuthorityFile = "authority.pem" // if lost, every device must join again
+	ServerFile    = "server.pem"    // recreated if missing
+)
+
+// Certificate lifetimes. Browsers reject more than 398 days. Certificates are backdated for devices whose clock is
+// behind.
+const (
+	authorityBackdate = 365 * 24 * time.Hour
+	authorityLifetime = 10 * 365 * 24 * time.Hour // from creation
+	serverBackdate    = 60 * 24 * time.Hour
+	serverLifetime    = 330 * 24 * time.Hour // from creation
+	renewBefore       = 60 * 24 * time.Hour  // before expiry
+)
+
+// minPlausibleTime predates this program. A clock that shows an earlier time is wrong.
+var minPlausibleTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// ErrDamaged means that the CA file is invalid. It is never replaced automatically, because every device would have to
+// join again.
+var ErrDamaged = errors.New("the room's authority is damaged: restore the file from a backup, " +
+	"or remove it to make a new authority, which every device has to join anew")
+
+// Authority is the room's private CA with its server certificate. It is safe for concurrent use.
+type Authority struct {
+	dir         string
+	fingerprint keypin.Fingerprint
+	institution atomic.Pointer[tls.Certificate] // nil if none
+	renewal     *ACMERenewer                    // nil without ACME
+
+	mu        sync.Mutex
+	ca        keyPair
+	server    keyPair
+	names     subjectNames
+	seenAddrs []netip.Addr // local addresses of connections that are not in names; newest last
+	chain     *tls.Certificate
+}
+
+// keyPair is a private key and its certificate.
+type keyPair struct {
+	key  *ecdsa.PrivateKey
+	cert *x509.Certificate
+}
+
+// Open loads the CA from dir, creating both if needed. names lists the server's host names and IP addresses besides
+// localhost; see LocalNames. The error wraps ErrDamaged, ErrName or a file system error.
+func Open(dir string, now time.Time, names []string) (*Authority, error) {
+	wanted, err := parseNames(names)
+	if err != nil {
+		return nil, err
+	}
+	if err := makePrivateDir(dir); err != nil {
+		return nil, fmt.Errorf("create key directory: %w", err)
+	}
+	if err := removeTempFiles(dir); err != nil {
+		return nil, fmt.Errorf("clean key directory: %w", err)
+	}
+	a := &Authority{dir: dir, names: wanted}
+	if err := a.openAuthority(now); err != nil {
+		return nil, err
+	}
+	a.fingerprint = keypin.FingerprintOf(a.ca.cert)
+	// Recreate an unusable server certificate. Devices do not pin its key.
+	if a.server, err = readKeyPair(filepath.Join(dir, ServerFile)); err != nil || !a.isValidServerCert(a.server.cert) {
+		a.server = keyPair{}
+	}
+	if err := a.ensureServerCert(now); err != nil {
+		return nil, err
+	}
+	return a, a.openInstitution(now)
+}
+
+// openAuthority loads the CA, or creates it if it does not exist.
+func (a *Authority) openAuthority(now time.Time) error {
+	path := filepath.Join(a.dir, AuthorityFile)
+	ca, err := readKeyPair(path)
+	if err == nil {
+		err = restrictPermissions(path, 0o600)
+	}
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		if ca.key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
+			return fmt.Errorf("generate CA key: %w", err)
+		}
+	case errors.Is(err, errInvalidKeyPair):
+		return fmt.Errorf("%s: %w (%w)", path, ErrDamaged, err)
+	case err != nil:
+		return fmt.Errorf("read the room's authority: %w", err)
+	case !keypin.IsRoomCA(ca.cert):
+		return fmt.Errorf("%s: %w (not a room CA certificate)", path, ErrDamaged)
+	}
+	a.ca = ca
+	return a.ensureCACert(now)
+}
+
+// ensureCACert issues the CA certificate if it is missing or would expire within a server certificate's lifetime. The
+// key does not change.
+func (a *Authority) ensureCACert(now time.Time) error {
+	if a.ca.cert != nil && !needsRenewal(a.ca.cert, now, serverLifetime) {
+		return nil
+	}
+	ca, err := signAuthority(a.ca.key, now)
+	if err != nil {
+		return fmt.Errorf("create the room's authority: %w", err)
+	}
+	if err := writeKeyPair(filepath.Join(a.dir, AuthorityFile), ca); err != nil {
+		return fmt.Errorf("save the room's authority: %w", err)
+	}
+	a.ca = ca
+	return nil
+}
+
+// ensureServerCert issues the server certificate if it is missing, about to expire or has other names. It reuses the
+// existing key.
+func (a *Authority) ensureServerCert(now time.Time) error {
+	all := a.names.with(a.seenAddrs)
+	if a.server.cert != nil && !needsRenewal(a.server.cert, now, renewBefore) && all.matches(a.server.cert) {
+		a.setChain(a.server)
+		return nil
+	}
+	if err := a.ensureCACert(now); err != nil {
+		return err
+	}
+	key := a.server.key
+	if key == nil {
+		var err error
+		if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
+			return fmt.Errorf("generate server key: %w", err)
+		}
+	}
+	server, err := signServer(a.ca, key, all, now)
+	if err != nil {
+		return fmt.Errorf("create server certificate: %w", err)
+	}
+	a.server = server
+	a.setChain(server)
+	if err := writeKeyPair(filepath.Join(a.dir, ServerFile), server); err != nil {
+		return fmt.Errorf("save server certificate: %w", err)
+	}
+	return nil
+}
+
+// isValidServerCert reports whether devices that pin the CA accept cert.
+func (a *Authority) isValidServerCert(cert *x509.Certificate) bool {
+	return keypin.VerifyChain(keypin.FingerprintOf(a.ca.cert), []*x509.Certificate{cert, a.ca.cert}) == nil
+}
+
+func (a *Authority) setChain(server keyPair) {
+	if a.chain != nil && a.chain.Leaf == server.cert {
+		return
+	}
+	a.chain = &tls.Certificate{
+		Certificate: [][]byte{server.cert.Raw, a.ca.cert.Raw},
+		PrivateKey:  server.key,
+		Leaf:        server.cert,
+	}
+}
+
+// needsRenewal reports whether cert expires within left, or is not yet valid because the clock was ahead when it was
+// issued. It returns false if now is implausible.
+func needsRenewal(cert *x509.Certificate, now time.Time, left time.Duration) bool {
+	if now.Before(minPlausibleTime) {
+		return false
+	}
+	return now.Before(cert.NotBefore) || now.Add(left).After(cert.NotAfter)
+}
+
+func signAuthority(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
+	now = clampToPlausible(now)
+	spki, err := x509.MarshalPKIXPublicKey(key.Public())
+	if err != nil {
+		return keyPair{}, err
+	}
+	t := &x509.Certificate{
+		// The subject depends only on the key, so that a browser that trusts an older CA certificate still accepts the
+		// server.
+		Subject: pkix.Name{
+			CommonName:         "phonghop " + keypin.Fingerprint(sha256.Sum256(spki)).Code(),
+			OrganizationalUnit: []string{keypin.RoomCAUnit},
+		},
+		NotBefore:             now.Add(-authorityBackdate),
+		NotAfter:              now.Add(authorityLifetime),
+		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
+		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		BasicConstraintsValid: true,
+		IsCA:                  true,
+		MaxPathLenZero:        true,
+	}
+	return sign(t, t, key, key)
+}
+
+func signServer(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time) (keyPair, error) {
+	now = clampToPlausible(now)
+	t := &x509.Certificate{
+		Subject:               pkix.Name{CommonName: "phonghop server"},
+		NotBefore:             later(now.Add(-serverBackdate), ca.cert.NotBefore),
+		NotAfter:              earlier(now.Add(serverLifetime), ca.cert.NotAfter),
+		KeyUsage:              x509.KeyUsageDigitalSignature,
+		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		BasicConstraintsValid: true,
+		DNSNames:              n.hosts,
+	}
+	for _, ip := range n.addrs {
+		t.IPAddresses = append(t.IPAddresses, ip.AsSlice())
+	}
+	return sign(t, ca.cert, key, ca.key)
+}
+
+func sign(t, parent *x509.Certificate, key, by *ecdsa.PrivateKey) (keyPair, error) {
+	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
+	if err != nil {
+		return keyPair{}, err
+	}
+	t.SerialNumber = serial.Add(serial, big.NewInt(1))
+	der, err := x509.CreateCertificate(rand.Reader, t, parent, key.Public(), by)
+	if err != nil {
+		return keyPair{}, err
+	}
+	cert, err := x509.ParseCertificate(der)
+	return keyPair{key, cert}, err
+}
+
+func clampToPlausible(now time.Time) time.Time { return later(now, minPlausibleTime).UTC() }
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+func earlier(a, b time.Time) time.Time {
+	if a.Before(b) {
+		return a
+	}
+	return b
+}
+
+// Fingerprint returns the key fingerprint that devices pin, formatted by keypin.Fingerprint.String. It is stable as long
+// as the CA file exists.
+func (a *Authority) Fingerprint() string { return a.fingerprint.String() }
+
+// Code returns the short fingerprint that people compare.
+func (a *Authority) Code() string { return a.fingerprint.Code() }
+
+// CertificatePEM returns the CA certificate for a browser or system trust store.
+func (a *Authority) CertificatePEM() []byte {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: a.ca.cert.Raw})
+}
+
+// TLS returns a server configuration with TLS 1.2 or newer and only HTTP/1.1 in NextProtos, as WebSockets require. The
+// caller may modify it. The server certificate is reissued during a handshake if it is about to expire or lacks the
+// connection's local address. Browsers that ask for a name in the institution's certificate get that one.
+func (a *Authority) TLS(now func() time.Time) *tls.Config {
+	c := newTLSConfig(func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		if a.renewal.isChallenge(hello) {
+			return a.renewal.manager.GetCertificate(hello)
+		}
+		if c := a.institutionCertFor(hello, now()); c != nil {
+			return c, nil
+		}
+		return a.certificate(now(), localAddrOf(hello))
+	})
+	if a.renewal != nil {
+		c.NextProtos = append(c.NextProtos, acme.ALPNProto)
+	}
+	return c
+}
+
+func newTLSConfig(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) *tls.Config {
+	return &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: get}
+}
+
+// maxSeenAddrs limits the addresses added to the certificate because connections arrived on them.
+const maxSeenAddrs = 16
+
+// certificate returns the chain for a connection on the given local address, which may be zero.
+func (a *Authority) certificate(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if isReachable(localIP) && !a.names.has(localIP) && !slices.Contains(a.seenAddrs, localIP) {
+		if len(a.seenAddrs) == maxSeenAddrs {
+			a.seenAddrs = a.seenAddrs[1:]
+		}
+		a.seenAddrs = append(slices.Clone(a.seenAddrs), localIP)
+	}
+	// Serve a certificate even if saving or renewing it failed. Devices accept expired certificates, so an old one is
+	// better than none.
+	if err := a.ensureServerCert(now); err != nil && a.chain == nil {
+		return nil, err
+	}
+	return a.chain, nil
+}

@@ -1,0 +1,133 @@
+// Package decree30 models an official document in the format of Decree 30/2020. A [Document] can be written as PDF for
+// signing, or as DOCX for editing in Word or LibreOffice.
+//
+// The same Document always produces the same bytes.
+package decree30
+
+import (
+	"strings"
+	"time"
+)
+
+// Document is a complete official document. Its texts are raw user input; each output format sanitizes them.
+type Document struct {
+	// Title, Author and Created go into the file's metadata.
+	Title, Author string
+	Created       time.Time
+	Head          Head
+	// Kind is the document type in upper case. Subject holds the lines of its subject.
+	Kind    string
+	Subject []string
+	// Body is the content. FontSize is 13 or 14 points; 0 means 14.
+	Body     []Block
+	FontSize float64
+	// Left and Right are the signature blocks; a list may have neither. The recipients take the place of an empty
+	// Left, and otherwise go below both.
+	Left, Right Signature
+	Recipients  []string // without the leading dash
+}
+
+// Head is the heading of a document: issuer, number, place and date.
+type Head struct {
+	Superior, Issuer []string // upper-case lines
+	// Number is the full document number, such as "……/BB-UBND", or empty.
+	Number string
+	// PlaceAndDate is a line such as "Hải Lam, ngày 24 tháng 11 năm 2026", or empty.
+	PlaceAndDate string
+	Draft        bool // prints a draft label below the number
+}
+
+// Signature is a signature block: the signer's capacity and position in upper case, and their name.
+type Signature struct {
+	Lines []string
+	Name  string
+}
+
+// Block is a Text, Heading, Table, BlankLines or Part.
+type Block interface{ isBlock() }
+
+// Text is a paragraph of runs.
+type Text struct {
+	Runs []Run
+	// Center centres the paragraph, without an indent.
+	Center bool
+}
+
+// Run is a part of a paragraph in one style.
+type Run struct {
+	Text         string
+	Bold, Italic bool
+}
+
+// Heading is a bold section heading. Level is 1 or 2.
+type Heading struct {
+	Text  string
+	Level int
+}
+
+// Table is a table whose header row repeats on every page.
+type Table struct {
+	Columns []Column
+	Rows    [][]string // as many cells as columns
+}
+
+// Column is a column of a table.
+type Column struct {
+	Title  string
+	Width  float64 // relative
+	Center bool
+}
+
+// BlankLines is a number of dotted lines to fill in by hand.
+type BlankLines int
+
+func (Text) isBlock()       {}
+func (Heading) isBlock()    {}
+func (Table) isBlock()      {}
+func (BlankLines) isBlock() {}
+
+// Paragraph returns a paragraph in the default style.
+func Paragraph(text string) Text { return Text{Runs: []Run{{Text: text}}} }
+
+// LabeledParagraph returns a paragraph that starts with a bold label.
+func LabeledParagraph(name, text string) Text {
+	return Text{Runs: []Run{{Text: name + ": ", Bold: true}, {Text: text}}}
+}
+
+// Paragraphs returns one paragraph per non-empty line of text.
+func Paragraphs(text string) []Block {
+	var out []Block
+	for line := range strings.Lines(text) {
+		if line = strings.TrimSpace(line); line != "" {
+			out = append(out, Paragraph(line))
+		}
+	}
+	return out
+}
+
+// isUnsigned reports whether the document has neither signatures nor recipients.
+func (p Document) isUnsigned() bool {
+	return len(p.Left.Lines)+len(p.Right.Lines)+len(p.Recipients) == 0
+}
+
+func (p Document) fontSize() float64 {
+	if p.FontSize == 0 {
+		return 14
+	}
+	return p.FontSize
+}
+
+// Font sizes in points and margins in millimetres. They are within the decree's ranges, and the same in PDF and DOCX.
+const (
+	nationSize = 12.5
+	headSize   = 13
+	tableSize  = 12
+	listSize   = 11
+
+	marginTop, marginRight, marginBottom, marginLeft = 20, 18, 20, 30
+	textWidth                                        = 210 - marginLeft - marginRight
+	issuerShare                                      = 0.4 // fraction of the width for the issuing body
+
+	nation = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
+	motto  = "Độc lập - Tự do - Hạnh phúc"
+)

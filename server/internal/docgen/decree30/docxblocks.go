@@ -1,0 +1,237 @@
+package decree30
+
+import (
+	"encoding/xml"
+	"fmt"
+	"strings"
+)
+
+// paragraphFormat holds the properties in which a paragraph differs from the default.
+type paragraphFormat struct {
+	style, align string
+	before       int
+	after        int
+	keepWithNext bool
+	size         float64
+	boxed        bool
+}
+
+func (p paragraphFormat) render(runs ...Run) string {
+	var b strings.Builder
+	for _, r := range runs {
+		b.WriteString(`<w:r>`)
+		style := ""
+		if r.Bold {
+			style += `<w:b/><w:bCs/>`
+		}
+		if r.Italic {
+			style += `<w:i/><w:iCs/>`
+		}
+		if p.size > 0 {
+			style += fontSizeXML(p.size)
+		}
+		if style != "" {
+			b.WriteString(`<w:rPr>` + style + `</w:rPr>`)
+		}
+		b.WriteString(`<w:t xml:space="preserve">` + escapeXML(r.Text) + `</w:t></w:r>`)
+	}
+	return p.wrap(b.String())
+}
+
+// wrap wraps runs in a paragraph element. The schema fixes the order of its properties.
+func (p paragraphFormat) wrap(runs string) string {
+	var b strings.Builder
+	if p.style != "" {
+		b.WriteString(`<w:pStyle w:val="` + p.style + `"/>`)
+	}
+	if p.keepWithNext {
+		b.WriteString(`<w:keepNext/>`)
+	}
+	if p.boxed {
+		b.WriteString(`<w:pBdr>`)
+		for _, side := range []string{"top", "left", "bottom", "right"} {
+			b.WriteString(`<w:` + side + ` w:val="single" w:sz="6" w:space="1" w:color="auto"/>`)
+		}
+		b.WriteString(`</w:pBdr>`)
+	}
+	if p.before+p.after > 0 {
+		fmt.Fprintf(&b, `<w:spacing w:before="%d" w:after="%d"/>`, p.before, p.after)
+	}
+	if p.boxed {
+		side := twips(textWidth * issuerShare * 0.32)
+		fmt.Fprintf(&b, `<w:ind w:left="%d" w:right="%d"/>`, side, side)
+	}
+	if p.align != "" {
+		b.WriteString(`<w:jc w:val="` + p.align + `"/>`)
+	}
+	if b.Len() == 0 {
+		return `<w:p>` + runs + `</w:p>`
+	}
+	return `<w:p><w:pPr>` + b.String() + `</w:pPr>` + runs + `</w:p>`
+}
+
+// escapeXML escapes text and replaces characters that are invalid in XML.
+func escapeXML(text string) string {
+	var b strings.Builder
+	_ = xml.EscapeText(&b, []byte(text)) // a Builder never fails
+	return b.String()
+}
+
+// ruleXML returns a horizontal line of the given length, centred in width. Both are in millimetres.
+func ruleXML(width, length float64) string {
+	side := twips((width - length) / 2)
+	return fmt.Sprintf(`<w:p><w:pPr><w:keepNext/><w:pBdr><w:top w:val="single" w:sz="6" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:before="60" w:after="60" w:line="100" w:lineRule="exact"/>`+
+		`<w:ind w:left="%d" w:right="%d"/><w:rPr><w:sz w:val="8"/></w:rPr></w:pPr></w:p>`, side, side)
+}
+
+// beginLayoutTable starts a borderless table with column widths in millimetres.
+func beginLayoutTable(b *strings.Builder, widths ...float64) {
+	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="0" w:type="auto"/><w:tblLayout w:type="fixed"/>` +
+		`<w:tblCellMar><w:left w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>`)
+	for _, w := range widths {
+		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, twips(w))
+	}
+	b.WriteString(`</w:tblGrid>`)
+}
+
+// writeLayoutRow writes a row that cannot split across pages. Each cell is paragraph XML.
+func writeLayoutRow(b *strings.Builder, widths []float64, cells ...string) {
+	b.WriteString(`<w:tr><w:trPr><w:cantSplit/></w:trPr>`)
+	for i, c := range cells {
+		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/></w:tcPr>%s</w:tc>`, twips(widths[i]), c)
+	}
+	b.WriteString(`</w:tr>`)
+}
+
+// mottoWidth is the width of the national motto and of its underline, in millimetres.
+const mottoWidth = 56.2
+
+func (p Document) writeHead(b *strings.Builder) {
+	widths := []float64{textWidth * issuerShare, textWidth * (1 - issuerShare)}
+	beginLayoutTable(b, widths...)
+	var left strings.Builder
+	for _, line := range p.Head.Superior {
+		left.WriteString(paragraphFormat{align: "center", size: nationSize}.render(Run{Text: line}))
+	}
+	for _, line := range p.Head.Issuer {
+		left.WriteString(paragraphFormat{align: "center", size: nationSize}.render(Run{Text: line, Bold: true}))
+	}
+	left.WriteString(ruleXML(widths[0], widths[0]*0.32))
+	writeLayoutRow(b, widths, left.String(), paragraphFormat{align: "center", size: nationSize}.render(Run{Text: nation, Bold: true})+
+		paragraphFormat{align: "center", size: headSize}.render(Run{Text: motto, Bold: true})+ruleXML(widths[1], mottoWidth))
+	if p.Head.Number != "" || p.Head.PlaceAndDate != "" {
+		number := paragraphFormat{align: "center", size: headSize}.render(Run{Text: "Số: " + p.Head.Number})
+		if p.Head.Number == "" {
+			number = paragraphFormat{}.render()
+		}
+		if p.Head.Draft {
+			number += paragraphFormat{align: "center", size: 12, before: 60, boxed: true}.render(Run{Text: "DỰ THẢO", Bold: true})
+		}
+		writeLayoutRow(b, widths, number, paragraphFormat{align: "center", size: headSize}.render(Run{Text: p.Head.PlaceAndDate, Italic: true}))
+	}
+	b.WriteString(`</w:tbl>`)
+}
+
+func (p Document) writeBlock(b *strings.Builder, block Block, last bool) {
+	switch x := block.(type) {
+	case Text:
+		if x.Center {
+			b.WriteString(paragraphFormat{align: "center", after: spaceAfter, keepWithNext: true}.render(x.Runs...))
+			return
+		}
+		b.WriteString(paragraphFormat{style: "BodyText", keepWithNext: last}.render(x.Runs...))
+	case Heading:
+		b.WriteString(paragraphFormat{style: fmt.Sprintf("Heading%d", x.Level)}.render(Run{Text: x.Text}))
+	case BlankLines:
+		for range int(x) {
+			fmt.Fprintf(b, `<w:p><w:pPr><w:pBdr><w:bottom w:val="dotted" w:sz="4" w:space="1" w:color="auto"/><w:between w:val="dotted" w:sz="4" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:line="%d" w:lineRule="auto"/></w:pPr></w:p>`, lineSpacing)
+		}
+		b.WriteString(`<w:p><w:pPr><w:spacing w:line="120" w:lineRule="exact"/></w:pPr></w:p>`)
+	case Table:
+		x.write(b)
+	}
+}
+
+func (t Table) write(b *strings.Builder) {
+	total := 0.0
+	for _, c := range t.Columns {
+		total += c.Width
+	}
+	widths := make([]float64, len(t.Columns))
+	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="0" w:type="auto"/><w:tblBorders>`)
+	for _, side := range []string{"top", "left", "bottom", "right", "insideH", "insideV"} {
+		b.WriteString(`<w:` + side + ` w:val="single" w:sz="4" w:space="0" w:color="auto"/>`)
+	}
+	b.WriteString(`</w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar><w:top w:w="40" w:type="dxa"/><w:left w:w="62" w:type="dxa"/><w:bottom w:w="40" w:type="dxa"/><w:right w:w="62" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>`)
+	titles := make([]string, len(t.Columns))
+	for i, c := range t.Columns {
+		widths[i], titles[i] = c.Width/total*textWidth, c.Title
+		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, twips(widths[i]))
+	}
+	b.WriteString(`</w:tblGrid>`)
+	t.row(b, widths, titles, true)
+	for _, cells := range t.Rows {
+		t.row(b, widths, cells, false)
+	}
+	b.WriteString(`</w:tbl><w:p><w:pPr><w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)
+}
+
+func (t Table) row(b *strings.Builder, widths []float64, cells []string, head bool) {
+	b.WriteString(`<w:tr><w:trPr><w:cantSplit/>`)
+	if head {
+		b.WriteString(`<w:tblHeader/>`)
+	}
+	b.WriteString(`</w:trPr>`)
+	for i, c := range cells {
+		align := "left"
+		if head || t.Columns[i].Center {
+			align = "center"
+		}
+		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, twips(widths[i]),
+			paragraphFormat{align: align, size: tableSize, keepWithNext: head}.render(Run{Text: c, Bold: head}))
+	}
+	b.WriteString(`</w:tr>`)
+}
+
+// writeSignatures writes the signatures on one page together with the last paragraph.
+func (p Document) writeSignatures(b *strings.Builder) {
+	const end = `<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>` // a document must not end with a table
+	if p.isUnsigned() {
+		b.WriteString(end)
+		return
+	}
+	b.WriteString(paragraphFormat{keepWithNext: true}.render())
+	widths := []float64{textWidth / 2, textWidth / 2}
+	left := p.Left.toXML()
+	if len(p.Left.Lines) == 0 {
+		left = p.recipientsXML()
+	}
+	beginLayoutTable(b, widths...)
+	writeLayoutRow(b, widths, left, p.Right.toXML())
+	b.WriteString(`</w:tbl>`)
+	if len(p.Left.Lines) > 0 && len(p.Recipients) > 0 {
+		b.WriteString(paragraphFormat{}.render() + p.recipientsXML())
+		return
+	}
+	b.WriteString(end)
+}
+
+func (s Signature) toXML() string {
+	var b strings.Builder
+	for _, line := range s.Lines {
+		b.WriteString(paragraphFormat{align: "center", size: headSize, keepWithNext: true}.render(Run{Text: line, Bold: true}))
+	}
+	return b.String() + paragraphFormat{align: "center", size: headSize + 0.5, before: signatureSpace}.render(Run{Text: s.Name, Bold: true})
+}
+
+func (p Document) recipientsXML() string {
+	out := paragraphFormat{size: 12, keepWithNext: true}.render(Run{Text: "Nơi nhận:", Bold: true, Italic: true})
+	for i, who := range p.Recipients {
+		end := ";"
+		if i == len(p.Recipients)-1 {
+			end = "."
+		}
+		out += paragraphFormat{size: listSize, keepWithNext: i < len(p.Recipients)-1}.render(Run{Text: "- " + who + end})
+	}
+	return out
+}

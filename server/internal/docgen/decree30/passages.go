@@ -1,0 +1,228 @@
+package decree30
+
+import (
+	"fmt"
+	"strings"
+
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Part groups the blocks about one thing in the meeting, such as a vote. ID identifies that thing, so passage IDs
+// inside it do not depend on earlier content.
+type Part struct {
+	ID     string
+	Blocks []Block
+}
+
+func (Part) isBlock() {}
+
+// PassageKind is the role of a passage in its document.
+type PassageKind string
+
+// Passage kinds.
+const (
+	KindIssuer       PassageKind = "issuer"
+	KindNumber       PassageKind = "number"
+	KindPlaceAndDate PassageKind = "when"
+	KindTitle        PassageKind = "title"
+	KindText         PassageKind = "text"
+	KindCentered     PassageKind = "centered"
+	KindHeading      PassageKind = "heading"
+	KindSubheading   PassageKind = "subheading"
+	KindBlank        PassageKind = "blank" // lines to fill in by hand
+	KindTable        PassageKind = "table" // can be omitted but not edited
+	KindSignature    PassageKind = "signed"
+	KindRecipients   PassageKind = "recipients"
+)
+
+// Passage is an editable piece of a document.
+type Passage struct {
+	// ID is unique within the document, and stable while its subject exists in the meeting.
+	ID   string
+	Kind PassageKind
+	// Text has one line per paragraph.
+	Text string
+}
+
+// InBody reports whether this kind of passage is in the body, where text can be added after it.
+func (a PassageKind) InBody() bool {
+	switch a {
+	case KindText, KindCentered, KindHeading, KindSubheading, KindBlank, KindTable:
+		return true
+	case KindIssuer, KindNumber, KindPlaceAndDate, KindTitle, KindSignature, KindRecipients:
+	}
+	return false
+}
+
+// identifiedBlock is a block with its passage ID.
+type identifiedBlock struct {
+	id string
+	Block
+}
+
+// flatten expands all parts and assigns passage IDs with the prefix in.
+func flatten(in string, all []Block) (out []identifiedBlock) {
+	count := map[string]int{}
+	for _, b := range all {
+		if p, ok := b.(Part); ok {
+			out = append(out, flatten(in+p.ID+"/", p.Blocks)...)
+			continue
+		}
+		name := string(kindOf(b))
+		if t, ok := b.(Text); ok && len(t.Runs) > 1 && t.Runs[0].Bold {
+			if fact, is := strings.CutSuffix(t.Runs[0].Text, ": "); is {
+				name = text.Fold(fact) // the label is the most stable name
+			}
+		}
+		out = append(out, identifiedBlock{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
+		count[name]++
+	}
+	return out
+}
+
+// blocks returns the body with all parts expanded.
+func (p Document) blocks() []Block {
+	all := flatten("", p.Body)
+	out := make([]Block, len(all))
+	for i, b := range all {
+		out[i] = b.Block
+	}
+	return out
+}
+
+func kindOf(b Block) PassageKind {
+	switch b := b.(type) {
+	case Heading:
+		return map[bool]PassageKind{true: KindHeading, false: KindSubheading}[b.Level == 1]
+	case BlankLines:
+		return KindBlank
+	case Table:
+		return KindTable
+	case Text:
+		if b.Center {
+			return KindCentered
+		}
+	}
+	return KindText
+}
+
+// textSlot points to a text outside the body, either one line or several.
+type textSlot struct {
+	id    string
+	kind  PassageKind
+	line  *string
+	lines *[]string
+}
+
+func (s textSlot) text() string {
+	if s.line != nil {
+		return *s.line
+	}
+	return strings.Join(*s.lines, "\n")
+}
+
+func (s textSlot) set(content string) {
+	if s.line != nil {
+		*s.line = strings.Join(strings.Fields(content), " ")
+		return
+	}
+	*s.lines = nil
+	for line := range strings.Lines(content) {
+		if line = strings.TrimSpace(line); line != "" {
+			*s.lines = append(*s.lines, line)
+		}
+	}
+}
+
+// outerSlots returns the document's text slots before and after the body.
+func (p *Document) outerSlots() (before, after []textSlot) {
+	if len(p.Head.Superior) > 0 {
+		before = append(before, textSlot{id: "superior", kind: KindIssuer, lines: &p.Head.Superior})
+	}
+	before = append(before, textSlot{id: "issuer", kind: KindIssuer, lines: &p.Head.Issuer})
+	if p.Head.Number != "" {
+		before = append(before, textSlot{id: "number", kind: KindNumber, line: &p.Head.Number})
+	}
+	if p.Head.PlaceAndDate != "" {
+		before = append(before, textSlot{id: "when", kind: KindPlaceAndDate, line: &p.Head.PlaceAndDate})
+	}
+	before = append(before, textSlot{id: "kind", kind: KindTitle, line: &p.Kind}, textSlot{id: "about", kind: KindTitle, lines: &p.Subject})
+	if len(p.Left.Lines) > 0 {
+		after = append(after, textSlot{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textSlot{id: "left name", kind: KindSignature, line: &p.Left.Name})
+	}
+	after = append(after, textSlot{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textSlot{id: "right name", kind: KindSignature, line: &p.Right.Name})
+	if len(p.Recipients) > 0 {
+		after = append(after, textSlot{id: "recipients", kind: KindRecipients, lines: &p.Recipients})
+	}
+	return before, after
+}
+
+// Passages returns all passages in document order.
+func (p Document) Passages() []Passage {
+	before, after := p.outerSlots()
+	out := make([]Passage, 0, len(before)+len(p.Body)+len(after))
+	for _, s := range before {
+		out = append(out, Passage{s.id, s.kind, s.text()})
+	}
+	for _, b := range flatten("", p.Body) {
+		content := ""
+		if kind := kindOf(b.Block); kind != KindBlank {
+			content = strings.Join(plainLines(b.Block), "\n")
+		}
+		out = append(out, Passage{b.id, kindOf(b.Block), content})
+	}
+	for _, s := range after {
+		out = append(out, Passage{s.id, s.kind, s.text()})
+	}
+	return out
+}
+
+// WithEdits returns a copy with passages replaced by ID. A key from protocol.AppendedPassageID adds text after a body
+// passage. An empty text removes the passage, and unknown IDs are ignored.
+func (p Document) WithEdits(words map[string]string) Document {
+	before, after := p.outerSlots()
+	for _, s := range append(before, after...) {
+		if content, changed := words[s.id]; changed {
+			s.set(content)
+		}
+	}
+	var body []Block
+	for _, b := range flatten("", p.Body) {
+		if content, changed := words[b.id]; changed {
+			body = append(body, replaceText(b.Block, content)...)
+		} else {
+			body = append(body, b.Block)
+		}
+		body = append(body, Paragraphs(words[protocol.AppendedPassageID(b.id)])...)
+	}
+	p.Body = body
+	return p
+}
+
+// replaceText returns blocks with new text in the style of b.
+func replaceText(b Block, content string) (out []Block) {
+	for _, line := range Paragraphs(content) {
+		content := line.(Text).Runs[0].Text // Paragraphs returns only Text
+		switch b := b.(type) {
+		case Heading:
+			out = append(out, Heading{content, b.Level})
+		case Text:
+			out = append(out, Text{reuseRunStyles(b.Runs, content), b.Center})
+			b.Runs = b.Runs[len(b.Runs)-1:] // only the first line keeps the leading runs
+		default:
+			out = append(out, Paragraph(content))
+		}
+	}
+	return out
+}
+
+// reuseRunStyles keeps the leading runs that the new text still starts with, and gives the rest the style of the last
+// run.
+func reuseRunStyles(runs []Run, content string) (out []Run) {
+	for len(runs) > 1 && runs[0].Text != "" && strings.HasPrefix(content, runs[0].Text) {
+		out, content, runs = append(out, runs[0]), content[len(runs[0].Text):], runs[1:]
+	}
+	last := runs[len(runs)-1]
+	return append(out, Run{content, last.Bold, last.Italic})
+}

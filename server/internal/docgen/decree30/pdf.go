@@ -1,0 +1,106 @@
+package decree30
+
+import (
+	"io"
+	"strings"
+
+	"phonghop/shared/typeset"
+)
+
+// Maximum word lengths in runes, for a line and for a table cell.
+const (
+	maxWordRunes     = 30
+	maxCellWordRunes = 10
+)
+
+// PDF writes the document for printing.
+func (p Document) PDF(w io.Writer) error {
+	d := typeset.New(typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
+		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}})
+	d.DrawLetterhead(typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: sanitize(p.Head.Number), DateLine: sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
+		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == ""})
+	d.Title(sanitize(p.Kind), sanitizeAll(p.Subject)...)
+	body := p.blocks()
+	for i, b := range body {
+		p.drawBlock(d, b, i == len(body)-1)
+	}
+	p.drawSignatures(d)
+	return d.Write(w)
+}
+
+func sanitize(text string) string { return typeset.Sanitize(text, maxWordRunes) }
+
+func sanitizeAll(lines []string) []string {
+	out := make([]string, len(lines))
+	for i, line := range lines {
+		out[i] = sanitize(line)
+	}
+	return out
+}
+
+func (p Document) drawBlock(d *typeset.Doc, b Block, last bool) {
+	switch b := b.(type) {
+	case Text:
+		switch {
+		case b.Center:
+			d.Paragraph(toMarkup(b.Runs), typeset.ParagraphStyle{Align: "C"})
+		case last:
+			d.ClosingParagraph(toMarkup(b.Runs))
+		default:
+			d.Text(toMarkup(b.Runs))
+		}
+	case Heading:
+		d.Section(sanitize(b.Text), b.Level-1)
+	case BlankLines:
+		d.BlankLines(int(b))
+	case Table:
+		t := typeset.Table{Size: tableSize, PlainHeader: true}
+		for _, c := range b.Columns {
+			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title, maxCellWordRunes), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
+		}
+		rows := make([]typeset.Row, len(b.Rows))
+		for i, cells := range b.Rows {
+			for _, c := range cells {
+				rows[i].Cells = append(rows[i].Cells, typeset.Sanitize(c, maxCellWordRunes))
+			}
+		}
+		d.DrawTable(t, rows)
+	}
+}
+
+// toMarkup joins runs with the typesetter's bold and italic markers, keeping the spaces between them.
+func toMarkup(runs []Run) string {
+	var b strings.Builder
+	for _, r := range runs {
+		mark := ""
+		switch {
+		case r.Bold:
+			mark = "**"
+		case r.Italic:
+			mark = "__"
+		}
+		if strings.HasPrefix(r.Text, " ") {
+			b.WriteByte(' ')
+		}
+		b.WriteString(mark + sanitize(r.Text) + mark)
+		if strings.HasSuffix(r.Text, " ") {
+			b.WriteByte(' ')
+		}
+	}
+	return b.String()
+}
+
+func (p Document) drawSignatures(d *typeset.Doc) {
+	if p.isUnsigned() {
+		return
+	}
+	to := sanitizeAll(p.Recipients)
+	if len(p.Left.Lines) == 0 {
+		d.Sign(typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name), Recipients: to})
+		return
+	}
+	d.SignPair(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: sanitize(p.Left.Name)}, typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: sanitize(p.Right.Name)})
+	if len(to) > 0 {
+		d.Recipients(to...)
+	}
+}

@@ -1,0 +1,257 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/typeset"
+)
+
+// ErrNoOpinion is returned if the vote is not a written opinion with named ballots.
+var ErrNoOpinion = errors.New("vote is not a written opinion")
+
+// Opinion holds the data for the documents of a written opinion: each person's form (phiếu lấy ý kiến) and the summary
+// table (bảng tổng hợp ý kiến).
+type Opinion struct {
+	Vote
+	// Document is the title of the document under consultation, or "".
+	Document string
+	// Times holds the time each opinion was given, where known.
+	Times map[meeting.PersonID]time.Time
+}
+
+// isWrittenOpinion reports whether the vote is a written opinion with named ballots.
+func (o Opinion) isWrittenOpinion() bool {
+	return o.Voting.Plan.InAdvance && o.Voting.Plan.Poll.Mode != poll.Secret
+}
+
+// respondents returns the people who were asked, in order of precedence.
+func (o Opinion) respondents() []meeting.PersonID {
+	roll := o.Voting.Roll
+	return o.byPrecedence(append(append([]meeting.PersonID{}, roll.Voters...), roll.Late...))
+}
+
+// Form writes one person's form. It is blank if they have given no opinion.
+func (o Opinion) Form(w io.Writer, who meeting.PersonID) error {
+	return o.writeForms(w, []meeting.PersonID{who})
+}
+
+// Forms writes the forms of everyone who gave an opinion, each starting on a new page. It returns ErrNoResult if there
+// are none.
+func (o Opinion) Forms(w io.Writer) error {
+	all := o.openVoters()
+	if len(all) == 0 {
+		return ErrNoResult
+	}
+	return o.writeForms(w, all)
+}
+
+func (o Opinion) writeForms(w io.Writer, all []meeting.PersonID) error {
+	if !o.isWrittenOpinion() {
+		return ErrNoOpinion
+	}
+	const kind = "PHIẾU LẤY Ý KIẾN"
+	d := typeset.New(typeset.Options{Title: kind, Author: o.Room, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: o.Voting.Opened.In(o.Zone),
+		BodySize: 13, Unnumbered: true})
+	for i, who := range all {
+		if i > 0 {
+			d.NewPage()
+		}
+		if len(all) > 1 {
+			d.Bookmark(sanitize(o.name(who)), 0)
+		}
+		d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Unnumbered: true})
+		d.Title(kind, sanitize(o.Voting.Plan.Question))
+		o.drawPerson(d, who)
+		o.drawSubject(d)
+		o.drawAnswer(d, who)
+		o.drawSignature(d, who)
+	}
+	if err := d.Write(w); err != nil {
+		return fmt.Errorf("opinion form: %w", err)
+	}
+	return nil
+}
+
+// drawPerson prints the person's name and position.
+func (o Opinion) drawPerson(d *typeset.Doc, who meeting.PersonID) {
+	p := o.People[who]
+	d.Text("Họ và tên: **" + sanitize(o.name(who)) + "**")
+	position := sanitize(p.Position)
+	if p.Unit != "" && position != "" {
+		position += ", "
+	}
+	if position += sanitize(p.Unit); position == "" {
+		position = placeBlank + placeBlank
+	}
+	d.Text("Chức vụ: " + position)
+}
+
+// drawSubject prints the subject and the deadline.
+func (o Opinion) drawSubject(d *typeset.Doc) {
+	d.Text("Nội dung " + sanitize(o.Number) + ": " + sanitize(o.Item) + ", " + sanitize(o.Meeting) + ".")
+	if o.Document != "" {
+		d.Text("Tài liệu lấy ý kiến: " + sanitize(o.Document) + ".")
+	}
+	if until := o.Voting.Deadline; !until.IsZero() {
+		d.Text("Thời hạn trả lời: " + o.formatDateTime(until) + ".")
+	}
+}
+
+// formatDateTime formats a time as in official documents.
+func (o Opinion) formatDateTime(t time.Time) string {
+	t = t.In(o.Zone)
+	return t.Format("15 giờ 04") + ", " + typeset.LongDate(t)
+}
+
+// drawAnswer prints the person's choice and remark, or blanks for them.
+func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
+	p := o.Voting.Plan.Poll
+	b, given := o.Voting.Choices.Get(who)
+	d.Section("Ý KIẾN", -1)
+	if p.Method != poll.Approve && p.Method != poll.ChooseOne {
+		o.drawComplexAnswer(d, who, given)
+		return
+	}
+	said := false
+	for i, option := range p.Options {
+		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
+		d.Checkbox(sanitize(o.translatePhrase(option.Phrase())), ticked)
+		switch {
+		case ticked && b.Remark != "":
+			said = true
+			o.drawRemark(d, remarkTitle(option), b.Remark)
+		case !given && option.Remark:
+			d.Text(remarkTitle(option) + ":")
+			d.BlankLines(3)
+		}
+	}
+	if !said && given && b.Remark != "" {
+		o.drawRemark(d, "Ý kiến", b.Remark)
+	}
+}
+
+// drawComplexAnswer prints an answer with several questions or several chosen options.
+func (o Opinion) drawComplexAnswer(d *typeset.Doc, who meeting.PersonID, given bool) {
+	if !given {
+		for _, option := range o.Voting.Plan.Poll.Options {
+			d.Checkbox(sanitize(o.translatePhrase(option.Phrase())), false)
+		}
+		return
+	}
+	d.Text(sanitize(o.choiceText(who)) + ".")
+	if remark := o.ballot(who).Remark; remark != "" {
+		o.drawRemark(d, "Ý kiến", remark)
+	}
+}
+
+// remarkTitle returns the label for the remark on an option.
+func remarkTitle(option poll.Option) string {
+	if option.Side == poll.Against {
+		return "Lý do"
+	}
+	return "Nội dung ý kiến"
+}
+
+// drawRemark prints a remark line by line.
+func (o Opinion) drawRemark(d *typeset.Doc, title, remark string) {
+	first := title + ": "
+	for line := range strings.Lines(remark) {
+		if text := sanitize(line); text != "" {
+			d.Text(first + text)
+			first = ""
+		}
+	}
+}
+
+// drawSignature prints place, date and signature together on one page.
+func (o Opinion) drawSignature(d *typeset.Doc, who meeting.PersonID) {
+	at, given := o.Times[who]
+	if given {
+		d.Paragraph("Ý kiến được gửi qua hệ thống phòng họp lúc "+o.formatDateTime(at)+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
+		at = at.In(o.Zone)
+	}
+	d.Space(2)
+	d.EnsureSpace(48)
+	d.PlaceAndDate(townName(o.Room, o.Place), at)
+	d.SignRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: sanitize(o.name(who))})
+}
+
+// Summary writes the table of all opinions. It returns ErrNoResult before the vote is counted.
+func (o Opinion) Summary(w io.Writer) error {
+	if !o.isWrittenOpinion() {
+		return ErrNoOpinion
+	}
+	if o.Result.Verdict == "" {
+		return ErrNoResult
+	}
+	const kind = "BẢNG TỔNG HỢP Ý KIẾN"
+	day := o.Voting.Closed.In(o.Zone)
+	d := typeset.New(typeset.Options{Title: kind, Author: o.Room, Subject: sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
+		Margins: [4]float64{20, 18, 18, 25}})
+	d.DrawLetterhead(typeset.Letterhead{Issuer: issuerLines(issuingBody(o.Room, o.Place)), Symbol: "/BTH", Place: townName(o.Room, o.Place), Date: day})
+	d.Title(kind, sanitize(o.Voting.Plan.Question))
+	o.drawSubject(d)
+	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
+	d.Text(o.countsSentence())
+	d.Paragraph(sanitize(o.translatePhrase(o.Result.Sentence(o.Voting.Plan.Poll)))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
+	d.Text(sanitize(o.translatePhrase(o.Result.Rule.Phrase())) + ".")
+	for _, text := range o.corrections() {
+		d.Text(sanitize(text))
+	}
+	if o.Voting.Choices.Len() > 0 {
+		o.drawTable(d)
+	}
+	d.SignPair(typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: sanitize(o.Secretary.Name)}, typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: sanitize(o.Presiding.Name)})
+	if err := d.Write(w); err != nil {
+		return fmt.Errorf("opinion summary: %w", err)
+	}
+	return nil
+}
+
+// countsSentence states how many people were asked, answered and chose each option.
+func (o Opinion) countsSentence() string {
+	r := o.Result
+	parts := []string{fmt.Sprintf("Số phiếu gửi đi: %d. Số phiếu nhận về: %d, trong đó", r.Voters, r.Cast)}
+	for i, l := range o.resultRows() {
+		end := "; "
+		if i == 0 {
+			end = " "
+		}
+		parts = append(parts, fmt.Sprintf("%s%s: %d", end, sanitize(l.label), l.count))
+	}
+	return strings.Join(parts, "") + fmt.Sprintf(". Chưa có ý kiến: %d.", max(0, r.Voters-r.Cast))
+}
+
+// drawTable lists everyone who was asked. The last column is left blank for the response to each opinion.
+func (o Opinion) drawTable(d *typeset.Doc) {
+	all := o.respondents()
+	rows := make([]typeset.Row, len(all))
+	for i, who := range all {
+		choice, remark, when := "Chưa có ý kiến", "", ""
+		if b, given := o.Voting.Choices.Get(who); given {
+			choice, remark = o.choiceText(who), b.Remark
+		}
+		if at, known := o.Times[who]; known {
+			when = at.In(o.Zone).Format("15:04 02/01/2006")
+		}
+		p := o.People[who]
+		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), sanitizeCell(o.name(who)), sanitizeCell(joinNonEmpty(p.Position, p.Unit)), sanitizeCell(choice), sanitizeCell(remark), when, ""}}
+	}
+	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{{Title: "STT", Width: 12, Align: "C"}, {Title: "Họ và tên", Width: 40},
+		{Title: "Chức vụ, đơn vị", Width: 46}, {Title: "Ý kiến", Width: 28}, {Title: "Lý do, nội dung ý kiến", Width: 72}, {Title: "Thời điểm", Width: 24},
+		{Title: "Tiếp thu, giải trình", Width: 40}}}, rows)
+}
+
+func joinNonEmpty(a, b string) string {
+	if a != "" && b != "" {
+		return a + ", " + b
+	}
+	return a + b
+}

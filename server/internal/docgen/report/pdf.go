@@ -1,0 +1,237 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/typeset"
+)
+
+// Maximum word lengths in runes. Longer words are broken to fit a line or a table cell.
+const (
+	maxWordRunes     = 30
+	maxCellWordRunes = 10
+)
+
+// sanitize makes a text safe for typesetting.
+func sanitize(text string) string { return typeset.Sanitize(text, maxWordRunes) }
+
+// sanitizeCell is sanitize for narrow table columns.
+func sanitizeCell(text string) string { return typeset.Sanitize(text, maxCellWordRunes) }
+
+// Record returns the official record of the vote: the counting record of a secret vote, or the result record of an
+// open one.
+func (v Vote) Record() (decree30.Document, error) {
+	if v.Result.Verdict == "" {
+		return decree30.Document{}, ErrNoResult
+	}
+	secret := v.Voting.Plan.Poll.Mode == poll.Secret
+	kind := "BIÊN BẢN KẾT QUẢ BIỂU QUYẾT"
+	if secret {
+		kind = "BIÊN BẢN KIỂM PHIẾU"
+	}
+	day := v.Voting.Closed.In(v.Zone)
+	out := decree30.Document{Title: kind, Author: v.Room, Created: day, FontSize: 13, Kind: kind, Subject: []string{v.Voting.Plan.Question},
+		Head: decree30.Head{Issuer: issuerLines(issuingBody(v.Room, v.Place)), Number: blank + "/BB", PlaceAndDate: townName(v.Room, v.Place) + ", " + typeset.LongDate(day)},
+		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: v.Secretary.Name}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: v.Presiding.Name}}
+	out.Body = append(v.contextBlocks(), decree30.Heading{Text: "I. THÀNH PHẦN", Level: 1})
+	out.Body = append(append(out.Body, v.attendanceBlocks()...), decree30.Heading{Text: "II. KẾT QUẢ", Level: 1})
+	out.Body = append(append(out.Body, v.resultBlocks()...), decree30.Text{Runs: []decree30.Run{{Text: v.translatePhrase(v.Result.Sentence(v.Voting.Plan.Poll)) + ".", Bold: true}}})
+	if v.Result.Proposal && v.Voting.State != meeting.Announced {
+		out.Body = append(out.Body, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
+	}
+	for _, text := range v.corrections() {
+		out.Body = append(out.Body, decree30.Paragraph(text))
+	}
+	if secret {
+		out.Body = append(out.Body, v.verificationBlocks()...)
+	} else {
+		out.Body = append(out.Body, v.namedBallotBlocks()...)
+	}
+	return out, nil
+}
+
+// PDF writes the record for signing.
+func (v Vote) PDF(w io.Writer) error { return v.write(w, decree30.Document.PDF) }
+
+// DOCX writes the record for editing.
+func (v Vote) DOCX(w io.Writer) error { return v.write(w, decree30.Document.DOCX) }
+
+func (v Vote) write(w io.Writer, as func(decree30.Document, io.Writer) error) error {
+	p, err := v.Record()
+	if err == nil {
+		err = as(p, w)
+	}
+	if err != nil {
+		return fmt.Errorf("vote record: %w", err)
+	}
+	return nil
+}
+
+func truncate(s string) string {
+	if r := []rune(s); len(r) > 200 {
+		return string(r[:199]) + "…"
+	}
+	return s
+}
+
+// issuerLines wraps the issuer's name into upper-case heading lines.
+func issuerLines(room string) []string {
+	const limit = 20
+	var lines []string
+	for _, w := range strings.Fields(strings.ToUpper(sanitize(room))) {
+		if n := len(lines); n > 0 && utf8.RuneCountInString(lines[n-1])+1+utf8.RuneCountInString(w) <= limit {
+			lines[n-1] += " " + w
+			continue
+		}
+		lines = append(lines, w)
+	}
+	return lines
+}
+
+// contextBlocks states the time, venue, meeting, mode and rule of the vote.
+func (v Vote) contextBlocks() []decree30.Block {
+	x := v.Voting
+	from, to := x.Opened.In(v.Zone), x.Closed.In(v.Zone)
+	when := fmt.Sprintf("từ %s đến %s, %s", from.Format("15 giờ 04"), to.Format("15 giờ 04"), typeset.LongDate(to))
+	if !sameDay(from, to) {
+		when = fmt.Sprintf("từ %s, %s đến %s, %s", from.Format("15 giờ 04"), typeset.LongDate(from), to.Format("15 giờ 04"), typeset.LongDate(to))
+	}
+	out := []decree30.Block{decree30.Paragraph("Thời gian: " + when + ".")}
+	if v.Place != "" {
+		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
+	}
+	return append(out, decree30.Paragraph("Phiên họp: "+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
+		decree30.Paragraph("Hình thức: "+v.Translate("vote.mode."+string(x.Plan.Poll.Mode))+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.Phrase())+"."))
+}
+
+func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(time.DateOnly) }
+
+// attendanceBlocks gives the roll counts and names those absent or admitted late.
+func (v Vote) attendanceBlocks() []decree30.Block {
+	r := v.Result
+	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Tổng số thành viên: %d. Có mặt khi bắt đầu biểu quyết: %d.", r.Members, r.Present))}
+	if r.Quorum > 0 {
+		out = append(out, decree30.Paragraph(fmt.Sprintf("Số thành viên tối thiểu phải có mặt: %d.", r.Quorum)))
+	}
+	out = append(out, decree30.Paragraph(fmt.Sprintf("Số người được biểu quyết: %d.", r.Voters)))
+	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
+		out = append(out, decree30.Paragraph("Vắng mặt: "+list+"."))
+	}
+	if list := v.joinNames(v.Voting.Roll.Late); list != "" {
+		out = append(out, decree30.Paragraph("Được biểu quyết sau khi bắt đầu, không thay đổi tổng số làm căn cứ: "+list+"."))
+	}
+	return out
+}
+
+func (v Vote) joinNames(who []meeting.PersonID) string {
+	names := make([]string, 0, len(who))
+	for _, id := range v.byPrecedence(who) {
+		names = append(names, v.name(id))
+	}
+	return strings.Join(names, ", ")
+}
+
+// resultBlocks returns the result table.
+func (v Vote) resultBlocks() []decree30.Block {
+	grades := v.Voting.Plan.Poll.Grades
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: "Nội dung", Width: 70}}}
+	if len(grades) == 0 {
+		table.Columns = append(table.Columns, decree30.Column{Title: "Số phiếu", Width: 18, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
+	}
+	for _, g := range grades {
+		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.Phrase()), Width: 24, Center: true})
+	}
+	table.Columns = append(table.Columns, decree30.Column{Title: "Ghi chú", Width: 32})
+	add := func(word, note string, numbers ...int) {
+		cells := []string{strconv.Itoa(len(table.Rows) + 1), word}
+		for _, n := range numbers {
+			cells = append(cells, strconv.Itoa(n))
+		}
+		if len(grades) == 0 {
+			cells = append(cells, v.percent(numbers[0]))
+		}
+		table.Rows = append(table.Rows, append(cells, note))
+	}
+	for _, l := range v.resultRows() {
+		if len(grades) > 0 {
+			add(l.label, l.note, l.grades...)
+		} else {
+			add(l.label, l.note, l.count)
+		}
+	}
+	if len(grades) == 0 {
+		if v.Result.Silent > 0 {
+			add(v.Translate("vote.silent"), "", v.Result.Silent)
+		}
+		if v.Result.Absent > 0 {
+			add(v.Translate("vote.absent"), "", v.Result.Absent)
+		}
+	}
+	out := []decree30.Block{decree30.Paragraph(fmt.Sprintf("Số phiếu thu được: %d.", v.Result.Cast))}
+	if v.Result.Refused > 0 {
+		out = append(out, decree30.Paragraph(fmt.Sprintf("Số phiếu không hợp lệ: %d.", v.Result.Refused)))
+	}
+	return append(out, table)
+}
+
+// percent returns n as a percentage of the base, with one decimal.
+func (v Vote) percent(n int) string {
+	base := v.Result.Base
+	if base == 0 {
+		base = v.Result.Cast
+	}
+	if base == 0 {
+		return ""
+	}
+	return typeset.Percent(int64(n), int64(base))
+}
+
+// corrections describes the earlier results that were corrected.
+func (v Vote) corrections() (out []string) {
+	for _, c := range v.Voting.Corrected {
+		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", c.At.In(v.Zone).Format("15 giờ 04"),
+			typeset.LongDate(c.At.In(v.Zone)), v.translatePhrase(c.Result.Sentence(v.Voting.Plan.Poll)), c.Reason))
+	}
+	return out
+}
+
+// verificationBlocks gives the digest for verifying the ballot list of a secret vote.
+func (v Vote) verificationBlocks() []decree30.Block {
+	if v.Digest == "" {
+		return nil
+	}
+	var parts []string
+	for i := 0; i < len(v.Digest); i += 8 {
+		parts = append(parts, v.Digest[i:min(i+8, len(v.Digest))])
+	}
+	return []decree30.Block{decree30.Heading{Text: "III. ĐỐI CHIẾU", Level: 1},
+		decree30.Paragraph(fmt.Sprintf("Số người đã nhận phiếu: %d. Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.", v.Voting.Voted.Len())),
+		decree30.Paragraph("Mã đối chiếu kết quả (SHA-256 của danh sách phiếu):"),
+		decree30.Text{Center: true, Runs: []decree30.Run{{Text: strings.Join(parts, " ")}}}}
+}
+
+// namedBallotBlocks returns the table of open ballots.
+func (v Vote) namedBallotBlocks() []decree30.Block {
+	all := v.openVoters()
+	if len(all) == 0 {
+		return nil
+	}
+	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: "Họ và tên", Width: 46},
+		{Title: "Chức vụ", Width: 52}, {Title: "Lựa chọn", Width: 56}}}
+	for i, who := range all {
+		choice := v.choiceText(who)
+		if remark := v.ballot(who).Remark; remark != "" {
+			choice += ". Ý kiến: " + remark
+		}
+		table.Rows = append(table.Rows, []string{strconv.Itoa(i + 1), v.name(who), v.People[who].Position, choice})
+	}
+	return []decree30.Block{decree30.Heading{Text: "III. KẾT QUẢ THEO TÊN", Level: 1}, table}
+}

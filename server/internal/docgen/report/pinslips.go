@@ -1,0 +1,120 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"phonghop/shared/discovery"
+	"phonghop/shared/typeset"
+)
+
+// PINSlip is the printed handout with one person's sign-in PIN.
+type PINSlip struct{ Name, Position, Unit, PIN string }
+
+// PINSlips holds the data for pages of PIN slips to be cut apart. The output is in Vietnamese.
+type PINSlips struct {
+	Room    string
+	Address string // for typing, such as "192.168.1.10:8443"
+	Link    string // content of the QR code
+	Code    string // short key fingerprint, for visual comparison
+	Date    time.Time
+	People  []PINSlip
+}
+
+// Layout of the slips on an A4 page, in millimetres.
+const (
+	slipColumns, slipRows = 2, 4
+	slipWidth, slipHeight = 95.0, 68.0
+	slipLeft, slipTop     = 10.0, 12.5
+	slipPadding           = 6.0
+	slipQRSize            = 31.0
+	slipPINTop            = 29.0 // from the top of the slip
+)
+
+// PDF writes the slips.
+func (s PINSlips) PDF(w io.Writer) error {
+	code, err := discovery.QRPNG(s.Link, 6)
+	if err != nil {
+		return fmt.Errorf("slips: %w", err)
+	}
+	d := typeset.New(typeset.Options{Title: "Phiếu mã PIN", Author: sanitize(s.Room), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
+	d.RegisterImage("join", code)
+	for n, p := range s.People {
+		at := n % (slipColumns * slipRows)
+		if n > 0 && at == 0 {
+			d.NewPage()
+		}
+		s.draw(d, p, slipLeft+float64(at%slipColumns)*slipWidth, slipTop+float64(at/slipColumns)*slipHeight)
+	}
+	if err := d.Write(w); err != nil {
+		return fmt.Errorf("slips: %w", err)
+	}
+	return nil
+}
+
+func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
+	d.CutLine(x, y, slipWidth, slipHeight)
+	left, wide := x+slipPadding, slipWidth-2*slipPadding
+	top := y + 4
+	line := func(text, style string, size, width float64, limit int) {
+		for _, l := range wrapToWidth(d, text, style, size, width, limit) {
+			d.TextAt(left, top, l, style, size)
+			top += typeset.LineHeight(size)
+		}
+	}
+	line(sanitize(s.Room), "", 8, wide, 1)
+	line(sanitize(p.Name), "B", 13, wide, 2)
+	line(sanitize(strings.Join(nonEmpty(p.Position, p.Unit), ", ")), "", 9, wide, 2)
+	beside := y + slipPINTop
+	d.DrawImage("join", x+slipWidth-slipPadding-slipQRSize, beside, slipQRSize, slipQRSize)
+	top = beside
+	narrow := wide - slipQRSize - 3
+	line("Mã PIN", "", 9, narrow, 1)
+	line(groupDigits(p.PIN), "B", 21, narrow, 2)
+	for _, text := range []string{"1. Nối vào mạng của phòng họp.", "2. Quét mã QR, hoặc mở https://" + s.Address, "3. Chọn tên, nhập mã PIN.", "Mã phòng họp: " + s.Code} {
+		line(sanitize(text), "", 7.5, narrow, 2)
+	}
+}
+
+func nonEmpty(texts ...string) (out []string) {
+	for _, t := range texts {
+		if t != "" {
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+// wrapToWidth wraps text into at most limit lines of the given width, ending with an ellipsis if it is too long.
+func wrapToWidth(d *typeset.Doc, text, style string, size, width float64, limit int) (lines []string) {
+	for _, word := range strings.Fields(text) {
+		n := len(lines)
+		switch {
+		case n > 0 && d.Measure(lines[n-1]+" "+word, style, size) <= width:
+			lines[n-1] += " " + word
+		case n == limit:
+			lines[n-1] += " …"
+			return lines
+		default:
+			lines = append(lines, word)
+		}
+	}
+	return lines
+}
+
+// groupDigits formats a numeric PIN in groups of three. Other secrets are not grouped.
+func groupDigits(pin string) string {
+	if strings.Trim(pin, "0123456789") != "" {
+		return sanitize(pin)
+	}
+	var b strings.Builder
+	for i, r := range pin {
+		if i > 0 && i%3 == 0 {
+			b.WriteByte(' ')
+		}
+		b.WriteRune(r)
+	}
+	return b.String()
+}

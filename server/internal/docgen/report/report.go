@@ -1,0 +1,220 @@
+// Package report generates the documents of a meeting in Vietnamese: minutes, notices, resolutions and invitations
+// ([MeetingData]), vote records ([Vote]), attendance and task lists, seat cards and PIN slips. Official documents
+// follow Decree 30/2020.
+//
+// The same vote always produces the same bytes.
+package report
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
+)
+
+// ErrNoResult is returned if a vote has no result yet, or none that this person may see.
+var ErrNoResult = errors.New("the vote has no result that may be shown")
+
+// Person is a person named in a document.
+type Person struct{ Name, Position string }
+
+// Vote holds the data for the record of a vote.
+type Vote struct {
+	Room, Meeting, Place string
+	Number, Item         string
+	Presiding, Secretary Person
+	Voting               meeting.Voting
+	Result               poll.Result
+	Digest               string
+	People               map[meeting.PersonID]meeting.Participant
+	// Zone is the tenant's time zone.
+	Zone *time.Location
+	// Translate returns the translated text for a message key and its arguments.
+	Translate func(key string, values ...any) string
+}
+
+func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }
+
+func (v Vote) name(who meeting.PersonID) string {
+	if p, ok := v.People[who]; ok {
+		return p.Name
+	}
+	return string(who)
+}
+
+// byPrecedence returns the people sorted in order of precedence.
+func (v Vote) byPrecedence(who []meeting.PersonID) []meeting.PersonID {
+	out := slices.Clone(who)
+	text.SortPeople(out, func(id meeting.PersonID) (int, string, string) { return v.People[id].Order, v.name(id), string(id) })
+	return out
+}
+
+// openVoters returns the people whose open ballots may be shown.
+func (v Vote) openVoters() []meeting.PersonID {
+	out := make([]meeting.PersonID, 0, v.Voting.Choices.Len())
+	for who := range v.Voting.Choices.All() {
+		out = append(out, who)
+	}
+	return v.byPrecedence(out)
+}
+
+// ballot returns a person's open ballot, or the zero Ballot.
+func (v Vote) ballot(who meeting.PersonID) poll.Ballot {
+	b, _ := v.Voting.Choices.Get(who)
+	return b
+}
+
+func (v Vote) choiceText(who meeting.PersonID) string {
+	var parts []string
+	for _, p := range v.Voting.Plan.Poll.DescribeBallot(v.ballot(who)) {
+		parts = append(parts, v.translatePhrase(p))
+	}
+	return strings.Join(parts, "; ")
+}
+
+// resultRow is the result for one option: its count, or its count per grade.
+type resultRow struct {
+	label  string
+	count  int
+	grades []int
+	note   string
+}
+
+func (v Vote) resultRows() []resultRow {
+	p := v.Voting.Plan.Poll
+	out := make([]resultRow, 0, len(p.Options))
+	for i, o := range p.Options {
+		l := resultRow{label: v.translatePhrase(o.Phrase())}
+		if i < len(v.Result.Options) {
+			got := v.Result.Options[i]
+			l.count, l.grades = got.Count, got.Grades
+			switch {
+			case got.Won:
+				l.note = v.Translate("vote.head.elected")
+			case got.Mark != "":
+				l.note = v.Translate("vote.mark." + got.Mark)
+			}
+		}
+		out = append(out, l)
+	}
+	return out
+}
+
+// CSV writes the result with a byte order mark, so that spreadsheets read it as UTF-8. Cells are escaped against
+// formula injection.
+func (v Vote) CSV(w io.Writer) error {
+	if v.Result.Verdict == "" {
+		return ErrNoResult
+	}
+	if _, err := io.WriteString(w, "\ufeff"); err != nil {
+		return err
+	}
+	out := csv.NewWriter(w)
+	out.UseCRLF = true
+	row := func(cells ...string) {
+		for i, c := range cells {
+			cells[i] = escapeFormula(c)
+		}
+		_ = out.Write(cells) // reported by Error
+	}
+	r := v.Result
+	row(v.Translate("vote.title"), v.Voting.Plan.Question)
+	row(v.Translate("vote.paper.result"), v.translatePhrase(r.Sentence(v.Voting.Plan.Poll)))
+	row(v.Translate("vote.paper.members"), strconv.Itoa(r.Members))
+	row(v.Translate("vote.paper.present"), strconv.Itoa(r.Present))
+	row(v.Translate("vote.paper.voters"), strconv.Itoa(r.Voters))
+	row(v.Translate("vote.paper.cast"), strconv.Itoa(r.Cast))
+	row(v.Translate("vote.silent"), strconv.Itoa(r.Silent))
+	row(v.Translate("vote.absent"), strconv.Itoa(r.Absent))
+	row("")
+	head := []string{v.Translate("vote.paper.choice"), v.Translate("vote.paper.count")}
+	if len(v.Voting.Plan.Poll.Grades) > 0 {
+		head = head[:1]
+		for _, g := range v.Voting.Plan.Poll.Grades {
+			head = append(head, v.translatePhrase(g.Phrase()))
+		}
+	}
+	row(append(head, v.Translate("vote.paper.note"))...)
+	for _, l := range v.resultRows() {
+		cells := []string{l.label}
+		if l.grades == nil {
+			cells = append(cells, strconv.Itoa(l.count))
+		}
+		for _, n := range l.grades {
+			cells = append(cells, strconv.Itoa(n))
+		}
+		row(append(cells, l.note)...)
+	}
+	if all := v.openVoters(); len(all) > 0 {
+		row("")
+		row(v.Translate("vote.paper.name"), v.Translate("vote.paper.position"), v.Translate("vote.paper.choice"), v.Translate("vote.remark_of"))
+		for _, who := range all {
+			row(v.name(who), v.People[who].Position, v.choiceText(who), v.ballot(who).Remark)
+		}
+	}
+	if v.Digest != "" {
+		row("")
+		row(v.Translate("vote.check_code"), v.Digest)
+	}
+	out.Flush()
+	return out.Error()
+}
+
+// escapeFormula prevents a spreadsheet from treating a cell as a formula.
+func escapeFormula(cell string) string {
+	if cell != "" && strings.ContainsRune("=+-@\t\r", rune(cell[0])) {
+		return "'" + cell
+	}
+	return cell
+}
+
+// VoteExport is the JSON representation of a vote for other programs.
+type VoteExport struct {
+	Meeting  string                           `json:"meeting"`
+	Item     string                           `json:"item"`
+	Question string                           `json:"question"`
+	Poll     poll.Poll                        `json:"poll"`
+	State    meeting.VoteState                `json:"state"`
+	Opened   time.Time                        `json:"opened,omitzero"`
+	Closed   time.Time                        `json:"closed,omitzero"`
+	Roll     poll.Roll                        `json:"roll"`
+	Names    map[meeting.PersonID]string      `json:"names"`
+	Taken    []meeting.PersonID               `json:"taken"`
+	Choices  map[meeting.PersonID]poll.Ballot `json:"choices,omitempty"`
+	Result   poll.Result                      `json:"result"`
+	Sentence string                           `json:"sentence"`
+	Digest   string                           `json:"digest,omitempty"`
+	// Corrected holds the earlier results that were corrected.
+	Corrected []meeting.Correction `json:"corrected,omitempty"`
+}
+
+// JSON writes the vote as a VoteExport.
+func (v Vote) JSON(w io.Writer) error {
+	if v.Result.Verdict == "" {
+		return ErrNoResult
+	}
+	x := v.Voting
+	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
+		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
+		Sentence: v.translatePhrase(v.Result.Sentence(x.Plan.Poll)), Digest: v.Digest, Corrected: x.Corrected}
+	for _, list := range [][]meeting.PersonID{x.Roll.Members, x.Roll.Voters, x.Roll.Late} {
+		for _, who := range list {
+			out.Names[who] = v.name(who)
+		}
+	}
+	e := json.NewEncoder(w)
+	e.SetIndent("", "  ")
+	if err := e.Encode(out); err != nil {
+		return fmt.Errorf("vote export: %w", err)
+	}
+	return nil
+}

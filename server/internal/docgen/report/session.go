@@ -1,0 +1,235 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/typeset"
+)
+
+// MeetingData holds the data for the documents of a whole meeting, limited to what the reader may see. Missing values
+// are printed as blanks to fill in by hand.
+type MeetingData struct {
+	Room string
+	// Issuers and Recipients are the tenant's configured lists.
+	Issuers, Recipients []string
+	Meeting             meeting.State
+	Zone                *time.Location
+	// Item limits the minutes to one item. Empty means the whole meeting.
+	Item meeting.ItemID
+	// Translate returns the translated text for a message key and its arguments.
+	Translate func(key string, values ...any) string
+}
+
+// blank marks a value to be filled in by hand.
+const blank = "……"
+
+// resolveIssuer returns the body that held the meeting, from the room name or venue, the configured issuers or the
+// chair's unit. A name with a place is preferred to a bare "Ủy ban nhân dân".
+func (s MeetingData) resolveIssuer() string {
+	named := append([]string{issuingBody(s.Room, s.Meeting.Place)}, s.Issuers...)
+	unit := ""
+	for _, id := range s.Meeting.Precedence() {
+		if p := s.Meeting.People[id]; p.Has(meeting.Chair) && unit == "" {
+			unit = p.Unit
+		}
+	}
+	general := ""
+	for _, n := range append(named, unit) {
+		full := issuingBody(n, "")
+		name, _ := collectiveBody(full)
+		switch {
+		case name != "" && utf8.RuneCountInString(full) > utf8.RuneCountInString(name):
+			return full
+		case name != "" && general == "":
+			general = full
+		}
+	}
+	return cmp.Or(append(append([]string{general, unit}, s.Issuers...), s.Room)...)
+}
+
+// collectiveBody returns the name and abbreviation of a body that signs with "TM.", or empty strings for other
+// issuers.
+func collectiveBody(issuer string) (name, short string) {
+	switch low := lowerSameLength(issuer); {
+	case strings.HasPrefix(low, "ủy ban nhân dân"):
+		return "ỦY BAN NHÂN DÂN", "UBND"
+	case strings.HasPrefix(low, "hội đồng nhân dân"):
+		return "HỘI ĐỒNG NHÂN DÂN", "HĐND"
+	}
+	return "", ""
+}
+
+// documentNumber returns a blank document number with the symbol of the document type.
+func (s MeetingData) documentNumber(kind string) string {
+	if _, short := collectiveBody(s.resolveIssuer()); short != "" {
+		kind += "-" + short
+	}
+	return blank + "/" + kind
+}
+
+// placeAndDate returns the place and date line. A zero day is left blank.
+func (s MeetingData) placeAndDate(day time.Time) string {
+	place := townName(s.resolveIssuer(), s.Meeting.Place) + ", "
+	if day.IsZero() {
+		return place + "ngày " + blank + " tháng " + blank + " năm 20" + blank
+	}
+	return place + typeset.LongDate(day.In(s.Zone))
+}
+
+// documentTime returns the timestamp for the file's metadata.
+func (s MeetingData) documentTime() time.Time {
+	if n := len(s.Meeting.Sittings); n > 0 {
+		if last := s.Meeting.Sittings[n-1]; !last.Ended.IsZero() {
+			return last.Ended.In(s.Zone)
+		}
+		return s.Meeting.Sittings[n-1].Started.In(s.Zone)
+	}
+	return s.Meeting.Starts.In(s.Zone)
+}
+
+// describePerson returns a person's name and position, or "" if unknown.
+func (s MeetingData) describePerson(id meeting.PersonID) string {
+	p, _ := s.Meeting.Person(id)
+	return withPosition(p.Name, p.Position)
+}
+
+func withPosition(name, position string) string {
+	if name == "" {
+		return position
+	}
+	if position == "" {
+		return name
+	}
+	return name + ", " + position
+}
+
+// chairs returns everyone who presided, in order and without duplicates.
+func (s MeetingData) chairs() (out []meeting.PersonID) {
+	for _, sat := range s.Meeting.Sittings {
+		for _, who := range sat.Presided {
+			if !slices.Contains(out, who) {
+				out = append(out, who)
+			}
+		}
+	}
+	return out
+}
+
+// chairman returns the participant who heads the body.
+func (s MeetingData) chairman() (meeting.Participant, bool) {
+	for _, id := range s.Meeting.Precedence() {
+		if p := s.Meeting.People[id]; p.Chairman {
+			return p, true
+		}
+	}
+	return meeting.Participant{}, false
+}
+
+// chairSignature returns the signature block of the last person who presided, signing for the body.
+func (s MeetingData) chairSignature() decree30.Signature {
+	name, _ := collectiveBody(s.resolveIssuer())
+	who, known := s.chairman()
+	if all := s.chairs(); len(all) > 0 {
+		who, known = s.Meeting.Person(all[len(all)-1])
+	}
+	if !known || who.Position == "" {
+		who.Position = map[bool]string{true: "Chủ tọa", false: "Chủ tịch"}[name == ""]
+	}
+	return decree30.Signature{Lines: signingCapacity(name, who.Position), Name: who.Name}
+}
+
+// signingCapacity returns the signature lines for a position: on behalf of the body (TM.), for its head (KT.), by
+// order of the head (TL.) or by authorization (TUQ.). All deputies use the same title.
+func signingCapacity(of, position string) []string {
+	low := lowerSameLength(position)
+	if of == "" {
+		return []string{strings.ToUpper(position)}
+	}
+	for _, c := range []struct {
+		begins string
+		lines  []string
+	}{
+		{"quyền chủ tịch", []string{"TM. " + of, "Q. CHỦ TỊCH"}},
+		{"phó chủ tịch", []string{"TM. " + of, "KT. CHỦ TỊCH", "PHÓ CHỦ TỊCH"}},
+		{"chủ tịch", []string{"TM. " + of, "CHỦ TỊCH"}},
+		{"phó chánh văn phòng", []string{"TL. CHỦ TỊCH", "KT. CHÁNH VĂN PHÒNG", "PHÓ CHÁNH VĂN PHÒNG"}},
+		{"chánh văn phòng", []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}},
+	} {
+		if strings.HasPrefix(low, c.begins) {
+			return c.lines
+		}
+	}
+	return append([]string{"TUQ. CHỦ TỊCH"}, wrapLines(strings.ToUpper(position), 28)...)
+}
+
+// wrapLines wraps text at spaces into lines of at most limit runes.
+func wrapLines(text string, limit int) (lines []string) {
+	for _, w := range strings.Fields(text) {
+		if n := len(lines); n > 0 && utf8.RuneCountInString(lines[n-1])+1+utf8.RuneCountInString(w) <= limit {
+			lines[n-1] += " " + w
+			continue
+		}
+		lines = append(lines, w)
+	}
+	return lines
+}
+
+// officeSignature returns the signature block of the body's office, which signs by order of the head. Bodies other
+// than a committee or council sign for themselves.
+func (s MeetingData) officeSignature() decree30.Signature {
+	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
+		return s.chairSignature()
+	}
+	out := decree30.Signature{Lines: signingCapacity("ỦY BAN NHÂN DÂN", "Chánh Văn phòng")}
+	for _, id := range s.Meeting.Precedence() {
+		if p := s.Meeting.People[id]; strings.HasPrefix(lowerSameLength(p.Position), "chánh văn phòng") {
+			out.Name = p.Name
+			break
+		}
+	}
+	return out
+}
+
+// recipients returns first, then the configured recipients, with the archive last.
+func (s MeetingData) recipients(first ...string) []string {
+	archive := "Lưu: VT"
+	out := slices.Clone(first)
+	for _, r := range s.Recipients {
+		if r = strings.TrimRight(r, ".; "); strings.HasPrefix(lowerSameLength(r), "lưu") {
+			archive = r
+		} else {
+			out = append(out, r)
+		}
+	}
+	return append(out, archive)
+}
+
+// formatTime formats a time of day as in official documents.
+func (s MeetingData) formatTime(t time.Time) string { return t.In(s.Zone).Format("15 giờ 04") }
+
+// formatDateTime formats a time with its date.
+func (s MeetingData) formatDateTime(t time.Time) string {
+	return s.formatTime(t) + ", " + typeset.LongDate(t.In(s.Zone))
+}
+
+// publicItems returns the agenda items that are neither restricted nor withdrawn.
+func (s MeetingData) publicItems() (out []meeting.AgendaItem) {
+	for _, id := range s.Meeting.Agenda {
+		if i := s.Meeting.Items[id]; !i.Restricted && i.State != meeting.Withdrawn {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+// itemTitle returns an item's number and title.
+func (s MeetingData) itemTitle(id meeting.ItemID) string {
+	return fmt.Sprintf("%s. %s", s.Meeting.Number(id), s.Meeting.ItemDetails(id).Title)
+}

@@ -1,0 +1,172 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/typeset"
+)
+
+// TaskList holds the data for a task list, as an official document for a follow-up review or as a workbook.
+type TaskList struct {
+	Room    string
+	All     []task.Task // without steps
+	DaysOff workday.Calendar
+	Now     time.Time
+}
+
+// taskRow is one row of the task list.
+type taskRow struct {
+	task.Task
+	daysLeft   int // working days until the due date
+	hasDueDate bool
+	state      string
+}
+
+func (e taskRow) isOverdue() bool {
+	return e.hasDueDate && e.daysLeft < 0 && e.State != task.Submitted && !e.IsFinished()
+}
+
+// rows returns overdue tasks first and finished tasks last, each group sorted by due date.
+func (t TaskList) rows() []taskRow {
+	count := t.DaysOff.Index(t.Now.AddDate(-3, 0, 0), t.Now.AddDate(3, 0, 0))
+	out := make([]taskRow, len(t.All))
+	for i, x := range t.All {
+		e := taskRow{Task: x}
+		e.daysLeft, e.hasDueDate = task.WorkdaysLeft(x, count, t.Now)
+		e.state = e.statusText()
+		out[i] = e
+	}
+	slices.SortStableFunc(out, func(a, b taskRow) int {
+		last := func(e taskRow) string { return cmp.Or(e.Due, "9999") }
+		rank := func(e taskRow) int {
+			switch {
+			case e.isOverdue():
+				return 0
+			case e.IsFinished():
+				return 2
+			}
+			return 1
+		}
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(last(a), last(b)), a.AssignedAt.Compare(b.AssignedAt))
+	})
+	return out
+}
+
+// statusText describes the task's progress for outside readers.
+func (e taskRow) statusText() string {
+	var out []string
+	switch {
+	case e.State == task.Confirmed:
+		return "Đã hoàn thành"
+	case e.State == task.Withdrawn:
+		return "Không thực hiện nữa"
+	case e.State == task.Submitted:
+		return "Đã báo cáo hoàn thành, chờ xác nhận"
+	case e.isOverdue():
+		out = append(out, fmt.Sprintf("Quá hạn %d ngày làm việc", -e.daysLeft))
+	case e.State == task.Open:
+		out = append(out, "Chưa tiếp nhận")
+	default:
+		out = append(out, "Đang thực hiện")
+	}
+	if !e.Extension.IsZero() {
+		out = append(out, "xin gia hạn đến "+formatDate(e.Extension.Due))
+	}
+	return strings.Join(out, "; ")
+}
+
+// formatDate formats a date as dd/mm/yyyy. An invalid date is returned unchanged.
+func formatDate(date string) string {
+	day, err := time.Parse(time.DateOnly, date)
+	if err != nil {
+		return date
+	}
+	return day.Format("02/01/2006")
+}
+
+// partyName formats an assignee: a unit by its name, a person as "unit (name)".
+func partyName(p task.Party) string {
+	if p.Unit == "" || p.Unit == p.Name {
+		return p.Name
+	}
+	return p.Unit + " (" + p.Name + ")"
+}
+
+// summary states how many tasks are open, overdue and awaiting confirmation.
+func (t TaskList) summary(all []taskRow) string {
+	open, late, judge := 0, 0, 0
+	for _, e := range all {
+		switch {
+		case e.IsFinished():
+			continue
+		case e.State == task.Submitted:
+			judge++
+		case e.isOverdue():
+			late++
+		}
+		open++
+	}
+	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", typeset.LongDate(t.Now.In(workday.Zone)), open)
+	if late > 0 {
+		out += fmt.Sprintf(", trong đó %d việc quá hạn", late)
+	}
+	if judge > 0 {
+		out += fmt.Sprintf("; %d việc đã báo cáo hoàn thành, chờ xác nhận", judge)
+	}
+	return out + "."
+}
+
+// Document returns the list in the Decree 30/2020 format.
+func (t TaskList) Document() decree30.Document {
+	day, all := t.Now.In(workday.Zone), t.rows()
+	out := decree30.Document{Title: task.ReviewTitle, Author: t.Room, Created: day, FontSize: 13,
+		Head: decree30.Head{Issuer: issuerLines(issuingBody(t.Room, "")), PlaceAndDate: townName(t.Room, "") + ", " + typeset.LongDate(day)},
+		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.ReviewTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
+	list := decree30.Table{Columns: []decree30.Column{
+		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
+	}}
+	for i, e := range all {
+		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, partyName(e.Assignee), formatDate(e.Due), e.state})
+	}
+	if len(all) > 0 {
+		out.Body = append(out.Body, list)
+	}
+	return out
+}
+
+var tasksColumns = []string{"STT", "Nội dung", "Chủ trì", "Đơn vị", "Phối hợp", "Người giao", "Ngày giao", "Hạn", "Tình trạng", "Theo văn bản"}
+
+// XLSX writes the list as a workbook. All cells are text, so none is treated as a formula.
+func (t TaskList) XLSX(w io.Writer) error {
+	out, bold, err := newWorkbook("Nhiệm vụ")
+	if err != nil {
+		return err
+	}
+	defer out.close()
+	all := t.rows()
+	out.addRow(bold, "DANH MỤC NHIỆM VỤ")
+	out.addRow(0, t.summary(all))
+	out.addRow(0)
+	out.addRow(bold, tasksColumns...)
+	for i, e := range all {
+		var helpers []string
+		for _, p := range e.Helpers {
+			helpers = append(helpers, partyName(p))
+		}
+		out.addRow(0, strconv.Itoa(i+1), e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.Zone).Format("02/01/2006"), formatDate(e.Due), e.state, e.Source.Paper)
+	}
+	out.setColumnWidths(6, 60, 28, 28, 40, 28, 12, 12, 36, 40)
+	if out.err != nil {
+		return fmt.Errorf("task list: %w", out.err)
+	}
+	return out.f.Write(w)
+}

@@ -1,0 +1,266 @@
+// Package annotate writes ink strokes into PDF files as standard annotations, and reads them back.
+//
+// Each annotation has its own appearance stream, so all viewers show the same lines as the tablets, even on rotated or
+// cropped pages. Input files are untrusted: call this package only in a worker process with time and memory limits.
+package annotate
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/pdfcpu/pdfcpu/pkg/api"
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
+	"phonghop/shared/domain/ink"
+)
+
+// ErrFile means that the file cannot be rewritten, although it may still be readable.
+var ErrFile = errors.New("annotate: cannot write file with annotations")
+
+// MaxStrokes limits the strokes in one export.
+const MaxStrokes = 20_000
+
+// noDeadline is passed to pdfcpu. Timeouts are enforced by killing the worker process.
+var noDeadline = context.Background()
+
+// Stroke is an ink stroke with its author.
+type Stroke struct {
+	ink.Stroke
+	// Name is the author's name, shown in PDF viewers.
+	Name string `json:"name,omitempty"`
+	// Subject is a short note, such as the document version the stroke was drawn on.
+	Subject string `json:"subject,omitempty"`
+}
+
+// strokeKey is the private annotation entry that holds the original stroke.
+const strokeKey = "PhonghopStroke"
+
+// parsePDF parses a file with relaxed validation, so that anything viewers show can be exported.
+func parsePDF(in io.ReadSeeker) (ctx *model.Context, err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			ctx, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+		}
+	}()
+	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
+	conf.ValidationMode = model.ValidationRelaxed
+	ctx, err = api.ReadContext(noDeadline, in, conf)
+	if err == nil {
+		err = ctx.EnsurePageCount()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrFile, err)
+	}
+	return ctx, nil
+}
+
+// Write copies a PDF and adds the strokes as annotations. It skips invalid strokes and strokes on missing pages. The
+// error wraps ErrFile if the file is at fault.
+func Write(in io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			err = fmt.Errorf("%w: %v", ErrFile, v)
+		}
+	}()
+	if len(strokes) > MaxStrokes {
+		return fmt.Errorf("annotate: too many strokes: %d", len(strokes))
+	}
+	ctx, err := parsePDF(in)
+	if err != nil {
+		return err
+	}
+	w := &writer{ctx: ctx, firstNewObject: *ctx.Size}
+	byPage := map[int][]Stroke{}
+	if w.font, err = newFontSubset(strokes); err != nil {
+		return err
+	}
+	for _, s := range strokes {
+		if s.Page >= 1 && s.Page <= ctx.PageCount {
+			byPage[s.Page] = append(byPage[s.Page], s)
+		}
+	}
+	for page, all := range byPage {
+		if err := w.annotatePage(page, all); err != nil {
+			return fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
+		}
+	}
+	signed, err := IsSigned(in)
+	if err != nil {
+		return err
+	}
+	if signed {
+		return w.writeIncremental(in, out)
+	}
+	if err := api.WriteContext(noDeadline, ctx, out); err != nil {
+		return fmt.Errorf("%w: %w", ErrFile, err)
+	}
+	return nil
+}
+
+// writer adds objects to a PDF file.
+type writer struct {
+	ctx  *model.Context
+	font *fontSubset
+	// Created on first use and shared.
+	fontRef, multiplyRef *types.IndirectRef
+	firstNewObject       int
+	changedPages         []int // object numbers
+}
+
+// annotatePage appends annotations to one page.
+func (w *writer) annotatePage(number int, strokes []Stroke) error {
+	dict, ref, inherited, err := w.ctx.PageDict(noDeadline, number, false)
+	if err != nil {
+		return err
+	}
+	view := newPageTransform(inherited)
+	var annots types.Array
+	if old, ok := dict.Find("Annots"); ok {
+		if annots, err = w.ctx.DereferenceArray(old); err != nil {
+			return err
+		}
+	}
+	annots = slices.Clone(annots)
+	for _, s := range strokes {
+		a, err := w.annotation(s, view, *ref)
+		if err != nil {
+			return err
+		}
+		if a == nil {
+			continue
+		}
+		at, err := w.ctx.IndRefForNewObject(a)
+		if err != nil {
+			return err
+		}
+		annots = append(annots, *at)
+	}
+	dict.Update("Annots", annots)
+	w.changedPages = append(w.changedPages, ref.ObjectNumber.Value())
+	return nil
+}
+
+// annotation returns the annotation dictionary of a stroke, or nil if nothing is visible.
+func (w *writer) annotation(s Stroke, v pageTransform, page types.IndirectRef) (types.Dict, error) {
+	points, err := ink.Unpack(s.Ink)
+	if err != nil {
+		return nil, nil //nolint:nilerr // invalid strokes are skipped
+	}
+	form, box, err := w.appearance(s, points, v)
+	if err != nil || form == nil {
+		return nil, err
+	}
+	own, err := json.Marshal(s.Stroke)
+	if err != nil {
+		return nil, err
+	}
+	c := s.RGB()
+	at := types.StringLiteral(types.DateString(s.Time()))
+	d := types.Dict{
+		"Type": types.Name("Annot"), "P": page, "Rect": v.rect(box), "NM": pdfString(s.ID), "T": pdfString(s.Name),
+		"M": at, "CreationDate": at, "F": types.Integer(4), // Print flag
+		"C":  types.Array{pdfNumber(float64(c.R) / 255), pdfNumber(float64(c.G) / 255), pdfNumber(float64(c.B) / 255)},
+		"AP": types.Dict{"N": *form}, strokeKey: pdfString(string(own)),
+	}
+	if s.Text != "" {
+		d["Contents"] = pdfString(s.Text)
+	}
+	if s.Subject != "" {
+		d["Subj"] = pdfString(s.Subject)
+	}
+	w.setSubtype(d, s, points, v)
+	return d, nil
+}
+
+// setSubtype sets the annotation subtype and its geometry entries.
+func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, v pageTransform) {
+	border := types.Dict{"W": pdfNumber(s.Thickness()), "S": types.Name("S")}
+	switch s.Tool {
+	case ink.TextHighlight:
+		d["Subtype"], d["QuadPoints"] = types.Name("Highlight"), quadPoints(points, v)
+	case ink.Line, ink.Arrow:
+		d["Subtype"], d["L"], d["BS"] = types.Name("Line"), v.applyAll(points...), border
+		if s.Tool == ink.Arrow {
+			d["LE"] = types.Array{types.Name("None"), types.Name("OpenArrow")}
+		}
+	case ink.Rect:
+		d["Subtype"], d["BS"] = types.Name("Square"), border
+	case ink.Ellipse:
+		d["Subtype"], d["BS"] = types.Name("Circle"), border
+	case ink.Note:
+		c := s.RGB()
+		d["Subtype"] = types.Name("FreeText")
+		d["DA"] = pdfString(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), rgb(c)))
+		d["IT"] = types.Name("FreeTextTypewriter")
+	default:
+		d["Subtype"], d["BS"] = types.Name("Ink"), border
+		d["InkList"] = types.Array{v.applyAll(ink.Curve(points, 0.1)...)}
+	}
+}
+
+// Read returns the strokes that Write stored in a file, in page and drawing order. It ignores other programs'
+// annotations.
+func Read(in io.ReadSeeker) (out []Stroke, err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			out, err = nil, fmt.Errorf("%w: %v", ErrFile, v)
+		}
+	}()
+	ctx, err := parsePDF(in)
+	if err != nil {
+		return nil, err
+	}
+	for page := 1; page <= ctx.PageCount && len(out) < MaxStrokes; page++ {
+		dict, _, _, err := ctx.PageDict(noDeadline, page, false)
+		if err != nil {
+			return nil, fmt.Errorf("%w: page %d: %w", ErrFile, page, err)
+		}
+		annots, ok := dict.Find("Annots")
+		if !ok {
+			continue
+		}
+		all, err := ctx.DereferenceArray(annots)
+		if err != nil {
+			continue // not an array
+		}
+		for _, o := range all {
+			if s, ok := readOne(ctx, o); ok && s.Page == page {
+				out = append(out, s)
+			}
+		}
+	}
+	return out, nil
+}
+
+func readOne(ctx *model.Context, o types.Object) (Stroke, bool) {
+	var s Stroke
+	d, err := ctx.DereferenceDict(o)
+	if err != nil || d == nil {
+		return s, false
+	}
+	own, ok := d.Find(strokeKey)
+	if !ok {
+		return s, false
+	}
+	data, err := ctx.DereferenceText(own)
+	if err != nil || json.Unmarshal([]byte(data), &s.Stroke) != nil {
+		return s, false
+	}
+	clean, err := s.Normalize()
+	if err != nil {
+		return s, false
+	}
+	clean.Author, clean.At = s.Author, s.At
+	s.Stroke = clean
+	for to, name := range map[*string]string{&s.Name: "T", &s.Subject: "Subj"} {
+		if v, ok := d.Find(name); ok {
+			*to, _ = ctx.DereferenceText(v) // stays empty on error
+		}
+	}
+	return s, true
+}

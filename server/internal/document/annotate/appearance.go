@@ -1,0 +1,140 @@
+package annotate
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
+	"phonghop/shared/domain/ink"
+)
+
+// appearance draws a stroke as a form XObject and returns its bounds on the displayed page. form is nil if nothing is
+// visible.
+func (w *writer) appearance(s Stroke, points []ink.Point, v pageTransform) (form *types.IndirectRef, box ink.Box, err error) {
+	var b bytes.Buffer
+	resources := types.Dict{}
+	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.matrix(), rgb(s.RGB()), rgb(s.RGB()))
+	if s.Tool.Multiplied() {
+		ref, err := w.multiplyState()
+		if err != nil {
+			return nil, box, err
+		}
+		resources["ExtGState"] = types.Dict{"M": *ref}
+		b.WriteString("/M gs\n")
+	}
+	if s.Tool == ink.Note {
+		if len(points) != 1 {
+			return nil, box, nil
+		}
+		ref, err := w.embedFont()
+		if err != nil {
+			return nil, box, err
+		}
+		resources["Font"] = types.Dict{"F": *ref}
+		box = w.drawNote(&b, s, points[0])
+	} else {
+		paths := s.Paths(ink.DrawTolerance)
+		if len(paths) == 0 {
+			return nil, box, nil
+		}
+		drawPaths(&b, s, paths)
+		box = s.Bounds().Grow(1) // room for anti-aliasing
+	}
+	b.WriteString("Q\n")
+	form, err = w.newFormXObject(b.Bytes(), v.rect(box), resources, s.Tool.Multiplied())
+	return form, box, err
+}
+
+// drawPaths draws constant-width strokes as lines, and all others as filled outlines.
+func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
+	if ink.HasPressure(s.Ink) && s.Tool.Curved() {
+		for _, p := range paths {
+			for _, edge := range p.Outline(ink.DrawTolerance) {
+				drawPolygon(b, edge)
+			}
+		}
+		b.WriteString("f\n")
+		return
+	}
+	if paths[0].Filled {
+		for _, p := range paths {
+			for _, edge := range p.Outline(ink.DrawTolerance) {
+				drawPolygon(b, edge)
+			}
+		}
+		b.WriteString("f\n")
+		return
+	}
+	fmt.Fprintf(b, "%s w 1 J 1 j\n", formatNumber(s.Thickness()))
+	for _, p := range paths {
+		for i, v := range p.Vertices {
+			op := "l"
+			if i == 0 {
+				op = "m"
+			}
+			fmt.Fprintf(b, "%s %s %s\n", formatNumber(v.X), formatNumber(v.Y), op)
+		}
+		switch {
+		case len(p.Vertices) == 1: // a dot is a zero-length line
+			fmt.Fprintf(b, "%s %s l\n", formatNumber(p.Vertices[0].X), formatNumber(p.Vertices[0].Y))
+		case p.Closed:
+			b.WriteString("h\n")
+		}
+	}
+	b.WriteString("S\n")
+}
+
+func drawPolygon(b *bytes.Buffer, edge ink.Polygon) {
+	for i, p := range edge {
+		op := "l"
+		if i == 0 {
+			op = "m"
+		}
+		fmt.Fprintf(b, "%s %s %s\n", formatNumber(p[0]), formatNumber(p[1]), op)
+	}
+	b.WriteString("h\n")
+}
+
+// drawNote draws text from its top left corner. The text matrix undoes the y flip of the page transform.
+func (w *writer) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
+	size := s.Thickness()
+	widest, y := 0.0, at.Y
+	for _, line := range strings.Split(s.Text, "\n") {
+		hex, width := w.font.encode(line)
+		fmt.Fprintf(b, "BT /F %s Tf 1 0 0 -1 %s %s Tm <%s> Tj ET\n", formatNumber(size), formatNumber(at.X), formatNumber(y+size*ink.Baseline), hex)
+		widest = max(widest, width*size)
+		y += size * ink.LineHeight
+	}
+	return ink.Box{MinX: at.X, MinY: at.Y, MaxX: at.X + widest, MaxY: y}.Grow(2)
+}
+
+// newFormXObject creates a form XObject from a content stream.
+func (w *writer) newFormXObject(content []byte, box types.Array, resources types.Dict, group bool) (*types.IndirectRef, error) {
+	sd, err := w.ctx.NewStreamDictForBuf(content)
+	if err != nil {
+		return nil, err
+	}
+	sd.Dict["Type"], sd.Dict["Subtype"], sd.Dict["FormType"] = types.Name("XObject"), types.Name("Form"), types.Integer(1)
+	sd.Dict["BBox"], sd.Dict["Resources"] = box, resources
+	if group {
+		sd.Dict["Group"] = types.Dict{"S": types.Name("Transparency")}
+	}
+	if err := sd.Encode(); err != nil {
+		return nil, err
+	}
+	return w.ctx.IndRefForNewObject(*sd)
+}
+
+// multiplyState returns the Multiply graphics state for highlighters, which keeps dark text dark.
+func (w *writer) multiplyState() (*types.IndirectRef, error) {
+	if w.multiplyRef == nil {
+		var err error
+		w.multiplyRef, err = w.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("ExtGState"), "BM": types.Name("Multiply")})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return w.multiplyRef, nil
+}

@@ -1,0 +1,118 @@
+package annotate
+
+import (
+	"encoding/hex"
+	"fmt"
+	"strconv"
+	"unicode/utf16"
+
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
+	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
+
+	"phonghop/shared/domain/ink"
+)
+
+// pageTransform maps displayed page coordinates (origin top left, y down) to PDF user space: x' = a*x + c*y + e, y' =
+// b*x + d*y + f.
+type pageTransform struct{ a, b, c, d, e, f float64 }
+
+// newPageTransform returns the transform for a page's boxes and rotation.
+func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
+	x0, y0, x1, y1 := 0.0, 0.0, 612.0, 792.0 // US Letter, the viewers' default
+	if m := p.MediaBox; m != nil {
+		x0, y0, x1, y1 = normalizeRect(m)
+	}
+	if c := p.CropBox; c != nil {
+		cx0, cy0, cx1, cy1 := normalizeRect(c)
+		if cx0, cy0, cx1, cy1 = max(cx0, x0), max(cy0, y0), min(cx1, x1), min(cy1, y1); cx0 < cx1 && cy0 < cy1 {
+			x0, y0, x1, y1 = cx0, cy0, cx1, cy1
+		}
+	}
+	switch ((p.Rotate%360 + 360) % 360) / 90 {
+	case 1:
+		return pageTransform{0, 1, 1, 0, x0, y0}
+	case 2:
+		return pageTransform{-1, 0, 0, 1, x1, y0}
+	case 3:
+		return pageTransform{0, -1, -1, 0, x1, y1}
+	}
+	return pageTransform{1, 0, 0, -1, x0, y1}
+}
+
+func normalizeRect(r *types.Rectangle) (x0, y0, x1, y1 float64) {
+	return min(r.LL.X, r.UR.X), min(r.LL.Y, r.UR.Y), max(r.LL.X, r.UR.X), max(r.LL.Y, r.UR.Y)
+}
+
+func (v pageTransform) apply(x, y float64) (px, py float64) {
+	return v.a*x + v.c*y + v.e, v.b*x + v.d*y + v.f
+}
+
+// matrix returns the transform as operands of the cm operator.
+func (v pageTransform) matrix() string {
+	return fmt.Sprintf("%s %s %s %s %s %s", formatNumber(v.a), formatNumber(v.b), formatNumber(v.c), formatNumber(v.d), formatNumber(v.e), formatNumber(v.f))
+}
+
+// box maps a box to PDF user space.
+func (v pageTransform) box(b ink.Box) ink.Box {
+	ax, ay := v.apply(b.MinX, b.MinY)
+	bx, by := v.apply(b.MaxX, b.MaxY)
+	return ink.Box{MinX: min(ax, bx), MinY: min(ay, by), MaxX: max(ax, bx), MaxY: max(ay, by)}
+}
+
+func (v pageTransform) rect(b ink.Box) types.Array {
+	b = v.box(b)
+	return types.Array{pdfNumber(b.MinX), pdfNumber(b.MinY), pdfNumber(b.MaxX), pdfNumber(b.MaxY)}
+}
+
+func (v pageTransform) applyAll(points ...ink.Point) types.Array {
+	out := make(types.Array, 0, 2*len(points))
+	for _, p := range points {
+		x, y := v.apply(p.X, p.Y)
+		out = append(out, pdfNumber(x), pdfNumber(y))
+	}
+	return out
+}
+
+// quadPoints returns the corners of a highlight's boxes in the order that viewers expect: top left, top right, bottom
+// left, bottom right, as displayed.
+func quadPoints(points []ink.Point, v pageTransform) types.Array {
+	var out types.Array
+	for i := 0; i+1 < len(points); i += 2 {
+		x0, x1 := min(points[i].X, points[i+1].X), max(points[i].X, points[i+1].X)
+		y0, y1 := min(points[i].Y, points[i+1].Y), max(points[i].Y, points[i+1].Y)
+		out = append(out, v.applyAll(ink.Point{X: x0, Y: y0}, ink.Point{X: x1, Y: y0}, ink.Point{X: x0, Y: y1}, ink.Point{X: x1, Y: y1})...)
+	}
+	return out
+}
+
+func formatNumber(x float64) string {
+	s := strconv.FormatFloat(x, 'f', 4, 64)
+	for s[len(s)-1] == '0' {
+		s = s[:len(s)-1]
+	}
+	if s[len(s)-1] == '.' {
+		s = s[:len(s)-1]
+	}
+	if s == "-0" {
+		return "0"
+	}
+	return s
+}
+
+func pdfNumber(x float64) types.Float {
+	f, _ := strconv.ParseFloat(formatNumber(x), 64) // cannot fail
+	return types.Float(f)
+}
+
+// pdfString encodes s as UTF-16 with a byte order mark.
+func pdfString(s string) types.HexLiteral {
+	out := []byte{0xfe, 0xff}
+	for _, u := range utf16.Encode([]rune(s)) {
+		out = append(out, byte(u>>8), byte(u))
+	}
+	return types.HexLiteral(hex.EncodeToString(out))
+}
+
+func rgb(c ink.RGB) string {
+	return formatNumber(float64(c.R)/255) + " " + formatNumber(float64(c.G)/255) + " " + formatNumber(float64(c.B)/255)
+}

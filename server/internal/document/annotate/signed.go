@@ -1,0 +1,70 @@
+package annotate
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/pdfcpu/pdfcpu/pkg/api"
+)
+
+// byteRange is the key for the bytes that a digital signature covers (ISO 32000-1, 12.8.1). It is never compressed or
+// encrypted.
+var byteRange = []byte("/ByteRange")
+
+// IsSigned reports whether a file has a digital signature.
+func IsSigned(in io.ReadSeeker) (bool, error) {
+	if _, err := in.Seek(0, io.SeekStart); err != nil {
+		return false, fmt.Errorf("reread file: %w", err)
+	}
+	window := make([]byte, 0, 1<<16)
+	for {
+		n, err := io.ReadFull(in, window[len(window):cap(window)])
+		window = window[:len(window)+n]
+		if bytes.Contains(window, byteRange) {
+			return true, nil
+		}
+		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+			return false, nil
+		}
+		if err != nil {
+			return false, fmt.Errorf("reread file: %w", err)
+		}
+		kept := copy(window, window[len(window)-len(byteRange)+1:])
+		window = window[:kept]
+	}
+}
+
+// writeIncremental copies the file unchanged and appends an incremental update, so that signatures stay valid for the
+// signed revision (ISO 32000-1, 7.5.6).
+func (w *writer) writeIncremental(in io.ReadSeeker, out io.Writer) error {
+	if _, err := in.Seek(0, io.SeekStart); err != nil {
+		return fmt.Errorf("reread file: %w", err)
+	}
+	size, err := io.Copy(out, in)
+	if err != nil {
+		return fmt.Errorf("copy the file: %w", err)
+	}
+	if len(w.changedPages) == 0 {
+		return nil
+	}
+	n, err := io.WriteString(out, "\n") // the file may not end with a newline
+	if err != nil {
+		return fmt.Errorf("copy the file: %w", err)
+	}
+	to := w.ctx.Write
+	to.Increment, to.Offset = true, size+int64(n)
+	w.ctx.WriteObjectStream = false
+	w.ctx.WriteXRefStream = w.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
+	for _, nr := range w.changedPages {
+		to.IncrementWithObjNr(nr)
+	}
+	for nr := w.firstNewObject; nr < *w.ctx.Size; nr++ {
+		to.IncrementWithObjNr(nr)
+	}
+	if err := api.WriteIncrement(noDeadline, w.ctx, out); err != nil {
+		return fmt.Errorf("%w: %w", ErrFile, err)
+	}
+	return nil
+}

@@ -1,0 +1,187 @@
+package imagepdf
+
+import (
+	"bytes"
+	"compress/zlib"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/jpeg"
+)
+
+const (
+	// minLongSide is the least number of pixels kept on the longer side when downscaling: 300 dpi.
+	minLongSide = 3_600
+	// maxPassthroughBytes is the size above which a JPEG is encoded again.
+	maxPassthroughBytes = 2_500_000
+	jpegQuality         = 82
+)
+
+// pdfImage is the data of a PDF image object.
+type pdfImage struct {
+	width, height int
+	dict          string // extra dictionary entries
+	data          []byte
+}
+
+// encodeImage compresses an image while keeping it readable: losslessly for text and drawings with few colours, as
+// JPEG for photos.
+func encodeImage(s sourceImage) (pdfImage, error) {
+	size := s.image.Bounds().Size()
+	factor := max(1, max(size.X, size.Y)/minLongSide)
+	passthrough := factor == 1 && s.jpegData != nil && hasPortableColors(s.image)
+	if passthrough && len(s.jpegData) <= maxPassthroughBytes {
+		return jpegImage(s.image, s.jpegData), nil
+	}
+	small := downscale(s.image, factor)
+	if s.jpegData == nil {
+		if p, ok := encodeIndexed(small); ok {
+			return p, nil
+		}
+	}
+	var out bytes.Buffer
+	if err := jpeg.Encode(&out, small, &jpeg.Options{Quality: jpegQuality}); err != nil {
+		return pdfImage{}, err
+	}
+	if passthrough && out.Len() >= len(s.jpegData) {
+		return jpegImage(s.image, s.jpegData), nil
+	}
+	return jpegImage(small, out.Bytes()), nil
+}
+
+// hasPortableColors reports whether all viewers show the same colours for this kind of JPEG.
+func hasPortableColors(i image.Image) bool {
+	switch i.(type) {
+	case *image.YCbCr, *image.Gray:
+		return true
+	}
+	return false
+}
+
+func jpegImage(i image.Image, data []byte) pdfImage {
+	colours := "/DeviceRGB"
+	if _, gray := i.(*image.Gray); gray {
+		colours = "/DeviceGray"
+	}
+	size := i.Bounds().Size()
+	return pdfImage{size.X, size.Y, "/ColorSpace " + colours + " /BitsPerComponent 8 /Filter /DCTDecode", data}
+}
+
+// downscale averages blocks of factor x factor pixels, on a white background.
+func downscale(from image.Image, factor int) image.Image {
+	b := from.Bounds()
+	width, height := b.Dx()/factor, b.Dy()/factor
+	if _, gray := from.(*image.Gray); gray && factor == 1 {
+		return from
+	}
+	out := image.NewRGBA(image.Rect(0, 0, width, height))
+	rows := image.NewRGBA(image.Rect(0, 0, width*factor, factor))
+	for y := range height {
+		draw.Draw(rows, rows.Rect, image.White, image.Point{}, draw.Src)
+		draw.Draw(rows, rows.Rect, from, b.Min.Add(image.Pt(0, y*factor)), draw.Over)
+		to := out.Pix[y*out.Stride:]
+		if factor == 1 {
+			copy(to, rows.Pix)
+			continue
+		}
+		for x := range width {
+			average(to[4*x:4*x+4], rows, x*factor, factor)
+		}
+	}
+	return out
+}
+
+func average(to []byte, rows *image.RGBA, from, factor int) {
+	var sum [4]int
+	for y := range factor {
+		line := rows.Pix[y*rows.Stride+4*from:][:4*factor]
+		for i, v := range line {
+			sum[i&3] += int(v)
+		}
+	}
+	for i := range sum {
+		to[i] = byte(sum[i] / (factor * factor)) //nolint:gosec // a mean of bytes
+	}
+}
+
+// encodeIndexed encodes an image losslessly with a palette, if the result is small enough. Two-colour scans use one
+// bit per pixel.
+func encodeIndexed(i image.Image) (pdfImage, bool) {
+	places, colours, ok := buildPalette(i)
+	if !ok {
+		return pdfImage{}, false
+	}
+	size := i.Bounds().Size()
+	bits := 8
+	if len(colours) <= 6 {
+		bits = 1
+		places = packBits(places, size.X)
+	}
+	var out bytes.Buffer
+	z := zlib.NewWriter(&out)
+	_, err := z.Write(places)
+	if err != nil || z.Close() != nil || out.Len() > size.X*size.Y/8+1_000 {
+		return pdfImage{}, false
+	}
+	of := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode", len(colours)/3-1, colours, bits)
+	return pdfImage{size.X, size.Y, of, out.Bytes()}, true
+}
+
+// buildPalette returns the palette index of each pixel and the RGB palette. ok is false for more than 256 colours.
+func buildPalette(i image.Image) (places, colours []byte, ok bool) {
+	size := i.Bounds().Size()
+	places = make([]byte, 0, size.X*size.Y)
+	numbers := map[[3]byte]byte{}
+	last, number := [3]byte{}, byte(0)
+	see := func(c [3]byte) bool {
+		if c != last || len(numbers) == 0 {
+			n, known := numbers[c]
+			if !known {
+				if len(numbers) == 256 {
+					return false
+				}
+				n = byte(len(numbers)) //nolint:gosec // below 256
+				numbers[c] = n
+				colours = append(colours, c[:]...)
+			}
+			last, number = c, n
+		}
+		places = append(places, number)
+		return true
+	}
+	for y := range size.Y {
+		for x := range size.X {
+			var c [3]byte
+			switch i := i.(type) {
+			case *image.RGBA:
+				copy(c[:], i.Pix[y*i.Stride+4*x:])
+			case *image.Gray:
+				v := i.Pix[y*i.Stride+x]
+				c = [3]byte{v, v, v}
+			default:
+				rgba, _ := color.RGBAModel.Convert(i.At(x, y)).(color.RGBA)
+				c = [3]byte{rgba.R, rgba.G, rgba.B}
+			}
+			if !see(c) {
+				return nil, nil, false
+			}
+		}
+	}
+	return places, colours, true
+}
+
+// packBits packs eight pixels per byte. Each row starts on a new byte.
+func packBits(places []byte, width int) []byte {
+	out := make([]byte, 0, len(places)/8+1)
+	for ; len(places) > 0; places = places[width:] {
+		for x := 0; x < width; x += 8 {
+			var b byte
+			for i, v := range places[x:min(x+8, width)] {
+				b |= v << (7 - i)
+			}
+			out = append(out, b)
+		}
+	}
+	return out
+}

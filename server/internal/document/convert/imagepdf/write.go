@@ -1,0 +1,120 @@
+package imagepdf
+
+import (
+	"fmt"
+	"io"
+	"strings"
+)
+
+// A4 size in points.
+const (
+	a4Short = 595.28
+	a4Long  = 841.89
+	// maxPageAspect is the height/width ratio above which an image, such as a chat screenshot, gets a longer page.
+	maxPageAspect = 2.2
+)
+
+// pdfWriter writes a PDF one page at a time.
+type pdfWriter struct {
+	out           io.Writer
+	offset        int64
+	objectOffsets []int64 // index 0 is object 1
+	pages         []int
+	err           error
+}
+
+func (w *pdfWriter) print(format string, args ...any) {
+	if w.err == nil {
+		var n int
+		n, w.err = fmt.Fprintf(w.out, format, args...)
+		w.offset += int64(n)
+	}
+}
+
+// beginObject starts the next object and returns its number. Objects 1 and 2 are reserved for the catalog and page
+// tree.
+func (w *pdfWriter) beginObject() int {
+	if w.objectOffsets == nil {
+		w.print("%%PDF-1.5\n%%\xe2\xe3\xcf\xd3\n")
+		w.objectOffsets = make([]int64, 2)
+	}
+	w.objectOffsets = append(w.objectOffsets, w.offset)
+	w.print("%d 0 obj\n", len(w.objectOffsets))
+	return len(w.objectOffsets)
+}
+
+// addPage writes an image on its own page.
+func (w *pdfWriter) addPage(s sourceImage) error {
+	p, err := encodeImage(s)
+	if err != nil {
+		return err
+	}
+	picture := w.beginObject()
+	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.dict, len(p.data), p.data)
+	page, matrix := layoutPage(s)
+	content := fmt.Sprintf("q %s cm /P Do Q", matrix)
+	drawn := w.beginObject()
+	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)
+	w.pages = append(w.pages, w.beginObject())
+	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>>>>>\nendobj\n", page[0], page[1], drawn, picture)
+	return w.err
+}
+
+// layoutPage returns the page size and the matrix that draws the image upright and as large as fits.
+func layoutPage(s sourceImage) (page [2]float64, matrix string) {
+	size := s.image.Bounds().Size()
+	w, h := float64(size.X), float64(size.Y)
+	if s.pixelAspect > 0 {
+		w *= s.pixelAspect
+	}
+	if s.orientation >= 5 && s.orientation <= 8 {
+		w, h = h, w
+	}
+	page = [2]float64{a4Short, a4Long}
+	switch {
+	case w > h:
+		page = [2]float64{a4Long, a4Short}
+	case h > maxPageAspect*w:
+		page[1] = min(a4Short*h/w, 14_400)
+	}
+	by := min(page[0]/w, page[1]/h, 1) // never enlarge
+	w, h = w*by, h*by
+	x, y := (page[0]-w)/2, (page[1]-h)/2
+	m := [6]float64{w, 0, 0, h, x, y}
+	switch s.orientation {
+	case 2:
+		m = [6]float64{-w, 0, 0, h, x + w, y}
+	case 3:
+		m = [6]float64{-w, 0, 0, -h, x + w, y + h}
+	case 4:
+		m = [6]float64{w, 0, 0, -h, x, y + h}
+	case 5:
+		m = [6]float64{0, -h, -w, 0, x + w, y + h}
+	case 6:
+		m = [6]float64{0, -h, w, 0, x, y + h}
+	case 7:
+		m = [6]float64{0, h, w, 0, x, y}
+	case 8:
+		m = [6]float64{0, h, -w, 0, x + w, y}
+	}
+	return page, strings.Trim(fmt.Sprintf("%.2f", m), "[]")
+}
+
+// close writes the catalog, page tree, cross-reference table and trailer.
+func (w *pdfWriter) close() error {
+	w.objectOffsets[0] = w.offset
+	w.print("1 0 obj\n<</Type /Catalog /Pages 2 0 R>>\nendobj\n")
+	w.objectOffsets[1] = w.offset
+	w.print("2 0 obj\n<</Type /Pages /Count %d /Kids [", len(w.pages))
+	for _, p := range w.pages {
+		w.print("%d 0 R ", p)
+	}
+	w.print("]>>\nendobj\n")
+	table := w.offset
+	w.print("xref\n0 %d\n0000000000 65535 f \n", len(w.objectOffsets)+1)
+	for _, at := range w.objectOffsets {
+		w.print("%010d 00000 n \n", at)
+	}
+	w.print("trailer\n<</Size %d /Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(w.objectOffsets)+1, table)
+	return w.err
+}

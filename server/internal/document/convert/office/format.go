@@ -1,0 +1,146 @@
+package office
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/richardlehane/mscfb"
+
+	"phonghop/server/internal/document/convert/imagepdf"
+)
+
+// fileFormat is the format of a file, detected from its content and never from its name.
+type fileFormat string
+
+const (
+	unknown   fileFormat = ""
+	encrypted fileFormat = "locked" // needs a password
+	docx      fileFormat = "docx"
+	xlsx      fileFormat = "xlsx"
+	pptx      fileFormat = "pptx"
+	doc       fileFormat = "doc"
+	xls       fileFormat = "xls"
+	ppt       fileFormat = "ppt"
+	odt       fileFormat = "odt"
+	ods       fileFormat = "ods"
+	odp       fileFormat = "odp"
+	rtf       fileFormat = "rtf"
+	html      fileFormat = "html" // some programs save HTML with a .doc extension
+	photo     fileFormat = "photo"
+	heic      fileFormat = "heic" // iPhone photo
+)
+
+// ooxmlContentTypes identifies Office Open XML formats by the content type of the main part (ECMA-376, Part 1, section
+// 11.3). Macro-enabled files have their own types.
+var ooxmlContentTypes = []struct {
+	of    fileFormat
+	types []string
+}{
+	{docx, []string{"wordprocessingml.document.main+xml", "wordprocessingml.template.main+xml", "ms-word.document.macroEnabled.main+xml", "ms-word.template.macroEnabledTemplate.main+xml"}},
+	{xlsx, []string{"spreadsheetml.sheet.main+xml", "spreadsheetml.template.main+xml", "ms-excel.sheet.macroEnabled.main+xml", "ms-excel.template.macroEnabled.main+xml"}},
+	{pptx, []string{"presentationml.presentation.main+xml", "presentationml.slideshow.main+xml", "presentationml.template.main+xml", "ms-powerpoint.presentation.macroEnabled.main+xml", "ms-powerpoint.slideshow.macroEnabled.main+xml"}},
+}
+
+// odfMIMETypes maps OpenDocument MIME types to formats (OpenDocument part 3, section 2.2.4).
+var odfMIMETypes = map[string]fileFormat{
+	"application/vnd.oasis.opendocument.text":         odt,
+	"application/vnd.oasis.opendocument.spreadsheet":  ods,
+	"application/vnd.oasis.opendocument.presentation": odp,
+}
+
+// detectFormat detects the format of a file from its content.
+func detectFormat(file string) (fileFormat, error) {
+	f, err := os.Open(file) //nolint:gosec // an uploaded file
+	if err != nil {
+		return unknown, err
+	}
+	defer func() { _ = f.Close() }() // read-only
+	head := make([]byte, 1024)
+	n, err := io.ReadFull(f, head)
+	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
+		return unknown, err
+	}
+	switch imagepdf.DetectFormat(head[:n]) {
+	case imagepdf.Unknown:
+	case imagepdf.HEIC:
+		return heic, nil
+	default:
+		return photo, nil
+	}
+	head = bytes.TrimLeft(bytes.TrimPrefix(head[:n], []byte("\xef\xbb\xbf")), " \t\r\n")
+	switch {
+	case bytes.HasPrefix(head, []byte("PK")):
+		return detectZipFormat(file), nil
+	case bytes.HasPrefix(head, []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")):
+		return detectCFBFormat(f), nil
+	case bytes.HasPrefix(head, []byte(`{\rtf`)):
+		return rtf, nil
+	}
+	head = bytes.ToLower(head)
+	if bytes.HasPrefix(head, []byte("<!doctype html")) || bytes.Contains(head, []byte("<html")) {
+		return html, nil
+	}
+	return unknown, nil
+}
+
+// detectZipFormat detects the format of a ZIP archive.
+func detectZipFormat(file string) fileFormat {
+	z, err := zip.OpenReader(file)
+	if err != nil {
+		return unknown
+	}
+	defer func() { _ = z.Close() }() // read-only
+	types, _ := readPart(&z.Reader, "[Content_Types].xml")
+	for _, m := range ooxmlContentTypes {
+		for _, t := range m.types {
+			if bytes.Contains(types, []byte(t)) {
+				return m.of
+			}
+		}
+	}
+	mimetype, _ := readPart(&z.Reader, "mimetype")
+	found := odfMIMETypes[strings.TrimSuffix(strings.TrimSpace(string(mimetype)), "-template")]
+	if manifest, _ := readPart(&z.Reader, "META-INF/manifest.xml"); found != unknown && bytes.Contains(manifest, []byte("encryption-data")) {
+		return encrypted
+	}
+	return found
+}
+
+// detectCFBFormat detects an Office 97-2003 format ([MS-CFB]) by the name of its main stream. Newer password-protected
+// files use the same container.
+func detectCFBFormat(f io.ReaderAt) fileFormat {
+	c, err := mscfb.New(f)
+	if err != nil {
+		return unknown
+	}
+	for _, e := range c.File {
+		if len(e.Path) > 0 {
+			continue // embedded document
+		}
+		switch e.Name {
+		case "EncryptedPackage":
+			return encrypted
+		case "WordDocument":
+			if hasPassword(e) {
+				return encrypted
+			}
+			return doc
+		case "Workbook", "Book":
+			return xls
+		case "PowerPoint Document":
+			return ppt
+		}
+	}
+	return unknown
+}
+
+// hasPassword reports whether the fEncrypted bit of a Word document is set ([MS-DOC], 2.5.2).
+func hasPassword(e *mscfb.File) bool {
+	head := make([]byte, 12)
+	_, err := io.ReadFull(e, head)
+	return err == nil && head[11]&1 != 0
+}

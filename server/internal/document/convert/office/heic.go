@@ -1,0 +1,58 @@
+package office
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/convert/imagepdf"
+)
+
+// HEIC photos (ISO/IEC 23008-12, used by iPhones) are decoded by libheif's command-line tool, in the same sandbox as
+// LibreOffice.
+
+// findHEICDecoder returns the path of the tool, or "" if it is not installed.
+func findHEICDecoder() string {
+	for _, name := range []string{"heif-dec", "heif-convert"} { // newer name first
+		if path, err := exec.LookPath(name); err == nil {
+			return path
+		}
+	}
+	return ""
+}
+
+// heicToJPEG converts a HEIC photo to an upright JPEG and returns its path.
+func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, runTimeout, errTimeout)
+	defer cancel()
+	r := conversion{dir: work, format: heic}
+	if err := r.copyIn(file); err != nil {
+		return "", err
+	}
+	made := filepath.Join(work, "photo.jpg")
+	command := append(append(append([]string{}, c.sandbox.bwrap...), c.sandbox.prlimit...), c.heic, "-q", "88", r.file(), made)
+	cmd, err := c.sandbox.process(ctx, work, command)
+	if err != nil {
+		return "", err
+	}
+	output, err := cmd.CombinedOutput()
+	switch {
+	case errors.Is(context.Cause(ctx), errTimeout):
+		return "", document.Refuse(document.CodeTimeout, "%v", errTimeout)
+	case ctx.Err() != nil:
+		return "", context.Cause(ctx)
+	}
+	if _, missing := os.Stat(made); missing != nil { // a multi-image file gives several outputs; the first is the primary image
+		made = filepath.Join(work, "photo-1.jpg")
+	}
+	data, missing := os.ReadFile(made) //nolint:gosec // private work directory
+	if missing != nil || err != nil {
+		c.log.Info("cannot decode HEIC photo", "error", err, "said", string(output[:min(len(output), 500)]))
+		return "", document.Refuse(document.CodeBroken, "libheif cannot read it")
+	}
+	// Some libheif versions rotate the image but leave the EXIF orientation tag in place.
+	return made, os.WriteFile(made, imagepdf.StripExif(data), 0o600) //nolint:gosec // private work directory
+}

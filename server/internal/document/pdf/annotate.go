@@ -1,0 +1,91 @@
+package pdf
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+
+	"github.com/klippa-app/go-pdfium/requests"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
+)
+
+// Annotate writes a copy of file to out, overwriting it, with strokes added as PDF annotations. It returns a
+// *document.Refusal with CodeNoExport if the file cannot be rewritten; out is then unusable.
+func (p *Pool) Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error {
+	out, err := filepath.Abs(out)
+	if err != nil {
+		return err
+	}
+	_, _, err = p.call(ctx, request{Op: opAnnotate, File: file, Out: out, Strokes: strokes})
+	return err
+}
+
+// annotateFile handles opAnnotate. A damaged file is first rebuilt from the pages that pdfium can read, and loses its
+// outline. A signed file is never rebuilt, because it would lose its signature.
+func (e *engine) annotateFile(req request) error {
+	e.close() // free pdfium's memory first
+	defer debug.FreeOSMemory()
+	err := writeAnnotations(req.File, req.Out, req.Strokes)
+	if !errors.Is(err, annotate.ErrFile) {
+		return err
+	}
+	whole := req.Out + ".pages"
+	defer func() { _ = os.Remove(whole) }() // the directory is removed later anyway
+	if how, unread := saveFlags(req.File); unread == nil && how != requests.SaveFlagIncremental && e.rebuild(req.File, whole) == nil {
+		err = writeAnnotations(whole, req.Out, req.Strokes)
+	}
+	if errors.Is(err, annotate.ErrFile) {
+		return document.Refuse(document.CodeNoExport, "%v", firstLine(err))
+	}
+	return err
+}
+
+func writeAnnotations(file, out string, strokes []annotate.Stroke) (err error) {
+	in, err := os.Open(file)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = in.Close() }() // read-only
+	return writeFile(out, func(w io.Writer) error { return annotate.Write(in, w, strokes) })
+}
+
+func writeFile(path string, fill func(io.Writer) error) (err error) {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	w := bufio.NewWriter(f)
+	if err := fill(w); err != nil {
+		return err
+	}
+	if err := w.Flush(); err != nil {
+		return fmt.Errorf("write the annotated file: %w", err)
+	}
+	return nil
+}
+
+// rebuild copies the pages of file into a new document at out.
+func (e *engine) rebuild(file, out string) error {
+	return e.call(file, func(o *openFile) error {
+		created, err := o.lib.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
+		if err != nil {
+			return err
+		}
+		_, err = o.lib.FPDF_ImportPages(&requests.FPDF_ImportPages{Source: o.doc, Destination: created.Document})
+		if err != nil {
+			return err
+		}
+		return writeFile(out, func(w io.Writer) error {
+			_, err := o.lib.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: created.Document, FileWriter: w})
+			return err
+		})
+	})
+}

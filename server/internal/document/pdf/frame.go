@@ -1,0 +1,129 @@
+package pdf
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
+)
+
+// A frame is two big-endian 32-bit lengths, a JSON header and a raw body. Both ends are the same binary, so the
+// protocol has no version.
+const (
+	maxHeader = 16 << 20
+	maxBody   = 64 << 20
+)
+
+// settings is the first frame a worker reads.
+type settings struct {
+	CacheDir string `json:"cacheDir,omitempty"`
+	Memory   int64  `json:"memory"`
+	MaxPages int    `json:"maxPages"`
+}
+
+type operation string
+
+const (
+	opInspect   operation = "inspect"
+	opDraw      operation = "draw"
+	opText      operation = "text"
+	opAnnotate  operation = "write"   // copy with annotations added
+	opRotate    operation = "turn"    // copy with pages rotated
+	opFromImage operation = "picture" // convert a photo or scan to PDF
+
+	opSignatures operation = "signatures"
+)
+
+// request is one operation on one file.
+type request struct {
+	Op    operation     `json:"op"`
+	File  string        `json:"file"` // absolute path
+	Page  int           `json:"page,omitempty"`
+	Width int           `json:"width,omitempty"`
+	Tile  document.Rect `json:"tile,omitzero"`
+
+	Out     string            `json:"out,omitempty"` // absolute path
+	Strokes []annotate.Stroke `json:"strokes,omitempty"`
+	Pages   []int             `json:"pages,omitempty"`
+	Degrees int               `json:"degrees,omitempty"`
+
+	Authorities string `json:"authorities,omitempty"` // directory of trusted CA certificates
+}
+
+// response is a worker's reply. The first one has only Ready set, and is sent once pdfium is compiled.
+type response struct {
+	Ready   bool           `json:"ready,omitempty"`
+	Code    document.Code  `json:"code,omitempty"`    // set for a document.Refusal
+	Failure string         `json:"failure,omitempty"` // any other error
+	Detail  string         `json:"detail,omitempty"`
+	Info    *document.Info `json:"info,omitempty"`
+	Text    *document.Text `json:"text,omitempty"`
+	Picture *imageHeader   `json:"picture,omitempty"`
+
+	Signatures []document.Signature `json:"signatures,omitempty"`
+}
+
+// imageHeader describes the image in a frame's body.
+type imageHeader struct {
+	ContentType string `json:"contentType"`
+	Width       int    `json:"width"`
+	Height      int    `json:"height"`
+}
+
+// writeFrame sends a header and a body in two writes at most.
+func writeFrame(w io.Writer, header any, body []byte) error {
+	h, err := json.Marshal(header)
+	if err != nil {
+		return fmt.Errorf("frame header: %w", err)
+	}
+	if len(h) > maxHeader || len(body) > maxBody {
+		return fmt.Errorf("frame too large: header %d, body %d bytes", len(h), len(body))
+	}
+	front := make([]byte, 8, 8+len(h))
+	binary.BigEndian.PutUint32(front, uint32(len(h)))
+	binary.BigEndian.PutUint32(front[4:], uint32(len(body)))
+	if _, err := w.Write(append(front, h...)); err != nil {
+		return err
+	}
+	if len(body) == 0 {
+		return nil
+	}
+	_, err = w.Write(body)
+	return err
+}
+
+// readFrame reads what writeFrame wrote. It returns io.EOF only when the
+// stream ends between two frames.
+func readFrame(r io.Reader, header any) (body []byte, err error) {
+	var front [8]byte
+	if _, err := io.ReadFull(r, front[:]); err != nil {
+		return nil, err
+	}
+	hn, bn := binary.BigEndian.Uint32(front[:]), binary.BigEndian.Uint32(front[4:])
+	if hn > maxHeader || bn > maxBody {
+		return nil, fmt.Errorf("frame too large: header %d, body %d bytes", hn, bn)
+	}
+	h := make([]byte, hn)
+	if _, err := io.ReadFull(r, h); err != nil {
+		return nil, toUnexpectedEOF(err)
+	}
+	if err := json.Unmarshal(h, header); err != nil {
+		return nil, fmt.Errorf("frame header: %w", err)
+	}
+	body = make([]byte, bn)
+	if _, err := io.ReadFull(r, body); err != nil {
+		return nil, toUnexpectedEOF(err)
+	}
+	return body, nil
+}
+
+func toUnexpectedEOF(err error) error {
+	if errors.Is(err, io.EOF) {
+		return io.ErrUnexpectedEOF
+	}
+	return err
+}

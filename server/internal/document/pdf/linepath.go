@@ -1,0 +1,120 @@
+package pdf
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/klippa-app/go-pdfium/structs"
+
+	"phonghop/server/internal/document/annotate"
+)
+
+// linePath is the geometry of a line or polygon annotation.
+type linePath struct {
+	annotate.LineStyle
+	points []structs.FPDF_FS_POINTF
+	closed bool
+	filled bool // it has an interior colour
+}
+
+// maxLineWidth caps an annotation's line width, in points.
+const maxLineWidth = 100
+
+func (l linePath) width() float64 { return min(max(l.Width, 0), maxLineWidth) }
+
+// arrowSize returns the length of an arrowhead, which the PDF standard leaves to the viewer.
+func (l linePath) arrowSize() float64 { return 4 + 5*l.width() }
+
+// padding returns how far the drawing can extend beyond its points.
+func (l linePath) padding() float32 { return float32(l.arrowSize() + 2*l.width()) }
+
+// operators returns the content stream operators that draw the path.
+func (l linePath) operators() string {
+	var out strings.Builder
+	fmt.Fprintf(&out, "%.2f w 1 j 1 J ", l.width())
+	path := make([]vec, len(l.points))
+	for i, p := range l.points {
+		path[i] = vec{float64(p.X), float64(p.Y)}
+	}
+	if l.closed {
+		out.WriteString(l.closedPath(path))
+		return out.String()
+	}
+	last := len(path) - 1
+	first, firstBack := l.lineEnding(l.Ends[0], path[0], path[1])
+	final, finalBack := l.lineEnding(l.Ends[1], path[last], path[last-1])
+	path[0], path[last] = firstBack, finalBack
+	out.WriteString(pathOperators(path) + "S " + first + final)
+	return out.String()
+}
+
+// vec is a position or direction in page points.
+type vec struct{ x, y float64 }
+
+func (s vec) addScaled(k float64, d vec) vec { return vec{s.x + k*d.x, s.y + k*d.y} }
+
+func (s vec) rotated(degrees float64) vec {
+	sin, cos := math.Sincos(degrees * math.Pi / 180)
+	return vec{s.x*cos - s.y*sin, s.x*sin + s.y*cos}
+}
+
+// lineEnding returns the operators for a line ending (ISO 32000-1, table 176). back is where the line must stop so
+// that it does not show inside the ending.
+func (l linePath) lineEnding(kind string, at, from vec) (drawn string, back vec) {
+	long := math.Hypot(at.x-from.x, at.y-from.y)
+	if long == 0 {
+		return "", at
+	}
+	out, size := vec{(at.x - from.x) / long, (at.y - from.y) / long}, l.arrowSize()
+	arms := func(tip, towards vec) []vec {
+		return []vec{tip.addScaled(size, towards.rotated(30)), tip, tip.addScaled(size, towards.rotated(-30))}
+	}
+	inwards, half := out.rotated(180), size/2
+	switch kind {
+	case "OpenArrow":
+		return pathOperators(arms(at, inwards)) + "S ", at
+	case "ROpenArrow":
+		return pathOperators(arms(at, out)) + "S ", at
+	case "ClosedArrow":
+		return l.closedPath(arms(at, inwards)), at.addScaled(min(size*math.Cos(math.Pi/6), long), inwards)
+	case "RClosedArrow":
+		return l.closedPath(arms(at, out)), at
+	case "Butt":
+		return pathOperators([]vec{at.addScaled(half, out.rotated(90)), at.addScaled(half, out.rotated(-90))}) + "S ", at
+	case "Slash":
+		return pathOperators([]vec{at.addScaled(half, out.rotated(60)), at.addScaled(half, out.rotated(-120))}) + "S ", at
+	case "Square":
+		return l.closedPath(regularPolygon(at, out.rotated(45), half*math.Sqrt2, 4)), at.addScaled(min(half, long), inwards)
+	case "Diamond":
+		return l.closedPath(regularPolygon(at, out, half, 4)), at.addScaled(min(half, long), inwards)
+	case "Circle":
+		return l.closedPath(regularPolygon(at, out, half, 24)), at.addScaled(min(half, long), inwards)
+	}
+	return "", at
+}
+
+// regularPolygon returns evenly spaced corners at distance far from at.
+func regularPolygon(at, first vec, far float64, corners int) []vec {
+	out := make([]vec, corners)
+	for i := range out {
+		out[i] = at.addScaled(far, first.rotated(360*float64(i)/float64(corners)))
+	}
+	return out
+}
+
+// closedPath returns the operators for a closed outline, filled if there is an interior colour.
+func (l linePath) closedPath(corners []vec) string {
+	if l.filled {
+		return pathOperators(corners) + "b "
+	}
+	return pathOperators(corners) + "s "
+}
+
+func pathOperators(path []vec) string {
+	var out strings.Builder
+	for i, p := range path {
+		fmt.Fprintf(&out, "%.2f %.2f %c ", p.x, p.y, "ml"[min(i, 1)])
+	}
+	return out.String()
+}

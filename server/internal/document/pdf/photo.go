@@ -1,0 +1,38 @@
+package pdf
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+
+	"phonghop/server/internal/document/convert/imagepdf"
+)
+
+// FromImage converts a JPEG, PNG or TIFF file to a PDF at out, overwriting it. It returns a *document.Refusal if the
+// input is invalid.
+func (p *Pool) FromImage(ctx context.Context, file, out string) error {
+	out, err := filepath.Abs(out)
+	if err != nil {
+		return err
+	}
+	_, _, err = p.call(ctx, request{Op: opFromImage, File: file, Out: out})
+	return err
+}
+
+// fromImage handles opFromImage.
+func (e *engine) fromImage(req request) error {
+	e.close() // free pdfium's memory first
+	defer debug.FreeOSMemory()
+	in, err := os.Open(req.File)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = in.Close() }() // read-only
+	info, err := in.Stat()
+	if err != nil {
+		return err
+	}
+	return writeFile(req.Out, func(w io.Writer) error { return imagepdf.Write(in, info.Size(), e.settings.MaxPages, w) })
+}

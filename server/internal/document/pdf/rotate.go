@@ -1,0 +1,90 @@
+package pdf
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+
+	"github.com/klippa-app/go-pdfium/enums"
+	"github.com/klippa-app/go-pdfium/requests"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
+)
+
+// Rotate writes a copy of file to out, overwriting it, with the given 1-based pages (all, if empty) rotated clockwise
+// by a multiple of 90 degrees. Only the pages' /Rotate entries change. It uses pdfium, so it accepts the files that
+// can be rendered. It returns a *document.Refusal if the file cannot be rewritten.
+func (p *Pool) Rotate(ctx context.Context, file, out string, pages []int, degrees int) error {
+	out, err := filepath.Abs(out)
+	if err != nil {
+		return err
+	}
+	_, _, err = p.call(ctx, request{Op: opRotate, File: file, Out: out, Pages: pages, Degrees: degrees})
+	return err
+}
+
+// rotate handles opRotate.
+func (e *engine) rotate(req request) error {
+	e.close() // rendering may have added field appearances
+	defer debug.FreeOSMemory()
+	defer e.close() // the in-memory pages are rotated too
+	err := e.call(req.File, func(o *openFile) error {
+		pages := req.Pages
+		if len(pages) == 0 {
+			for n := range o.pages {
+				pages = append(pages, n+1)
+			}
+		}
+		for _, n := range pages {
+			if err := o.rotatePage(n, req.Degrees); err != nil {
+				return err
+			}
+		}
+		flags, err := saveFlags(req.File)
+		if err != nil {
+			return err
+		}
+		return writeFile(req.Out, func(w io.Writer) error {
+			_, err := o.lib.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: o.doc, Flags: flags, FileWriter: w})
+			return err
+		})
+	})
+	var refusal *document.Refusal
+	if err != nil && !errors.As(err, &refusal) {
+		return fmt.Errorf("rotate pages: %w", err)
+	}
+	return err
+}
+
+// saveFlags selects an incremental save for signed files, which preserves the signed bytes.
+func saveFlags(file string) (requests.SaveFlags, error) {
+	in, err := os.Open(file)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { _ = in.Close() }() // read-only
+	signed, err := annotate.IsSigned(in)
+	if signed {
+		return requests.SaveFlagIncremental, err
+	}
+	return 0, err
+}
+
+func (o *openFile) rotatePage(number, degrees int) error {
+	page, err := o.page(number)
+	if err != nil {
+		return err
+	}
+	got, err := o.lib.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
+	if err != nil {
+		return err
+	}
+	quarters := ((int(got.PageRotation)+degrees/90)%4 + 4) % 4
+	_, err = o.lib.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page, Rotate: enums.FPDF_PAGE_ROTATION(quarters)})
+	return err
+}

@@ -1,0 +1,42 @@
+package pdf
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/signature/signaturetest"
+)
+
+// Inspect returns the signers, verified against the trusted CA directory.
+func TestSignatures(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA của tỉnh")
+	trusted := t.TempDir()
+	if err := os.WriteFile(filepath.Join(trusted, "root.cer"), root.Certificate.Raw, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	at := time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
+	paper := signaturetest.New(t, "To trinh")
+	paper.Sign(root.Issue(t, "Nguye\u0302\u0303n Văn A\n", "UBND", 2024, 2029), at)
+	paper.SetText("Quyet dinh")
+	paper.Sign(root.Issue(t, "Văn thư", "", 2024, 2029), at.Add(time.Hour))
+	p := newPool(t, func(c *Config) { c.Authorities = trusted })
+	info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []document.Signature{
+		{State: document.SignatureChanged, Name: "Nguyễn Văn A", Unit: "UBND", Issuer: "CA của tỉnh", At: at, Trusted: true},
+		{State: document.SignatureIntact, Name: "Văn thư", Issuer: "CA của tỉnh", At: at.Add(time.Hour), Trusted: true},
+	}
+	if diff := cmp.Diff(want, info.Signatures); diff != "" {
+		t.Error(diff)
+	}
+	if info, err = p.Inspect(testContext(t), textPDF(t, 1)); err != nil || info.Signatures != nil {
+		t.Errorf("of a file without: %v, %v", info.Signatures, err)
+	}
+}

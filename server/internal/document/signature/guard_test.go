@@ -1,0 +1,62 @@
+package signature_test
+
+import (
+	"bytes"
+	"testing"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/signature/signaturetest"
+)
+
+// An object in the page tree, or one that covers a page, is a change even if it claims to be a signature field. All
+// added fields here are unsigned.
+func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA")
+	an := root.Issue(t, "An", "", 2024, 2029)
+	page := func(marks string) string {
+		return "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R " + marks + "]>>"
+	}
+	for name, c := range map[string]struct {
+		added map[int]string
+		want  string
+	}{
+		"a sheet": {map[int]string{
+			2:  "<</Type/Pages/Kids[3 0 R 20 0 R]/Count 1>>",
+			20: "<</Type/Page/FT/Sig/Parent 2 0 R/MediaBox[0 0 595 842]>>",
+		}, "changed"},
+		"a sheet that does not say what it is": {map[int]string{
+			2:  "<</Type/Pages/Kids[3 0 R 20 0 R]/Count 1>>",
+			20: "<</FT/Sig/Parent 2 0 R/MediaBox[0 0 595 842]>>",
+		}, "changed"},
+		"a mark": {map[int]string{
+			3:  page("20 0 R"),
+			20: "<</Type/Annot/Subtype/Square/FT/Sig/T(s9)/F 4/Rect[0 0 90 40]/P 3 0 R>>",
+		}, "changed"},
+		"a place as large as the page": {map[int]string{
+			3:  page("20 0 R"),
+			20: "<</Type/Annot/Subtype/Widget/FT/Sig/T(s9)/F 4/Rect[0 0 595 842]/P 3 0 R/AP<</N 21 0 R>>>>",
+			21: "<</Type/XObject/Subtype/Form/BBox[0 0 595 842]/Length 0>>\nstream\n\nendstream",
+		}, "changed"},
+		"a place that shows nothing": {map[int]string{
+			3:  page("20 0 R"),
+			20: "<</Type/Annot/Subtype/Widget/FT/Sig/T(s9)/F 4/Rect[0 0 90 40]/P 3 0 R>>",
+		}, "whole"},
+	} {
+		p := signaturetest.New(t, "To trinh")
+		p.Sign(an, signedAt)
+		p.Save(c.added)
+		if got := states(check(t, p.Bytes(), root)); got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestEmbeddedCertificateAloneIsNotTrusted(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA")
+	p := signaturetest.New(t, "To trinh")
+	p.Sign(root.Issue(t, "An", "", 2024, 2029), signedAt)
+	other := bytes.Replace(p.Bytes(), []byte("/SubFilter/adbe.pkcs7.detached"), []byte("/SubFilter/test.unknown.kind00"), 1)
+	if got := check(t, other, root); len(got) != 1 || got[0].State != document.SignatureUnchecked || got[0].Trusted {
+		t.Errorf("of a kind that is not checked: %+v", got)
+	}
+}

@@ -1,0 +1,164 @@
+package signature_test
+
+import (
+	"bytes"
+	"crypto/x509"
+	"encoding/pem"
+	"fmt"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/signature"
+	"phonghop/server/internal/document/signature/signaturetest"
+)
+
+var signedAt = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
+
+func check(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
+	t.Helper()
+	pool := x509.NewCertPool()
+	for _, a := range trusted {
+		pool.AddCert(a.Certificate)
+	}
+	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)), pool)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return got
+}
+
+func states(all []document.Signature) string {
+	var out []string
+	for _, s := range all {
+		out = append(out, string(s.State))
+	}
+	return strings.Join(out, " ")
+}
+
+func TestSignerAndTime(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA của phòng")
+	person := root.Issue(t, "Nguyễn Thị Ánh Tuyết", "UBND tỉnh Thừa Thiên Huế", 2024, 2029)
+	paper := signaturetest.New(t, "To trinh")
+	if got := check(t, paper.Bytes()); len(got) != 0 {
+		t.Errorf("nobody signed, yet: %v", got)
+	}
+	paper.Sign(person, signedAt)
+	want := document.Signature{State: document.SignatureIntact, Name: "Nguyễn Thị Ánh Tuyết", Unit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", At: signedAt, Trusted: true}
+	if diff := cmp.Diff([]document.Signature{want}, check(t, paper.Bytes(), root)); diff != "" {
+		t.Error(diff)
+	}
+	want.Trusted = false
+	for _, trusted := range [][]*signaturetest.Signer{nil, {signaturetest.NewCA(t, "CA của phòng")}} {
+		if diff := cmp.Diff([]document.Signature{want}, check(t, paper.Bytes(), trusted...)); diff != "" {
+			t.Errorf("by an authority that the room does not know: %s", diff)
+		}
+	}
+	late := signaturetest.New(t, "To trinh")
+	late.Sign(root.Issue(t, "Trần Văn Bình", "", 2021, 2023), signedAt)
+	got := check(t, late.Bytes(), root)
+	if len(got) != 1 || !got[0].Expired || !got[0].Trusted || got[0].State != document.SignatureIntact {
+		t.Errorf("with a certificate that had expired: %+v", got)
+	}
+}
+
+func TestChangesAfterSigning(t *testing.T) {
+	root := signaturetest.NewCA(t, "CA")
+	an, binh := root.Issue(t, "An", "", 2024, 2029), root.Issue(t, "Bình", "", 2024, 2029)
+	for _, c := range []struct {
+		name, want string
+		do         func(p *signaturetest.PDF)
+	}{
+		{"a second signature", "whole whole", func(p *signaturetest.PDF) { p.Sign(binh, signedAt.Add(time.Hour)) }},
+		{"a second signature where a place was left for it", "whole whole", func(p *signaturetest.PDF) {
+			p.AddEmptyField()
+			p.Sign(binh, signedAt.Add(time.Hour))
+			p.AddEmptyField()
+		}},
+		{"other words", "changed", func(p *signaturetest.PDF) { p.SetText("Quyet dinh") }},
+		{"other words, then a second signature", "changed whole", func(p *signaturetest.PDF) {
+			p.SetText("Quyet dinh")
+			p.Sign(binh, signedAt.Add(time.Hour))
+		}},
+		{"a second signature, then other words", "changed changed", func(p *signaturetest.PDF) {
+			p.Sign(binh, signedAt.Add(time.Hour))
+			p.SetText("Quyet dinh")
+		}},
+		{"the same words again", "whole", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
+		{"a note on the page", "changed", func(p *signaturetest.PDF) {
+			p.Save(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
+				9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>"})
+		}},
+		{"another seal", "changed", func(p *signaturetest.PDF) {
+			p.Save(map[int]string{8: "<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Length 0>>\nstream\n\nendstream"})
+		}},
+	} {
+		p := signaturetest.New(t, "To trinh")
+		p.Sign(an, signedAt)
+		c.do(p)
+		if got := states(check(t, p.Bytes(), root)); got != c.want {
+			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestByteRangeMustCoverRevision(t *testing.T) {
+	p := signaturetest.New(t, "To trinh")
+	p.Sign(signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029), signedAt)
+	whole := p.Bytes()
+	ranged := func(from, to, end int) string { // offsets from the real range
+		var at [3]int
+		begin := bytes.Index(whole, []byte("/ByteRange"))
+		if _, err := fmt.Sscanf(string(whole[begin:]), "/ByteRange[0 %d %d %d]", &at[0], &at[1], &at[2]); err != nil {
+			t.Fatal(err)
+		}
+		said := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", at[0]+from, at[1]+to, at[2]-to+end)
+		return string(whole[:begin]) + said + string(whole[begin+len(said):])
+	}
+	for name, c := range map[string]struct{ file, want string }{
+		"as it was signed":       {string(whole), "whole"},
+		"an empty line behind":   {string(whole) + "\r\n", "whole"},
+		"something else behind":  {string(whole) + "x", "changed"},
+		"another letter inside":  {strings.Replace(string(whole), "(To trinh)", "(Ta trinh)", 1), "changed"},
+		"it begins further on":   {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[9 ", 1), "invalid"},
+		"it leaves out words":    {ranged(-9, 0, 0), "invalid"},
+		"and those behind it":    {ranged(0, 9, 0), "invalid"},
+		"and the file's end":     {ranged(0, 0, -9), "invalid"},
+		"it says the same again": {ranged(0, 0, 0), "whole"},
+		"its bytes are not told": {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[0]", 1), "invalid"},
+	} {
+		if got := states(check(t, []byte(c.file))); got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+	if got, err := signature.Verify(strings.NewReader("no paper"), 8, nil); err == nil {
+		t.Errorf("of a file that is none: %v", got)
+	}
+}
+
+func TestLoadTrustedCAs(t *testing.T) {
+	a, b, c := signaturetest.NewCA(t, "A"), signaturetest.NewCA(t, "B"), signaturetest.NewCA(t, "C")
+	text := func(s *signaturetest.Signer) []byte {
+		return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate.Raw})
+	}
+	line := bytes.Clone(a.Certificate.Raw)
+	line[len(line)-1] = '\n' // about one signature in 40 ends in a whitespace byte
+	space, err := x509.ParseCertificate(line)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := x509.NewCertPool()
+	for _, one := range []*x509.Certificate{a.Certificate, b.Certificate, c.Certificate, space} {
+		want.AddCert(one)
+	}
+	got := signature.LoadTrustedCAs(fstest.MapFS{
+		"a.cer": {Data: append(bytes.Clone(a.Certificate.Raw), "\r\n"...)}, "space.cer": {Data: line}, "two.pem": {Data: append(text(b), text(c)...)}, "README.txt": {Data: []byte("x")}, "more/d.pem": {Data: text(a)},
+	})
+	if !got.Equal(want) {
+		t.Error("other authorities than those of the files")
+	}
+}

@@ -1,0 +1,88 @@
+package engine
+
+import (
+	"context"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+)
+
+// PageBounds returns the page counts and sizes of a document's versions, and whether person may see the meeting. A
+// document they may not see looks like a missing one.
+func (h *Registry) PageBounds(ctx context.Context, person, id, item, document string) (on ink.PageBounds, takesPart bool, err error) {
+	var versions []meeting.Version
+	var part bool
+	sizes := map[int][][2]float64{}
+	err = h.query(ctx, id, func(l *MeetingActor) {
+		part = l.state.MaySeeMeeting(meeting.PersonID(person))
+		if !l.state.MaySee(meeting.PersonID(person), meeting.ItemID(item)) {
+			return
+		}
+		doc, _ := l.state.Contents[meeting.ItemID(item)].Document(meeting.DocumentID(document))
+		versions = doc.Versions // immutable
+		for _, v := range versions {
+			sizes[v.Number] = l.pageSizes(v.Hash)
+		}
+	})
+	if err != nil {
+		return on, false, err
+	}
+	if len(versions) == 0 {
+		return on, part, nil
+	}
+	on.Pages = func(version int) (int, bool) {
+		for _, v := range versions {
+			if v.Number == version {
+				return v.Pages, true
+			}
+		}
+		return 0, false
+	}
+	on.Size = func(version, page int) (float64, float64) {
+		if all := sizes[version]; page >= 1 && page <= len(all) {
+			return all[page-1][0], all[page-1][1]
+		}
+		return 0, 0
+	}
+	return on, part, nil
+}
+
+// SharedAnnotations holds the shared annotations on a file, for export.
+type SharedAnnotations struct {
+	Documents []meeting.DocumentID // the item's documents that have this file as a version
+	Versions  map[meeting.DocumentID]int
+	Files     map[meeting.DocumentID]map[int]string // the hash of each version
+	Strokes   map[meeting.DocumentID][]ink.Stroke   // of the shared layers that the person may see
+	Names     map[string]string                     // participant names by ID
+}
+
+// SharedAnnotations returns the shared annotations on a file of an item. ok is false if person may not see the file.
+func (h *Registry) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
+	s, err := h.state(ctx, id)
+	who := meeting.PersonID(person)
+	if err != nil || !s.MaySee(who, meeting.ItemID(item)) {
+		return SharedAnnotations{}, false, err
+	}
+	out = SharedAnnotations{Versions: map[meeting.DocumentID]int{}, Files: map[meeting.DocumentID]map[int]string{}, Strokes: map[meeting.DocumentID][]ink.Stroke{}, Names: map[string]string{}}
+	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
+		files := map[int]string{}
+		for _, v := range d.Versions {
+			files[v.Number] = v.Hash
+			if v.Hash == hash {
+				out.Versions[d.ID] = v.Number
+			}
+		}
+		if out.Versions[d.ID] == 0 {
+			continue
+		}
+		out.Documents, out.Files[d.ID] = append(out.Documents, d.ID), files
+		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
+		if !layer.Hidden || s.MayChair(who) {
+			out.Strokes[d.ID] = layer.Page(0)
+		}
+	}
+	for id, p := range s.People {
+		out.Names[string(id)] = p.Name
+	}
+	return out, len(out.Documents) > 0, nil
+}

@@ -1,0 +1,72 @@
+package engine_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// openWithVoters is the opened meeting with more people, each of whom may vote.
+func (p *fixture) openWithVoters(n int) (people []string) {
+	p.t.Helper()
+	p.openSitting()
+	for i := range n {
+		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
+		must(p.t, p.registry.Roster().Do(context.Background(), owner, roster.SetPerson{Person: who}))
+		p.must("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
+		people = append(people, string(who.ID))
+	}
+	return people
+}
+
+// BenchmarkCommand turns pages in meetings of ever more people.
+func BenchmarkCommand(b *testing.B) {
+	for _, n := range []int{10, 1000} {
+		b.Run(fmt.Sprint(n), func(b *testing.B) {
+			p := newFixture(b)
+			defer func() { p.registry.Close() }()
+			p.openWithVoters(n)
+			b.ReportAllocs()
+			for i := 0; b.Loop(); i++ {
+				p.must("head", "m1", show(2+i%2))
+			}
+		})
+	}
+}
+
+// BenchmarkBallots has everybody vote at once, openly and hidden until the end.
+func BenchmarkBallots(b *testing.B) {
+	for _, live := range []bool{true, false} {
+		b.Run(map[bool]string{true: "live", false: "after"}[live], func(b *testing.B) {
+			p := newFixture(b)
+			defer func() { p.registry.Close() }()
+			people := p.openWithVoters(1000)
+			b.ReportAllocs()
+			for i := 0; b.Loop(); i++ {
+				b.StopTimer()
+				vote := meeting.VoteID(fmt.Sprint("v", i))
+				p.must("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: plan(live, true)})
+				p.must("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
+				b.StartTimer()
+				var answers []<-chan engine.Result
+				for _, who := range people {
+					answers = append(answers, p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
+				}
+				for _, a := range answers {
+					if r := <-a; r.Code != "" {
+						b.Fatal(r)
+					}
+				}
+				b.StopTimer()
+				p.must("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
+				p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
+				p.must("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+				b.StartTimer()
+			}
+		})
+	}
+}

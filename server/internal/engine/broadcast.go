@@ -1,0 +1,163 @@
+package engine
+
+import (
+	"log/slog"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// maxGroupBytes limits the total size of the event bodies in one message.
+const maxGroupBytes = 256 << 10
+
+// eventGroup is a run of events of one stream from one commit, not interleaved with another subscribed stream.
+// Grouping turns a thousand ballots into a few messages per device.
+type eventGroup struct {
+	feed       *feed
+	events     []protocol.Event
+	size       int
+	hidesLayer bool // the events hide or show an annotation layer
+	sentSingly int  // events already sent to old clients that take one event per message
+}
+
+func isLayerHidden(e meeting.Event) bool {
+	_, ok := e.Body.(ink.LayerHidden)
+	return ok
+}
+
+// accepts reports whether an event may join the group.
+func (g *eventGroup) accepts(f *feed, e Entry, event meeting.Event) bool {
+	return g.feed == f && g.hidesLayer == isLayerHidden(event) && g.size+len(e.Body) <= maxGroupBytes
+}
+
+func (g *eventGroup) add(f *feed, e Entry, event meeting.Event) {
+	g.feed, g.hidesLayer = f, isLayerHidden(event)
+	g.size += len(e.Body)
+	g.events = append(g.events, protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+}
+
+// minBallotInterval is the minimum interval between ballot broadcasts to those who did not cast them. Old clients get
+// each ballot at once, because a burst of single messages would overflow their queue.
+const minBallotInterval = 50 * time.Millisecond
+
+// ballotIntervalPerSubscriber scales that interval with the audience, which caps ballot messages at 5,000 per second.
+const ballotIntervalPerSubscriber = 200 * time.Microsecond
+
+// ballotDelay returns how long further ballots are buffered after this group is sent.
+func (g *eventGroup) ballotDelay() time.Duration {
+	if g.feed == nil {
+		return minBallotInterval
+	}
+	return max(minBallotInterval, time.Duration(g.feed.subscribers.len())*ballotIntervalPerSubscriber)
+}
+
+// ballotBuffer holds committed ballots that only their voters have received so far. Sending every ballot to every
+// device would stall a vote of a thousand people. Any other event flushes the buffer first.
+type ballotBuffer struct {
+	eventGroup
+	timer *time.Timer
+	armed bool // ballots were broadcast recently
+}
+
+func (u *ballotBuffer) init() {
+	u.timer = time.NewTimer(minBallotInterval)
+	u.timer.Stop()
+}
+
+// onlyBallots reports whether all events are ballot events or sealed.
+func onlyBallots(all []meeting.Event) bool {
+	return !slices.ContainsFunc(all, func(e meeting.Event) bool {
+		switch e.Body.(type) {
+		case meeting.VoterParticipated, meeting.VoteCast, meeting.VoterAdmitted:
+			return false
+		}
+		return !e.Sealed
+	})
+}
+
+// broadcastBallots sends g to the voters of the newest events, and to everyone else unless ballots were broadcast
+// recently.
+func (l *MeetingActor) broadcastBallots(g eventGroup, now []meeting.Event) {
+	if !l.ballots.armed {
+		l.broadcast(g, nil)
+		l.ballots.armed = true
+		l.ballots.timer.Reset(g.ballotDelay())
+		return
+	}
+	voters := map[string]bool{}
+	for _, e := range now {
+		voters[string(e.By)] = true
+	}
+	l.broadcast(g, voters)
+	g.sentSingly = len(g.events)
+	l.ballots.eventGroup = g
+}
+
+// flushBallots sends the buffered ballots to all subscribers.
+func (l *MeetingActor) flushBallots() {
+	l.broadcast(l.ballots.eventGroup, nil)
+	l.ballots.eventGroup = eventGroup{}
+}
+
+// onBallotTimer flushes the ballots buffered since the last broadcast.
+func (l *MeetingActor) onBallotTimer() {
+	if l.ballots.armed = len(l.ballots.events) > 0; l.ballots.armed {
+		l.ballots.timer.Reset(l.ballots.ballotDelay())
+		l.flushBallots()
+	}
+}
+
+// broadcast sends a group to its stream's subscribers: as one message, or event by event to old clients. If only is
+// set, it sends just to those people and to old clients; those people later get the events again and skip the
+// duplicates.
+func (l *MeetingActor) broadcast(g eventGroup, only map[string]bool) {
+	if len(g.events) == 0 {
+		return
+	}
+	name, _ := protocol.ParseStream(g.feed.name)
+	var together, single []*Frame
+	for r := range g.feed.subscribers.all() {
+		older := r.Revision() < protocol.RevisionEvents
+		if only != nil && !only[r.Person()] && !older {
+			continue
+		}
+		if !g.hidesLayer && name.Document != "" && l.isLayerHiddenFrom(meeting.PersonID(r.Person()), name) {
+			continue
+		}
+		all := &together
+		if older || len(g.events) == 1 && g.sentSingly == 0 {
+			all = &single
+		}
+		if *all == nil {
+			*all = l.encodeGroup(g, all == &together)
+		}
+		for _, fr := range *all {
+			r.Deliver(fr)
+		}
+	}
+}
+
+func (l *MeetingActor) encodeGroup(g eventGroup, together bool) []*Frame {
+	messages := []protocol.Message{{Type: protocol.TypeEvents, Stream: g.feed.name, Events: g.events}}
+	if !together {
+		messages = messages[:0]
+		for _, e := range g.events[g.sentSingly:] {
+			messages = append(messages, protocol.Message{
+				Type: protocol.TypeEvent, Stream: g.feed.name, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
+			})
+		}
+	}
+	out := make([]*Frame, 0, len(messages))
+	for _, m := range messages {
+		fr, err := l.encoder.frame(m)
+		if err != nil {
+			slog.Error("cannot encode event message", "stream", m.Stream, "err", err) // clients detect the gap at the next event
+			continue
+		}
+		out = append(out, fr)
+	}
+	return out
+}

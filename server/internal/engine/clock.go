@@ -1,0 +1,43 @@
+package engine
+
+import (
+	"sync"
+	"time"
+)
+
+// clock provides the time that is sent to devices and written to the log. It follows the system clock, which may jump,
+// except during a vote countdown, when it advances monotonically.
+type clock struct {
+	system  func() time.Time
+	started time.Time // base for monotonic time
+
+	mu      sync.Mutex
+	at      time.Time     // system time at the last sync
+	since   time.Duration // monotonic time of the last sync
+	freezes int           // number of meetings with a running countdown
+}
+
+func newClock(machine func() time.Time) *clock {
+	return &clock{system: machine, started: time.Now(), at: machine().Round(0)}
+}
+
+func (c *clock) now() time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	passed := time.Since(c.started)
+	if c.freezes == 0 {
+		c.at, c.since = c.system().Round(0), passed // Round strips the monotonic reading
+	}
+	return c.at.Add(passed - c.since)
+}
+
+// freezeOffset stops (true) or resumes (false) following the system clock. Calls nest.
+func (c *clock) freezeOffset(on bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if on {
+		c.freezes++
+	} else {
+		c.freezes--
+	}
+}

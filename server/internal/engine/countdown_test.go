@@ -1,0 +1,167 @@
+package engine_test
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// checkTimeMonotonic checks that no event of the meeting is earlier than the one before it.
+func (p *fixture) checkTimeMonotonic() {
+	p.t.Helper()
+	saved, err := p.log.Load(context.Background(), protocol.MeetingStream("m1"), -1)
+	if err != nil || len(saved.Entries) == 0 {
+		p.t.Fatalf("%d events, %v", len(saved.Entries), err)
+	}
+	last := saved.Entries[0].At
+	for _, e := range saved.Entries {
+		if e.At.Before(last) {
+			p.t.Errorf("%s %d at %v, after %v", e.Stream, e.Seq, e.At, last)
+		}
+		last = e.At
+	}
+}
+
+// Somebody sets the machine's clock by hours while a vote is open: it takes
+// ballots for its minute all the same, and devices that come meanwhile know how
+// long.
+func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
+	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour} {
+		t.Run(name, func(t *testing.T) {
+			withFixture(t, func(t *testing.T, p *fixture) {
+				p.openSitting()
+				p.openVote(poll.NamedLive, minute)
+				time.Sleep(20 * time.Second)
+				synctest.Wait()
+				p.clockOffset.Store(int64(by))
+				time.Sleep(39 * time.Second)
+				synctest.Wait()
+				p.cast("member", 0)
+				s := p.voteView("head")
+				if left := s.Voting.Deadline.Sub(p.registry.Now()); s.Voting.State != meeting.Polling || left != time.Second {
+					t.Fatalf("%s after 59 seconds, with %v left", s.Voting.State, left)
+				}
+				time.Sleep(time.Second)
+				synctest.Wait()
+				s = p.voteView("head")
+				if s.Voting.State != meeting.Tallied || s.Voting.Closed.Sub(s.Voting.Opened) != time.Minute {
+					t.Errorf("%s, closed %v after its opening", s.Voting.State, s.Voting.Closed.Sub(s.Voting.Opened))
+				}
+				if d := time.Until(p.registry.Now()); d != by {
+					t.Errorf("after the vote the room is %v from the machine's clock, not %v", d, by)
+				}
+				p.clockOffset.Store(-int64(time.Hour))
+				p.reopen()
+				p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+				p.checkTimeMonotonic()
+			})
+		})
+	}
+}
+
+// The clock was set back before a vote is opened: its minute is one all the same.
+func TestVoteAfterTheClockWasSetBack(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.clockOffset.Store(int64(-time.Hour))
+		time.Sleep(time.Minute)
+		p.openVote(poll.NamedLive, minute)
+		time.Sleep(59 * time.Second)
+		synctest.Wait()
+		p.cast("member", 0)
+		time.Sleep(time.Second)
+		synctest.Wait()
+		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
+			t.Errorf("%s after a minute", s.Voting.State)
+		}
+		p.checkTimeMonotonic()
+	})
+}
+
+// The disk hangs past a vote's deadline. Ballots cast meanwhile count, even from devices that must reconnect first.
+func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.openVote(poll.NamedLive, minute)
+		time.Sleep(55 * time.Second)
+		cast := func(who string) <-chan engine.Result {
+			return p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
+		}
+		for range 2 { // nor can it be kept at once that the vote waits
+			p.log.FailNext(errBroken)
+		}
+		release := p.log.hold()
+		first := cast("head")
+		time.Sleep(3 * time.Second)
+		second := cast("deputy")
+		time.Sleep(5 * time.Second)
+		release()
+		for _, r := range []engine.Result{<-first, <-second} {
+			if r.Code != "" && !protocol.IsTransient(r.Code) {
+				t.Errorf("refused for good: %s %s", r.Code, r.What)
+			}
+		}
+		p.cast("head", 0)
+		p.cast("deputy", 0)
+		time.Sleep(8 * time.Second)
+		p.cast("member", 0)
+		time.Sleep(3 * time.Second)
+		synctest.Wait()
+		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
+			t.Errorf("%s %+v", s.Voting.State, s.Result)
+		}
+	})
+}
+
+// An opinion in writing ends on its date. Where the server was not there then, or
+// somebody set the clock beyond it, it is taken for a while still.
+func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
+	const day = 24 * time.Hour
+	for name, c := range map[string]struct {
+		meanwhile func(*fixture)
+		open      time.Duration // after its date
+	}{
+		"as it comes":              {func(*fixture) { time.Sleep(day) }, 0},
+		"the server was off":       {func(p *fixture) { p.registry.Close(); time.Sleep(day); p.open() }, writtenOpinionGrace},
+		"the clock was set beyond": {func(p *fixture) { p.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withFixture(t, func(t *testing.T, p *fixture) {
+				p.createDraft()
+				p.must("desk", "m1", meeting.Publish{})
+				rule, _ := poll.BuiltinRule(poll.SetCommittee)
+				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
+					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
+				p.must("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+				p.must("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+				synctest.Wait()
+				c.meanwhile(p)
+				synctest.Wait()
+				if c.open > 0 {
+					p.cast("member", 0)
+					time.Sleep(c.open - time.Minute)
+					synctest.Wait()
+					p.cast("deputy", 0)
+					time.Sleep(time.Minute + 2*maxDeadlineWait)
+					synctest.Wait()
+				}
+				if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
+					t.Errorf("%s, until %v", s.Voting.State, s.Voting.Deadline)
+				}
+				p.checkTimeMonotonic()
+			})
+		})
+	}
+}
+
+// As in the room.
+const (
+	writtenOpinionGrace = 10 * time.Minute
+	maxDeadlineWait     = 30 * time.Second
+)

@@ -1,0 +1,200 @@
+package engine
+
+import (
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"phonghop/shared/protocol"
+)
+
+// Frame is a message that is encoded once for all recipients, either eagerly or on first send. It is safe for
+// concurrent use.
+type Frame struct {
+	weight  int64
+	ready   bool
+	content func() (data []byte, prepared any)
+}
+
+// NewFrame wraps an encoded message. The frame is for a single subscriber unless prepared is set.
+func NewFrame(data []byte, prepared any) *Frame {
+	f := &Frame{ready: true, content: func() ([]byte, any) { return data, prepared }}
+	if prepared == nil {
+		f.weight = int64(len(data))
+	}
+	return f
+}
+
+// Content returns the encoded message and the result of Options.Prepare.
+func (f *Frame) Content() (data []byte, prepared any) { return f.content() }
+
+// Ready reports whether the frame was encoded eagerly, so that Content never blocks.
+func (f *Frame) Ready() bool { return f.ready }
+
+// Weight returns the bytes that the frame counts against each subscriber's queue, as estimated at creation. It never
+// changes.
+func (f *Frame) Weight() int64 { return f.weight }
+
+// Subscriber is a client connection that receives stream messages. Its methods must not block.
+type Subscriber interface {
+	// Revision returns the negotiated protocol revision. It does not change after the first subscription.
+	Revision() int
+	// Deliver queues a frame. A subscriber that cannot keep up closes itself and later resumes from its position, so
+	// nothing is lost.
+	Deliver(*Frame)
+	// Person returns the ID of the connected person.
+	Person() string
+}
+
+// frameEncoder encodes messages into frames.
+type frameEncoder struct{ prepare func([]byte) any }
+
+func (m frameEncoder) frame(msg protocol.Message) (*Frame, error) {
+	data, err := json.Marshal(msg)
+	if err != nil {
+		return nil, fmt.Errorf("encode %s: %w", msg.Type, err)
+	}
+	if m.prepare == nil {
+		return NewFrame(data, nil), nil
+	}
+	return NewFrame(data, m.prepare(data)), nil
+}
+
+// lazyFrame returns a frame that is encoded by the first goroutine to send it. If encoding fails, refusal is sent
+// instead.
+func (m frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
+	return &Frame{weight: weight, content: sync.OnceValues(func() ([]byte, any) {
+		msg, err := encode()
+		var fr *Frame
+		if err == nil {
+			fr, err = m.frame(msg)
+		}
+		if err != nil {
+			slog.Error("cannot encode stream message", "stream", refusal.Stream, "err", err)
+			if fr, err = m.frame(refusal); err != nil {
+				return nil, nil // cannot happen: the refusal has only a name and a code
+			}
+		}
+		return fr.Content()
+	})}
+}
+
+// feed is the in-memory side of one stream: its sequence number, recent events for resuming, and subscribers. Only its
+// owner's goroutine may use it.
+type feed struct {
+	name         string
+	epoch        *Epoch
+	seq          uint64
+	recent       []protocol.Event // consecutive, ending at seq
+	minResumeSeq uint64           // clients before this position get a snapshot
+	subscribers  subscriberSet
+
+	snapshot  func() ([]byte, error) // at seq; created on first use
+	responses map[responseKey]*Frame // cached subscribe responses at seq
+	size      *atomic.Int64          // of the last encoded snapshot
+	stored    storedSnapshot
+}
+
+// responseKey holds everything that a subscribe response depends on.
+type responseKey struct {
+	epoch      string
+	after      uint64 // send the events after this number; 0 means a snapshot
+	otherEpoch bool   // the client's position is in another epoch
+}
+
+// maxCachedResponses limits the responses cached per sequence number. Clients that reconnect after an outage mostly
+// share one position.
+const maxCachedResponses = 16
+
+func newFeed(name string, epoch *Epoch, seq uint64) *feed {
+	return &feed{name: name, epoch: epoch, seq: seq, size: new(atomic.Int64)}
+}
+
+// setSeq moves the stream to seq and clears its caches.
+func (f *feed) setSeq(seq uint64) { f.seq, f.snapshot, f.responses = seq, nil, nil }
+
+// addRecent records an event for clients that resume.
+func (f *feed) addRecent(e protocol.Event) {
+	f.setSeq(e.Seq)
+	if len(f.recent) >= 2*protocol.MaxResume {
+		f.recent = append(f.recent[:0:0], f.recent[len(f.recent)-protocol.MaxResume:]...)
+	}
+	f.recent = append(f.recent, e)
+}
+
+// eventsAfter returns the events after at. ok is false if the client needs a snapshot instead.
+func (f *feed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
+	if at > f.seq || at < f.minResumeSeq {
+		return nil, false
+	}
+	n := f.seq - at
+	if n > uint64(len(f.recent)) || n > protocol.MaxResume {
+		return nil, false
+	}
+	events = slices.Clip(f.recent[uint64(len(f.recent))-n:])
+	return events, protocol.TotalBodySize(events) <= protocol.MaxResumeSize
+}
+
+// subscribeResponse returns the response to a subscription at position at: the missed events or a snapshot. Clients at
+// the same position share a frame. It does not block: snapshot is called on first send, from any goroutine.
+func (f *feed) subscribeResponse(r Subscriber, at protocol.Position, m frameEncoder, snapshot func() ([]byte, error)) *Frame {
+	if at.Seq > f.seq {
+		f.epoch.HandleClientAhead(r.Person(), at, f.seq)
+	}
+	k := responseKey{epoch: f.epoch.Name()}
+	events, ok := f.eventsAfter(at.Seq)
+	if ok && at.Seq > 0 && at.Epoch == k.epoch {
+		k.after = at.Seq
+	} else {
+		k.otherEpoch = at.Epoch != "" && at.Epoch != k.epoch
+	}
+	if fr, ok := f.responses[k]; ok {
+		return fr
+	}
+	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: k.epoch, Seq: f.seq}
+	weight, encode := int64(protocol.TotalBodySize(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
+	if k.after == 0 {
+		weight = f.size.Load()
+		kept, epoch := f.cachedSnapshot(snapshot), f.epoch
+		encode = func() (_ protocol.Message, err error) {
+			msg.Before = epoch.CommonPrefix("", protocol.Position{Stream: msg.Stream, Epoch: at.Epoch})
+			msg.Snapshot, err = kept()
+			return msg, err
+		}
+	}
+	if len(f.responses) >= maxCachedResponses || f.responses == nil {
+		f.responses = map[responseKey]*Frame{}
+	}
+	fr := m.lazyFrame(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
+	f.responses[k] = fr
+	return fr
+}
+
+// cachedSnapshot returns a function that encodes the snapshot at the current sequence number at most once.
+func (f *feed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, error) {
+	if f.snapshot == nil {
+		name, size := f.name, f.size
+		f.snapshot = sync.OnceValues(func() ([]byte, error) {
+			data, err := snapshot()
+			if err != nil {
+				return nil, fmt.Errorf("snapshot of %s: %w", name, err)
+			}
+			size.Store(int64(len(data)))
+			return data, nil
+		})
+	}
+	return f.snapshot
+}
+
+func (f *feed) deliver(fr *Frame) {
+	for r := range f.subscribers.all() {
+		r.Deliver(fr)
+	}
+}
+
+func refusedStream(name, code string) protocol.Message {
+	return protocol.Message{Type: protocol.TypeStream, Stream: name, Code: code}
+}

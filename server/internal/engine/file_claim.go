@@ -1,0 +1,78 @@
+package engine
+
+import (
+	"context"
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// fileClaim is the evidence that a user may add a file to a meeting by its hash. Knowing the hash is not enough: the
+// user must have uploaded the file, be allowed to read it now, or be a secretary restoring a removed document.
+type fileClaim struct {
+	hash string
+	// verified is true if the user uploaded the file or may read it in another meeting.
+	verified bool
+	// items lists the items of this meeting that have or once had the file.
+	items []meeting.ItemID
+}
+
+// isValid reports whether the claim is valid in state s. A nil claim is valid.
+func (c *fileClaim) isValid(s meeting.State, who meeting.PersonID) bool {
+	if c == nil || c.verified {
+		return true
+	}
+	for _, i := range s.Agenda {
+		if s.MaySee(who, i) && findVersion(s.Contents[i], c.hash).Hash != "" {
+			return true
+		}
+	}
+	return s.People[who].Has(meeting.Secretary) && slices.ContainsFunc(c.items, func(i meeting.ItemID) bool { return s.MaySee(who, i) })
+}
+
+// fileClaimFor collects the evidence for a command that names a file. Access within the command's own meeting is
+// checked later, when the actor decides the command.
+func (h *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id string, cmd meeting.Command) (*fileClaim, error) {
+	c := &fileClaim{}
+	switch wish := cmd.(type) {
+	case meeting.AttachDocument:
+		c.hash = wish.Hash
+	case meeting.ReplaceDocument:
+		c.hash = wish.Hash
+	case meeting.Submit:
+		c.hash = wish.Hash
+	default:
+		return nil, nil //nolint:nilnil // the command names no file
+	}
+	var err error
+	if c.verified, err = h.opt.Files.HasSent(ctx, c.hash, string(who)); err != nil || c.verified {
+		return c, err
+	}
+	streams, err := h.opt.Log.StreamsWithFile(ctx, c.hash)
+	if err != nil {
+		return nil, err
+	}
+	for _, stream := range streams {
+		name, _ := protocol.ParseStream(stream)
+		if name.Meeting == id {
+			c.items = append(c.items, meeting.ItemID(name.Item))
+			continue
+		}
+		if !h.isParticipant(string(who), name.Meeting) {
+			continue
+		}
+		if _, c.verified, err = h.MayRead(ctx, string(who), name.Meeting, name.Item, c.hash); err != nil || c.verified {
+			return c, err
+		}
+	}
+	return c, nil
+}
+
+// isParticipant reports whether a person is in a meeting, without loading the meeting.
+func (h *Registry) isParticipant(person, id string) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	_, ok := h.summaries[id].body.People[person]
+	return ok
+}

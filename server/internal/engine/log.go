@@ -1,0 +1,135 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"phonghop/shared/protocol"
+)
+
+// Errors that a Log may return, wrapped.
+var (
+	// ErrFull reports that the disk is full. Nothing was written.
+	ErrFull = errors.New("storage is full")
+	// ErrConflict reports that a sequence number or receipt already exists: another server writes to the log, or a
+	// command is a duplicate.
+	ErrConflict = errors.New("log: sequence conflict")
+)
+
+// Log is the durable event store. Streams are grouped by owner: all streams of a meeting have the owner "meeting/ID",
+// and the room's stream has the owner "room".
+type Log interface {
+	// Load returns an owner's newest snapshots for this reducer version, and the entries after each stream's snapshot
+	// in append order across streams. An unknown owner loads as empty.
+	Load(ctx context.Context, owner string, reducer int) (LoadResult, error)
+
+	// Append writes b and b.With atomically and durably. On success all of it survives a power cut; on error none of
+	// it is written. A stream's entries must continue its sequence without gaps, or Append returns ErrConflict.
+	Append(ctx context.Context, b Batch) error
+
+	// Receipt returns the stored receipt of a command, if any.
+	Receipt(ctx context.Context, owner string, k CommandKey) (Receipt, bool, error)
+
+	// StreamsWithFile lists, latest first, the item streams to which the file with this hash was ever added as a
+	// document or version.
+	StreamsWithFile(ctx context.Context, hash string) (streams []string, err error)
+
+	// SaveSnapshots replaces the snapshots of the given streams and leaves the owner's others alone. Snapshots are
+	// only a cache.
+	SaveSnapshots(ctx context.Context, owner string, reducer int, all []Snapshot) error
+
+	// Summaries returns the latest summary of every meeting.
+	Summaries(ctx context.Context) ([]Summary, error)
+
+	// Tasks returns the matching task rows, ordered by ID.
+	Tasks(ctx context.Context, of TaskFilter) ([]TaskRow, error)
+
+	// Epoch returns the random name of this history. It changes when the log is not the one that was last closed.
+	Epoch(ctx context.Context) (string, error)
+
+	// RenewEpoch starts a new epoch and returns its name.
+	RenewEpoch(ctx context.Context) (string, error)
+
+	// PreviousEpoch returns the previous epoch and how far the stream had advanced in it. The epoch is empty if there
+	// was none. person is the owner of a private notes stream, or "" for other streams.
+	PreviousEpoch(ctx context.Context, person, stream string) (protocol.Position, error)
+}
+
+// Entry is a stored event.
+type Entry struct {
+	Stream  string
+	Seq     uint64 // from 1, without gaps, per stream
+	Command string
+	At      time.Time // UTC, milliseconds
+	By, For string
+	Body    []byte // {"kind":…,"v":…,"data":…}
+}
+
+// CommandKey is the idempotency key of a command.
+type CommandKey struct {
+	Person  string
+	Client  string
+	Command string
+}
+
+// Receipt is the stored result of a command. Code is empty unless it was refused.
+type Receipt struct {
+	CommandKey
+	Positions  []protocol.Position // Epoch is left empty
+	Code, What string
+}
+
+// Snapshot is the state of one stream after Seq.
+type Snapshot struct {
+	Stream string
+	Seq    uint64
+	State  []byte
+}
+
+// Summary is a meeting's row in the meeting list.
+type Summary struct {
+	Meeting string
+	Changed time.Time
+	Body    []byte // JSON, opaque to the Log
+}
+
+// Batch is the unit of an atomic write.
+type Batch struct {
+	Owner    string
+	Entries  []Entry
+	Receipts []Receipt
+	Summary  *Summary // nil: unchanged
+	Tasks    []TaskRow
+	// With holds batches of other owners to write in the same transaction. They must not be nested further.
+	With []Batch
+}
+
+// TaskRow is the index row of a task, used for lists and reminders. A later row replaces an earlier one.
+type TaskRow struct {
+	Task string
+	// Root is the top-level task of its family, possibly itself. A family's events share one owner.
+	Root     string
+	Assigner string
+	Meeting  string
+	Due      string   // 2006-01-02, or empty
+	People   []string // people involved, sorted and unique
+	Finished bool
+	Changed  time.Time
+	Body     []byte // JSON, opaque to the Log
+}
+
+// TaskFilter selects the task rows that match all non-zero fields.
+type TaskFilter struct {
+	Task, Assigner, Person, Meeting string
+	// Open excludes finished tasks.
+	Open bool
+}
+
+// LoadResult is the result of Log.Load.
+type LoadResult struct {
+	Snapshots []Snapshot
+	Entries   []Entry
+	// Last is the time of the latest entry, including those covered by snapshots.
+	Last time.Time
+}

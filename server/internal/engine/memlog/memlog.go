@@ -1,0 +1,323 @@
+// Package memlog implements engine.Log in memory for tests. It enforces the same rules as the real stores and supports
+// fault injection.
+package memlog
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Log implements engine.Log in memory. It is safe for concurrent use. Create one with New.
+type Log struct {
+	mu            sync.Mutex
+	epoch         string
+	previousEpoch string
+	inherited     map[string]uint64 // stream positions at the end of previousEpoch
+	owners        map[string]*owner
+	summaries     map[string]engine.Summary
+	tasks         map[string]engine.TaskRow
+	failures      []error
+	appends       int
+}
+
+type owner struct {
+	streams   []string // in creation order
+	heads     map[string]uint64
+	entries   []engine.Entry
+	receipts  map[engine.CommandKey]engine.Receipt
+	snapshots map[string]snapshot
+}
+
+type snapshot struct {
+	engine.Snapshot
+	reducer int
+}
+
+// New returns an empty log with an epoch.
+func New(epoch string) *Log {
+	return &Log{epoch: epoch, owners: map[string]*owner{}, summaries: map[string]engine.Summary{}, tasks: map[string]engine.TaskRow{}}
+}
+
+// FailNext makes the next Append fail with err, wrapped, and write nothing. Repeated calls queue further failures.
+func (l *Log) FailNext(err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.failures = append(l.failures, err)
+}
+
+// Appends returns how many batches were written.
+func (l *Log) Appends() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.appends
+}
+
+// Append implements engine.Log.
+func (l *Log) Append(ctx context.Context, b engine.Batch) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.failures) > 0 {
+		err := l.failures[0]
+		l.failures = l.failures[1:]
+		return fmt.Errorf("append to %s: %w", b.Owner, err)
+	}
+	all := append([]engine.Batch{b}, b.With...)
+	for _, b := range all {
+		if err := l.owners[b.Owner].check(b); err != nil {
+			return fmt.Errorf("append to %s: %w", b.Owner, err)
+		}
+	}
+	for _, b := range all {
+		l.write(b)
+	}
+	l.appends++
+	return nil
+}
+
+// write stores a validated batch.
+func (l *Log) write(b engine.Batch) {
+	o := l.owners[b.Owner]
+	if o == nil {
+		o = newOwner()
+		l.owners[b.Owner] = o
+	}
+	for _, e := range b.Entries {
+		o.addStream(e.Stream)
+		o.heads[e.Stream] = e.Seq
+		e.At = storedTime(e.At)
+		e.Body = bytes.Clone(e.Body)
+		o.entries = append(o.entries, e)
+	}
+	for _, r := range b.Receipts {
+		r.Positions = slices.Clone(r.Positions)
+		o.receipts[r.CommandKey] = r
+	}
+	if s := b.Summary; s != nil {
+		l.summaries[s.Meeting] = engine.Summary{Meeting: s.Meeting, Changed: storedTime(s.Changed), Body: bytes.Clone(s.Body)}
+	}
+	for _, t := range b.Tasks {
+		t.Changed, t.Body, t.People = storedTime(t.Changed), bytes.Clone(t.Body), slices.Clone(t.People)
+		l.tasks[t.Task] = t
+	}
+}
+
+// Tasks implements engine.Log.
+func (l *Log) Tasks(ctx context.Context, of engine.TaskFilter) ([]engine.TaskRow, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	is := func(want, got string) bool { return want == "" || want == got }
+	var out []engine.TaskRow
+	for _, id := range slices.Sorted(maps.Keys(l.tasks)) {
+		t := l.tasks[id]
+		if is(of.Task, t.Task) && is(of.Assigner, t.Assigner) && is(of.Meeting, t.Meeting) && (!of.Open || !t.Finished) &&
+			(of.Person == "" || slices.Contains(t.People, of.Person)) {
+			t.Body, t.People = bytes.Clone(t.Body), slices.Clone(t.People)
+			out = append(out, t)
+		}
+	}
+	return out, nil
+}
+
+func newOwner() *owner {
+	return &owner{heads: map[string]uint64{}, receipts: map[engine.CommandKey]engine.Receipt{}, snapshots: map[string]snapshot{}}
+}
+
+// check returns ErrConflict if b conflicts with stored data. o may be nil.
+func (o *owner) check(b engine.Batch) error {
+	heads := map[string]uint64{}
+	for _, e := range b.Entries {
+		last, ok := heads[e.Stream]
+		if !ok && o != nil {
+			last = o.heads[e.Stream]
+		}
+		if e.Seq != last+1 {
+			return fmt.Errorf("%w: %s is at %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
+		}
+		heads[e.Stream] = e.Seq
+	}
+	seen := map[engine.CommandKey]bool{}
+	for _, r := range b.Receipts {
+		known := false
+		if o != nil {
+			_, known = o.receipts[r.CommandKey]
+		}
+		if known || seen[r.CommandKey] {
+			return fmt.Errorf("%w: duplicate command %s", engine.ErrConflict, r.Command)
+		}
+		seen[r.CommandKey] = true
+	}
+	return nil
+}
+
+func (o *owner) addStream(stream string) {
+	if !slices.Contains(o.streams, stream) {
+		o.streams = append(o.streams, stream)
+	}
+}
+
+// Load implements engine.Log.
+func (l *Log) Load(ctx context.Context, name string, reducer int) (engine.LoadResult, error) {
+	if err := ctx.Err(); err != nil {
+		return engine.LoadResult{}, err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var out engine.LoadResult
+	o := l.owners[name]
+	if o == nil {
+		return out, nil
+	}
+	from := map[string]uint64{}
+	for _, stream := range o.streams {
+		if s, ok := o.snapshots[stream]; ok && s.reducer == reducer {
+			from[stream] = s.Seq
+			s.State = bytes.Clone(s.State)
+			out.Snapshots = append(out.Snapshots, s.Snapshot)
+		}
+	}
+	for _, e := range o.entries {
+		if e.At.After(out.Last) {
+			out.Last = e.At
+		}
+		if e.Seq > from[e.Stream] {
+			e.Body = bytes.Clone(e.Body)
+			out.Entries = append(out.Entries, e)
+		}
+	}
+	return out, nil
+}
+
+// Receipt implements engine.Log.
+func (l *Log) Receipt(ctx context.Context, name string, k engine.CommandKey) (engine.Receipt, bool, error) {
+	if err := ctx.Err(); err != nil {
+		return engine.Receipt{}, false, err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	o := l.owners[name]
+	if o == nil {
+		return engine.Receipt{}, false, nil
+	}
+	r, ok := o.receipts[k]
+	r.Positions = append([]protocol.Position(nil), r.Positions...)
+	return r, ok, nil
+}
+
+// StreamsWithFile implements engine.Log.
+func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var out []string
+	for _, o := range l.owners {
+		for _, e := range slices.Backward(o.entries) {
+			if attachesFile(e.Body, hash) && !slices.Contains(out, e.Stream) {
+				out = append(out, e.Stream)
+			}
+		}
+	}
+	return out, ctx.Err()
+}
+
+func attachesFile(body []byte, hash string) bool {
+	b, err := meeting.DecodeBody(body)
+	if err != nil {
+		return false
+	}
+	switch b := b.(type) {
+	case meeting.DocumentAttached:
+		return b.Hash == hash
+	case meeting.DocumentReplaced:
+		return b.Hash == hash
+	}
+	return false
+}
+
+// SaveSnapshots implements engine.Log.
+func (l *Log) SaveSnapshots(ctx context.Context, name string, reducer int, all []engine.Snapshot) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	o := l.owners[name]
+	if o == nil {
+		o = newOwner()
+	}
+	for _, s := range all {
+		if s.Seq > o.heads[s.Stream] {
+			return fmt.Errorf("save snapshots of %s: %s has %d, the snapshot %d", name, s.Stream, o.heads[s.Stream], s.Seq)
+		}
+	}
+	for _, s := range all {
+		s.State = bytes.Clone(s.State)
+		o.addStream(s.Stream)
+		o.snapshots[s.Stream] = snapshot{s, reducer}
+	}
+	l.owners[name] = o
+	return nil
+}
+
+// Summaries implements engine.Log. They are ordered by the meetings' ids.
+func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	var out []engine.Summary
+	for _, s := range l.summaries {
+		s.Body = bytes.Clone(s.Body)
+		out = append(out, s)
+	}
+	slices.SortFunc(out, func(a, b engine.Summary) int { return cmp.Compare(a.Meeting, b.Meeting) })
+	return out, nil
+}
+
+// Epoch implements engine.Log.
+func (l *Log) Epoch(ctx context.Context) (string, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.epoch, ctx.Err()
+}
+
+// RenewEpoch implements engine.Log.
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if err := ctx.Err(); err != nil {
+		return "", err
+	}
+	l.previousEpoch, l.inherited = l.epoch, map[string]uint64{}
+	for _, o := range l.owners {
+		maps.Copy(l.inherited, o.heads)
+	}
+	l.epoch = rand.Text()
+	return l.epoch, nil
+}
+
+// PreviousEpoch implements engine.Log. Private notes are not stored here.
+func (l *Log) PreviousEpoch(ctx context.Context, _, stream string) (protocol.Position, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.inherited[stream]}, ctx.Err()
+}
+
+// storedTime truncates t to the precision of a real log.
+func storedTime(t time.Time) time.Time { return time.UnixMilli(t.UnixMilli()).UTC() }

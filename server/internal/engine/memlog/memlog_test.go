@@ -1,0 +1,36 @@
+package memlog_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/memlog"
+	"phonghop/server/internal/store/storetest"
+)
+
+func TestLog(t *testing.T) {
+	storetest.RunEventLogTests(t, func(*testing.T) func() engine.Log {
+		l := memlog.New("epoch")
+		return func() engine.Log { return l }
+	})
+}
+
+func TestFailNext(t *testing.T) {
+	l := memlog.New("epoch")
+	b := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: 1, Body: []byte("{}")}}}
+	l.FailNext(engine.ErrFull)
+	if err := l.Append(context.Background(), b); !errors.Is(err, engine.ErrFull) {
+		t.Fatalf("the first append: %v", err)
+	}
+	if saved, _ := l.Load(context.Background(), "room", 1); len(saved.Entries) != 0 {
+		t.Fatal("a failed append left entries")
+	}
+	if err := l.Append(context.Background(), b); err != nil {
+		t.Fatalf("the second append: %v", err)
+	}
+	if n := l.Appends(); n != 1 {
+		t.Fatalf("%d batches written, want 1", n)
+	}
+}

@@ -1,0 +1,244 @@
+package engine
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"strings"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// ErrDiffers reports that stored data is not what the events produce.
+var ErrDiffers = errors.New("it differs from the replayed events")
+
+// Replay rebuilds the state of one owner from its events alone, to check what is
+// stored beside them. It is not safe for concurrent use.
+type Replay interface {
+	// Reducer returns the version of the snapshots that the server would load.
+	Reducer() int
+	// Apply applies the next entry, in log order.
+	Apply(e Entry) error
+	// Check returns an error unless s is the current state of its stream.
+	Check(s Snapshot) error
+}
+
+// NewReplay returns a *MeetingReplay, a *TasksReplay or a replay of the roster. It
+// returns nil for an owner that the server never loads.
+func NewReplay(owner string) Replay {
+	name, ok := protocol.ParseStream(owner)
+	switch {
+	case owner == rosterOwner:
+		return &rosterReplay{}
+	case strings.HasPrefix(owner, familyStreamPrefix):
+		return &TasksReplay{book: task.List{}.Unbounded(), family: true}
+	case ok && name.IsTasks():
+		return &TasksReplay{}
+	case ok && owner == ownerOf(name.Meeting):
+		return &MeetingReplay{ID: name.Meeting}
+	}
+	return nil
+}
+
+// MeetingReplay replays all streams of a meeting.
+type MeetingReplay struct {
+	ID    string
+	State meeting.State
+}
+
+// Reducer implements Replay.
+func (*MeetingReplay) Reducer() int { return meeting.ReducerVersion }
+
+// Apply implements Replay.
+func (r *MeetingReplay) Apply(e Entry) error {
+	event, err := decodeEntry(e)
+	if err == nil {
+		r.State = meeting.Apply(r.State, event)
+	}
+	return err
+}
+
+// Check implements Replay.
+func (r *MeetingReplay) Check(s Snapshot) error {
+	want, err := snapshotOf(r.State, s.Stream)
+	if err != nil {
+		return err
+	}
+	name, sealed, _ := parseLogStream(s.Stream)
+	return sameState(s.State, want, func(data []byte) ([]byte, error) {
+		state, err := restoreSnapshot(meeting.State{}, name, sealed, data)
+		if err != nil {
+			return nil, err
+		}
+		return snapshotOf(state, s.Stream)
+	})
+}
+
+// Summary returns the body of the meeting's row in the meeting list.
+func (r *MeetingReplay) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
+
+// CheckSummary returns an error unless body is equivalent to Summary.
+func (r *MeetingReplay) CheckSummary(body []byte) error {
+	want, err := r.Summary()
+	if err != nil {
+		return err
+	}
+	return sameState(body, want, reencode[summaryBody])
+}
+
+// TasksReplay replays a family of tasks, or the tasks of one person.
+type TasksReplay struct {
+	book    task.List
+	pending []task.Event // applied in bulk, because each task.Apply copies the book
+	family  bool
+}
+
+// Reducer implements Replay.
+func (*TasksReplay) Reducer() int { return task.ReducerVersion }
+
+// Apply implements Replay.
+func (r *TasksReplay) Apply(e Entry) error {
+	event, err := decodeTaskEntry(e)
+	if err == nil {
+		r.pending = append(r.pending, event)
+	}
+	return err
+}
+
+func (r *TasksReplay) current() task.List {
+	r.book, r.pending = task.Apply(r.book, r.pending...), nil
+	return r.book
+}
+
+// Check implements Replay.
+func (r *TasksReplay) Check(s Snapshot) error {
+	return CheckSnapshot(s.State, r.current(), task.Restore)
+}
+
+// Rows returns the rows that a family contributes to the task list. A person's stream contributes none.
+func (r *TasksReplay) Rows() (out []TaskRow, err error) {
+	if !r.family {
+		return nil, nil
+	}
+	for _, t := range r.current().All() {
+		line, err := taskRowOf(t)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, line)
+	}
+	return out, nil
+}
+
+// CheckTaskRow returns an error unless a stored row of the task list is equivalent to a replayed one.
+func CheckTaskRow(stored, want TaskRow) error {
+	columns := func(l TaskRow) string {
+		return fmt.Sprintf("%q %q %v %d", []string{l.Task, l.Root, l.Assigner, l.Meeting, l.Due}, l.People, l.Finished, l.Changed.UnixMilli())
+	}
+	if columns(stored) != columns(want) {
+		return ErrDiffers
+	}
+	return sameState(stored.Body, want.Body, reencode[task.Task])
+}
+
+type rosterReplay struct{ state roster.State }
+
+// Reducer implements Replay.
+func (*rosterReplay) Reducer() int { return rosterReducer }
+
+// Apply implements Replay.
+func (r *rosterReplay) Apply(e Entry) error {
+	event, err := roster.DecodeEvent(e.Body)
+	if err == nil {
+		r.state = roster.Apply(r.state, event)
+	}
+	return err
+}
+
+// Check implements Replay.
+func (r *rosterReplay) Check(s Snapshot) error {
+	return CheckSnapshot(s.State, r.state, roster.Restore)
+}
+
+// CheckSnapshot returns an error unless stored restores to the replayed state.
+func CheckSnapshot[S interface{ Snapshot() ([]byte, error) }](stored []byte, replayed S, restore func([]byte) (S, error)) error {
+	want, err := replayed.Snapshot()
+	if err != nil {
+		return err
+	}
+	return sameState(stored, want, func(data []byte) ([]byte, error) {
+		state, err := restore(data)
+		if err != nil {
+			return nil, err
+		}
+		return state.Snapshot()
+	})
+}
+
+// sameState compares two JSON encodings of a state. Unless they are identical, both
+// pass through roundTrip, which must use the server's own decoder: a generic one
+// would treat duplicate keys or their case differently from what is served.
+func sameState(stored, want []byte, roundTrip func([]byte) ([]byte, error)) error {
+	if bytes.Equal(stored, want) {
+		return nil
+	}
+	var trees [2]any
+	for i, data := range [][]byte{stored, want} {
+		data, err := roundTrip(data)
+		if err != nil {
+			return fmt.Errorf("it cannot be decoded: %w", err)
+		}
+		d := json.NewDecoder(bytes.NewReader(data))
+		d.UseNumber()
+		if err := d.Decode(&trees[i]); err != nil {
+			return err
+		}
+	}
+	if !reflect.DeepEqual(emptyAsNull(trees[0]), emptyAsNull(trees[1])) {
+		return ErrDiffers
+	}
+	return nil
+}
+
+// emptyAsNull replaces empty arrays and objects by null. Whether a slice or map is nil
+// or empty depends on whether the state was restored from a snapshot in between.
+func emptyAsNull(tree any) any {
+	switch v := tree.(type) {
+	case []any:
+		if len(v) == 0 {
+			return nil
+		}
+		for i := range v {
+			v[i] = emptyAsNull(v[i])
+		}
+	case map[string]any:
+		if len(v) == 0 {
+			return nil
+		}
+		for k := range v {
+			v[k] = emptyAsNull(v[k])
+		}
+	}
+	return tree
+}
+
+func reencode[T any](data []byte) ([]byte, error) {
+	var v T
+	if err := json.Unmarshal(data, &v); err != nil {
+		return nil, err
+	}
+	return json.Marshal(v)
+}
+
+func decodeTaskEntry(e Entry) (task.Event, error) {
+	body, err := task.DecodeBody(e.Body)
+	if err != nil {
+		return task.Event{}, fmt.Errorf("%s, entry %d: %w", e.Stream, e.Seq, err)
+	}
+	return task.Event{By: roster.PersonID(e.By), For: roster.PersonID(e.For), At: e.At, Body: body}, nil
+}

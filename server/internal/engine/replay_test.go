@@ -1,0 +1,228 @@
+package engine_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// TestReplayEqualsLive runs random commands with disk failures and restarts. The state must survive restarts and equal
+// a replay of the log, and retried commands must get the same result without changing anything.
+func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
+	rapid.Check(t, func(t *rapid.T) {
+		p := newFixture(t)
+		defer func() { p.registry.Close() }()
+		if rapid.Bool().Draw(t, "begun") {
+			p.openSitting()
+		}
+		all := []issuedCommand{}
+		for range rapid.IntRange(1, 40).Draw(t, "steps") {
+			switch rapid.IntRange(0, 19).Draw(t, "step") {
+			case 0:
+				p.checkSameAfterRestart(p.reopen)
+			case 4:
+				p.checkSameAfterRestart(p.crash)
+			case 5:
+				p.checkSameAfterRestart(p.registry.EvictIdle)
+			case 1:
+				p.log.FailNext(errors.New("broken"))
+			case 2:
+				if len(all) > 0 {
+					p.checkRetryResult(rapid.SampledFrom(all).Draw(t, "again"))
+				}
+			case 3:
+				who := rapid.SampledFrom(testPeople).Draw(t, "person")
+				who.Name = rapid.SampledFrom([]string{"Một", "Hai"}).Draw(t, "name")
+				_ = p.registry.Roster().Do(context.Background(), owner, setPerson(who)) // the disk may fail
+			default:
+				g := drawCommand(t)
+				g.result = <-p.send(g.key, g.meeting, g.cmd)
+				again := slices.ContainsFunc(all, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
+				if !again && g.result.Code != protocol.CodeUnavailable && g.result.What != "meeting" { // nobody keeps what a meeting that is not there was asked
+					all = append(all, g)
+				}
+			}
+		}
+		p.checkSameAfterRestart(p.crash)
+		p.checkSameAfterRestart(p.reopen)
+		p.checkSameAfterRestart(p.registry.EvictIdle)
+		before := p.observe()
+		for _, g := range all {
+			p.checkRetryResult(g)
+		}
+		assertEqual(t, "after all was given again", p.observe(), before)
+	})
+}
+
+// issuedCommand is a command and its answer.
+type issuedCommand struct {
+	key     engine.CommandKey
+	meeting string
+	cmd     meeting.Command
+	result  engine.Result
+}
+
+func (p *fixture) checkRetryResult(g issuedCommand) {
+	p.t.Helper()
+	if len(g.result.Positions) > 0 || !p.log.lostAnswers() {
+		assertEqual(p.t, "given again", <-p.send(g.key, g.meeting, g.cmd), g.result)
+	}
+}
+
+// observation is everything that clients can see of the room.
+type observation struct {
+	views  map[string]map[string]protocol.StreamView
+	lists  map[string][]protocol.MeetingSummary
+	roster any
+}
+
+func (p *fixture) observe() observation {
+	o := observation{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, p.registry.Roster().State()}
+	for _, who := range everybody {
+		o.lists[who] = p.registry.Meetings(who)
+		for _, id := range []string{"m1", "m2"} {
+			all, err := p.registry.View(context.Background(), who, id)
+			if err != nil && !errors.As(err, new(*meeting.Refusal)) {
+				p.t.Fatal(err)
+			}
+			for _, v := range all {
+				if o.views[who] == nil {
+					o.views[who] = map[string]protocol.StreamView{}
+				}
+				o.views[who][v.Stream] = v
+			}
+		}
+	}
+	return o
+}
+
+func (p *fixture) checkSameAfterRestart(restart func()) {
+	p.t.Helper()
+	before := p.observe()
+	p.checkMatchesReplay()
+	restart()
+	after := p.observe()
+	assertEqual(p.t, "the roster after a restart", after.roster, before.roster)
+	assertEqual(p.t, "the lists after a restart", after.lists, before.lists)
+	for _, who := range everybody {
+		for stream, was := range before.views[who] {
+			now := after.views[who][stream]
+			if string(now.Snapshot) != string(was.Snapshot) || now.Seq != was.Seq {
+				p.t.Errorf("%s of %s\nwas %d %s\nis  %d %s", stream, who, was.Seq, was.Snapshot, now.Seq, now.Snapshot)
+			}
+		}
+		if len(after.views[who]) != len(before.views[who]) {
+			p.t.Errorf("%s saw %d streams, and sees %d", who, len(before.views[who]), len(after.views[who]))
+		}
+	}
+}
+
+func (p *fixture) checkMatchesReplay() {
+	p.t.Helper()
+	const noReducer = -1 // so that every entry is read
+	summaries, err := p.log.Summaries(context.Background())
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	for _, id := range []string{"m1", "m2"} {
+		saved, err := p.log.Load(context.Background(), protocol.MeetingStream(id), noReducer)
+		if err != nil {
+			p.t.Fatal(err)
+		}
+		var s meeting.State
+		for _, e := range saved.Entries {
+			s = meeting.Apply(s, event(p.t, protocol.Message{Stream: e.Stream, By: e.By, For: e.For, At: e.At, Body: e.Body}))
+		}
+		for _, kept := range summaries {
+			if want, err := engine.SummaryOf(id, s); kept.Meeting == id && (err != nil || string(kept.Body) != string(want)) {
+				p.t.Errorf("in the list\nlive %s\nlog  %s", kept.Body, want)
+			}
+		}
+		for who := range s.People {
+			for stream, v := range p.view(string(who), id) {
+				name, _ := protocol.ParseStream(stream)
+				want, err := s.Snapshot()
+				if name.Person != "" {
+					want, err = s.InboxSnapshot(meeting.PersonID(name.Person))
+				} else if name.Absence {
+					want, err = s.AbsenceSnapshot()
+				} else if name.Desk {
+					want, err = s.SecretariatSnapshot(meeting.ItemID(name.Item))
+				} else if name.Item != "" {
+					want, err = s.ItemSnapshot(meeting.ItemID(name.Item))
+				}
+				if err != nil || string(v.Snapshot) != string(want) {
+					p.t.Errorf("%s of %s\nlive %s\nlog  %s", stream, who, v.Snapshot, want)
+				}
+			}
+		}
+	}
+}
+
+// drawCommand generates a command that is often valid and permitted.
+func drawCommand(t *rapid.T) issuedCommand {
+	pick := func(label string, all ...string) string { return rapid.SampledFrom(all).Draw(t, label) }
+	who := pick("who", "desk", "desk", "desk", "clerk", "head", "head", "head", "deputy", "member", "guest", "wall", "outsider")
+	someone := meeting.PersonID(pick("someone", "clerk", "head", "deputy", "member", "guest", "outsider"))
+	item, other := meeting.ItemID(pick("item", "i1", "i1", "i2", "i3", "i4")), meeting.ItemID(pick("other", "", "i1", "i3"))
+	document := meeting.DocumentID(pick("document", "d1", "d1", "d2"))
+	content := hash(pick("hash", "a", "b", "c"))
+	brief := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
+	yes := rapid.Bool().Draw(t, "yes")
+	page := rapid.IntRange(1, 10).Draw(t, "page")
+	state := meeting.ItemState(pick("state", "running", "running", "done", "suspended", "postponed", "withdrawn", "waiting"))
+	function := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
+	cmds := []meeting.Command{
+		meeting.Create{Description: meeting.Description{Title: brief.Title}}, meeting.Describe{Description: meeting.Description{Title: brief.Title}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Roles: []meeting.Role{function}}},
+		meeting.RemoveParticipant{Person: someone},
+		meeting.AddItem{ID: item, Before: other, Type: meeting.ItemReport, Details: brief, Restricted: yes, Audience: []meeting.PersonID{someone}},
+		meeting.ChangeItem{ID: item, Type: meeting.ItemVote, Details: brief, Minutes: page}, meeting.MoveItem{ID: item, Before: other},
+		meeting.RemoveItem{ID: item}, meeting.SetAudience{ID: item, Restricted: yes, Audience: []meeting.PersonID{someone}},
+		meeting.AttachDocument{Item: item, Document: document, Hash: content, Name: "x.pdf"},
+		meeting.ReplaceDocument{Item: item, Document: document, Hash: content, Name: "y.pdf"},
+		meeting.RetitleDocument{Item: item, Document: document, Title: brief.Title}, meeting.MoveDocument{Item: item, Document: document},
+		meeting.RemoveDocument{Item: item, Document: document}, meeting.Publish{}, meeting.AllowActing{Person: someone, On: yes},
+		meeting.OpenSitting{}, meeting.PauseSitting{}, meeting.ResumeSitting{}, meeting.EndSitting{}, meeting.PassChair{To: someone},
+		meeting.SetItemState{Item: item, To: state, Reason: brief.Title}, meeting.RecallFollowers{Item: item}, meeting.GivePresenter{Item: item, To: someone},
+		meeting.RequestPresenter{Item: item}, meeting.CancelPresenterRequest{Item: item, Person: someone},
+		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: document, Page: page}},
+		meeting.TakeNote{Item: item, Note: "n1", Text: brief.Title}, meeting.TakeNote{Note: "n2", Text: brief.Title},
+		meeting.EditNote{Item: item, Note: "n1", Text: brief.Title}, meeting.RemoveNote{Item: item, Note: "n1"},
+		meeting.RequestService{Call: "c1", Type: "water"}, meeting.SetServiceState{Call: "c1", State: "seen"}, meeting.Announce{Notice: "t1", To: someone, Text: brief.Title},
+	}
+	vote := meeting.VoteID(pick("vote", "v1", "v2"))
+	mine := ballot(page)
+	cmds = append(cmds, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
+		meeting.CastVote{Item: item, Vote: vote, Ballot: mine}, meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
+		meeting.CloseVote{Item: item, Vote: vote}, meeting.AnnounceVote{Item: item, Vote: vote}, meeting.RequestFloor{Item: item})
+	if rapid.IntRange(0, 30).Draw(t, "the end") == 0 {
+		cmds = []meeting.Command{meeting.Close{}}
+	}
+	return issuedCommand{
+		key:     engine.CommandKey{Person: who, Client: pick("client", "c1", "c2"), Command: fmt.Sprint("k", rapid.Uint64().Draw(t, "command"))},
+		meeting: pick("meeting", "m1", "m1", "m1", "m1", "m2"),
+		cmd:     rapid.SampledFrom(cmds).Draw(t, "wish"),
+	}
+}
+
+// plan is an open vote in which everybody may change his mind.
+func plan(live, closes bool) meeting.VotePlan {
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule, AllowChanges: true}
+	if live {
+		p.Mode = poll.NamedLive
+	}
+	return meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody, Poll: p, AllowLate: true, AutoClose: closes}
+}
+
+func ballot(n int) poll.Ballot { return poll.Ballot{Marks: []int{n % 3}} }

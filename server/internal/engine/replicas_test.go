@@ -1,0 +1,308 @@
+package engine_test
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/replica"
+)
+
+// testClient is a device with its replica.
+type testClient struct {
+	p       *fixture
+	who     string
+	replica *replica.Replica
+	conn    *fakeSubscriber
+	answers map[string]string // by command, empty while it waits
+	later   bool              // something was put off
+}
+
+func (p *fixture) newClient(who string) *testClient {
+	return &testClient{p: p, who: who, answers: map[string]string{},
+		replica: replica.New(replica.Options{Person: meeting.PersonID(who), Client: "c-" + who})}
+}
+
+func (s *testClient) connect() {
+	s.conn = &fakeSubscriber{who: s.who, revision: len(s.who) % 2} // some programs are older
+	s.serve(s.replica.Connected(time.Now())...)
+}
+
+func (s *testClient) disconnect() {
+	if s.conn != nil {
+		s.p.registry.UnsubscribeAll(s.conn)
+		s.replica.Disconnected()
+		s.conn = nil
+	}
+}
+
+// sendTo sends a message to one connection.
+func sendTo(t tester, to *fakeSubscriber, m protocol.Message) {
+	data, err := json.Marshal(m)
+	if err != nil {
+		t.Error(err)
+	}
+	to.Deliver(engine.NewFrame(data, nil))
+}
+
+// serve handles a client's messages as the web package does.
+func (s *testClient) serve(all ...protocol.Message) {
+	ctx := context.Background()
+	for _, m := range all {
+		switch m.Type {
+		case protocol.TypeHello, protocol.TypeSubscribe:
+			if m.Type == protocol.TypeHello {
+				sendTo(s.p.t, s.conn, protocol.Message{Type: protocol.TypeWelcome, Now: time.Now(), Person: s.who, Room: "room-1"})
+			}
+			for _, at := range m.Streams {
+				s.check(s.p.registry.Subscribe(ctx, s.conn, at))
+			}
+		case protocol.TypeUnsubscribe:
+			for _, at := range m.Streams {
+				s.check(s.p.registry.Unsubscribe(ctx, s.conn, at.Stream))
+			}
+		case protocol.TypeCommand:
+			s.command(m)
+		}
+	}
+}
+
+func (s *testClient) command(m protocol.Message) {
+	cmd, err := meeting.DecodeCommand(m.Body)
+	s.check(err)
+	name, _ := protocol.ParseStream(m.Stream)
+	to := s.conn
+	s.check(s.p.registry.Submit(context.Background(), name.Meeting, engine.Command{
+		Key: engine.CommandKey{Person: s.who, Client: "c-" + s.who, Command: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.who)}, Payload: cmd, After: m.After,
+		OnResult: func(r engine.Result) {
+			a := protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: r.Positions}
+			if r.Code != "" {
+				a = protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Code: r.Code, What: r.What}
+			}
+			sendTo(s.p.t, to, a)
+		},
+	}))
+}
+
+func (s *testClient) check(err error) {
+	s.p.t.Helper()
+	if err != nil {
+		s.p.t.Fatal(s.who, ": ", err)
+	}
+}
+
+// receive takes up to n messages, and reports how many there were.
+func (s *testClient) receive(n int) (heard int) {
+	for ; s.conn != nil && heard < n; heard++ {
+		s.conn.mu.Lock()
+		if len(s.conn.frames) == 0 {
+			s.conn.mu.Unlock()
+			break
+		}
+		f := s.conn.frames[0]
+		s.conn.frames = s.conn.frames[1:]
+		s.conn.mu.Unlock()
+		var m protocol.Message
+		data, _ := f.Content()
+		decode(s.p.t, data, &m)
+		e, err := s.replica.Receive(time.Now(), m)
+		s.check(err)
+		s.effects(e)
+	}
+	return heard
+}
+
+func (s *testClient) effects(e replica.Effects) {
+	if s.conn != nil {
+		s.serve(e.Send...)
+	}
+	s.later = s.later || e.RetryCode != ""
+	for _, id := range e.Done {
+		s.answered(id, "done")
+	}
+	for _, r := range e.Refused {
+		s.answered(r.ID, r.Code)
+	}
+}
+
+// retry gives what was put off once more.
+func (s *testClient) retry() {
+	s.later = false
+	s.effects(s.replica.Retry())
+}
+
+func (s *testClient) answered(id, how string) {
+	if was := s.answers[id]; was != "" {
+		s.p.t.Errorf("%s: %s is answered %s after %s", s.who, id, how, was)
+	}
+	s.answers[id] = how
+}
+
+func (s *testClient) submit(id string, n int, c meeting.Command) {
+	name := fmt.Sprintf("%s-%d", s.who, n)
+	s.answers[name] = ""
+	e, err := s.replica.Submit(time.Now(), name, protocol.MeetingStream(id), c)
+	s.check(err)
+	s.effects(e)
+}
+
+// TestReplicasOnARealRoom runs replicas over unreliable connections with disk failures and restarts. In the end all
+// replicas converge, every command is answered, refused commands leave no trace, and each device's order is preserved.
+func TestReplicasOnARealRoom(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
+	cmds := rapid.Custom(drawCommand)
+	for seed := range 60 {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			withFixture(t, func(t *testing.T, p *fixture) {
+				rnd := rand.New(rand.NewPCG(uint64(seed), 5))
+				p.openSitting()
+				var all []*testClient
+				for _, who := range []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"} {
+					all = append(all, p.newClient(who))
+				}
+				for n := range 300 {
+					step(p, rnd, all, n, cmds.Example(seed*1000+n))
+				}
+				settle(p, all)
+				compare(p, all)
+			})
+		})
+	}
+}
+
+func step(p *fixture, rnd *rand.Rand, all []*testClient, n int, g issuedCommand) {
+	s := all[rnd.IntN(len(all))]
+	switch x := rnd.IntN(100); {
+	case x < 40:
+		s.receive(1 + rnd.IntN(5))
+	case x < 75:
+		if i := slices.IndexFunc(all, func(s *testClient) bool { return s.who == g.key.Person }); i >= 0 {
+			all[i].submit(g.meeting, n, g.cmd)
+		}
+	case x < 88:
+		if s.conn == nil {
+			s.connect()
+		}
+	case x < 92:
+		s.disconnect()
+	case x < 96:
+		s.effects(s.replica.Open([]string{"m1", "m2"}[rnd.IntN(2)]))
+	case x < 97:
+		for _, s := range all {
+			s.disconnect()
+		}
+		[]func(){p.reopen, p.crash}[rnd.IntN(2)]()
+	case x < 98:
+		time.Sleep(time.Duration(rnd.IntN(400)) * time.Millisecond)
+	case x < 99:
+		s.retry()
+	default:
+		p.log.FailNext(errors.New("broken"))
+	}
+}
+
+func settle(p *fixture, all []*testClient) {
+	for _, s := range all {
+		if s.conn == nil {
+			s.connect()
+		}
+		s.effects(s.replica.Open("m1"))
+		s.effects(s.replica.Open("m2"))
+	}
+	for range 100 {
+		time.Sleep(time.Second) // whatever the room does is done by then
+		heard := 0
+		for _, s := range all {
+			heard += s.receive(1 << 20)
+			if s.later {
+				s.retry()
+				heard++
+			}
+		}
+		if heard == 0 {
+			return
+		}
+	}
+	p.t.Error("it does not come to rest")
+}
+
+func compare(p *fixture, all []*testClient) {
+	traces, last := map[string]bool{}, map[string]int{}
+	for _, id := range []string{"m1", "m2"} {
+		saved, err := p.log.Load(context.Background(), protocol.MeetingStream(id), -1)
+		if err != nil {
+			p.t.Fatal(err)
+		}
+		for _, e := range saved.Entries {
+			traces[e.Command] = true
+			who, number, _ := strings.Cut(e.Command, "-")
+			n, err := strconv.Atoi(number)
+			if before := last[who+" "+id]; err == nil && n < before {
+				p.t.Errorf("%s: command %d came after %d", who, n, before)
+			}
+			last[who+" "+id] = n
+		}
+	}
+	for _, s := range all {
+		if n := s.replica.PendingCount(); n > 0 {
+			p.t.Errorf("%s: %d commands wait", s.who, n)
+		}
+		for id, how := range s.answers {
+			if how == "" || how != "done" && traces[id] {
+				p.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.who, id, how, traces[id])
+			}
+		}
+		assertEqual(p.t, s.who+": roster", s.replica.Roster(), p.registry.Roster().State())
+		for _, id := range []string{"m1", "m2"} {
+			s.compare(id)
+		}
+	}
+}
+
+func (s *testClient) compare(id string) {
+	views, err := s.p.registry.View(context.Background(), s.who, id)
+	if err != nil && !errors.As(err, new(*meeting.Refusal)) {
+		s.p.t.Fatal(err)
+	}
+	confirmed, _ := s.replica.Confirmed(id)
+	predicted, _ := s.replica.Meeting(id)
+	held := len(confirmed.Contents) + len(confirmed.Secretariat) + len(confirmed.Inboxes)
+	if confirmed.Exists() {
+		held++
+	}
+	if _, ok := s.replica.Position(protocol.AbsenceStream(id)); ok {
+		held++
+	}
+	if held != len(views) {
+		s.p.t.Errorf("%s: %d streams of %s are held, %d are for him", s.who, held, id, len(views))
+	}
+	for _, v := range views {
+		name, _ := protocol.ParseStream(v.Stream)
+		for _, state := range []meeting.State{confirmed, predicted} {
+			data, err := state.Snapshot()
+			if name.Person != "" {
+				data, err = state.InboxSnapshot(meeting.PersonID(name.Person))
+			} else if name.Absence {
+				data, err = state.AbsenceSnapshot()
+			} else if name.Desk {
+				data, err = state.SecretariatSnapshot(meeting.ItemID(name.Item))
+			} else if name.Item != "" {
+				data, err = state.ItemSnapshot(meeting.ItemID(name.Item))
+			}
+			if err != nil || string(data) != string(v.Snapshot) {
+				s.p.t.Errorf("%s: %s\nheld %s\nroom %s", s.who, v.Stream, data, v.Snapshot)
+			}
+		}
+	}
+}

@@ -1,0 +1,23 @@
+package engine
+
+import (
+	"strings"
+
+	"phonghop/shared/protocol"
+)
+
+// sealedPrefix starts the names of server-only streams, one per item with hidden ballots or results. They are stored
+// like other streams, but the protocol cannot name them, so no client can subscribe.
+const sealedPrefix = "sealed/"
+
+func sealedStream(meeting, item string) string { return sealedPrefix + meeting + "/" + item }
+
+// parseLogStream parses a stream name from the log, including sealed streams.
+func parseLogStream(stream string) (name protocol.StreamName, sealed, ok bool) {
+	if rest, yes := strings.CutPrefix(stream, sealedPrefix); yes {
+		name, ok = protocol.ParseStream("item/" + rest)
+		return name, true, ok && name.Item != ""
+	}
+	name, ok = protocol.ParseStream(stream)
+	return name, false, ok
+}

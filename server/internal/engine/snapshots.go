@@ -1,0 +1,167 @@
+package engine
+
+import (
+	"context"
+	"log/slog"
+	"sync/atomic"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Snapshots are a cache of the log. They are encoded and saved in the background, and only for streams that have
+// changed.
+
+const (
+	snapshotCheckEvents = 500 // events between checks for due snapshots
+	// A snapshot is rewritten once the newer events reach 1/snapshotGrowthDivisor of its size, so a large layer is not
+	// rewritten for a few strokes.
+	snapshotGrowthDivisor = 4
+	// maxSnapshotWriteBytes is the size of one write. A command waits for at most one such write, or one large
+	// snapshot.
+	maxSnapshotWriteBytes = 256 << 10
+)
+
+// storedSnapshot describes a stream's stored snapshot.
+type storedSnapshot struct {
+	seq   uint64 // 0 if there is none or it is unknown
+	bytes int64  // size of the events since the snapshot
+}
+
+// snapshotSaver tracks the background save. Only one runs at a time.
+type snapshotSaver struct {
+	unsaved  int           // events since the last check
+	inFlight []string      // streams being saved
+	done     chan struct{} // signalled when the save ends
+	failed   atomic.Bool
+}
+
+// saveSnapshots starts saving the snapshots that are due.
+func (l *MeetingActor) saveSnapshots() {
+	if l.saver.unsaved < snapshotCheckEvents || l.saver.inFlight != nil {
+		return
+	}
+	all := l.snapshotsDue(snapshotGrowthDivisor)
+	if l.saver.unsaved = 0; len(all) == 0 {
+		return
+	}
+	for _, s := range all {
+		l.saver.inFlight = append(l.saver.inFlight, s.stream)
+	}
+	go func() {
+		l.saver.failed.Store(!l.writeSnapshots(all))
+		l.saver.done <- struct{}{}
+	}()
+}
+
+// onSnapshotsSaved is called when a background save ends.
+func (l *MeetingActor) onSnapshotsSaved() {
+	if l.saver.failed.Load() {
+		for _, name := range l.saver.inFlight {
+			l.feeds[name].stored.seq = 0 // retried at the next check
+		}
+	}
+	l.saver.inFlight = nil
+}
+
+// saveAllSnapshots saves the snapshots of all changed streams and waits.
+func (l *MeetingActor) saveAllSnapshots() {
+	if l.saver.inFlight != nil {
+		<-l.saver.done
+		l.onSnapshotsSaved()
+	}
+	l.writeSnapshots(l.snapshotsDue(0))
+}
+
+// pendingSnapshot is a snapshot waiting to be encoded and saved.
+type pendingSnapshot struct {
+	stream string
+	seq    uint64
+	state  func() ([]byte, error)
+}
+
+// snapshotsDue lists the streams that have grown by 1/part of their snapshot size. With part 0, any change counts.
+func (l *MeetingActor) snapshotsDue(part int64) (out []pendingSnapshot) {
+	for name, f := range l.feeds {
+		if f.seq == f.stored.seq || f.stored.seq > 0 && f.stored.bytes*part < f.size.Load() && part > 0 {
+			continue
+		}
+		if name == protocol.MeetingStream(l.id) && len(l.state.UnmigratedReasons()) > 0 {
+			continue // the snapshot has no reasons, so the next load must replay them
+		}
+		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(l.snapshotEncoder(name))})
+		f.stored = storedSnapshot{seq: f.seq}
+	}
+	return out
+}
+
+// writeSnapshots encodes and saves snapshots in chunks. It may run on any goroutine.
+func (l *MeetingActor) writeSnapshots(all []pendingSnapshot) (ok bool) {
+	var group []Snapshot
+	size := 0
+	for i, s := range all {
+		state, err := s.state()
+		if err != nil {
+			slog.Error("cannot encode snapshot", "stream", s.stream, "err", err)
+			return false
+		}
+		group = append(group, Snapshot{Stream: s.stream, Seq: s.seq, State: state})
+		if size += len(state); size < maxSnapshotWriteBytes && i < len(all)-1 {
+			continue
+		}
+		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
+		err = l.opt.Log.SaveSnapshots(ctx, l.owner, meeting.ReducerVersion, group)
+		cancel()
+		if err != nil {
+			slog.Warn("cannot save snapshots", "owner", l.owner, "err", err)
+			return false
+		}
+		group, size = nil, 0
+	}
+	return true
+}
+
+// snapshotEncoder returns a function that encodes the stream's current snapshot. States are immutable, so it may run
+// on any goroutine.
+func (l *MeetingActor) snapshotEncoder(stream string) func() ([]byte, error) {
+	s := l.state
+	return func() ([]byte, error) { return snapshotOf(s, stream) }
+}
+
+func snapshotOf(s meeting.State, stream string) ([]byte, error) {
+	name, sealed, _ := parseLogStream(stream)
+	switch {
+	case sealed:
+		return s.SealedSnapshot(meeting.ItemID(name.Item))
+	case name.Person != "":
+		return s.InboxSnapshot(meeting.PersonID(name.Person))
+	case name.Absence:
+		return s.AbsenceSnapshot()
+	case name.Desk:
+		return s.SecretariatSnapshot(meeting.ItemID(name.Item))
+	case name.Document != "":
+		return s.LayerSnapshot(layerIDOf(name))
+	case name.Item == "":
+		return s.Snapshot()
+	}
+	return s.ItemSnapshot(meeting.ItemID(name.Item))
+}
+
+// restoreSnapshot returns s with the snapshot of one stream applied.
+func restoreSnapshot(s meeting.State, name protocol.StreamName, sealed bool, snapshot []byte) (meeting.State, error) {
+	switch {
+	case name.Person != "":
+		return s.RestoreInbox(meeting.PersonID(name.Person), snapshot)
+	case name.Absence:
+		return s.RestoreAbsences(snapshot)
+	case name.Desk:
+		return s.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
+	case sealed:
+		return s.RestoreSealed(meeting.ItemID(name.Item), snapshot)
+	case name.Document != "":
+		return s.RestoreLayer(layerIDOf(name), snapshot)
+	case name.Item == "":
+		return s.RestoreMeeting(snapshot)
+	}
+	return s.RestoreItem(meeting.ItemID(name.Item), snapshot)
+}

@@ -1,0 +1,69 @@
+package engine_test
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+)
+
+// recordSnapshots notes which streams' snapshots are stored, and may hold them up.
+func (d *faultyLog) recordSnapshots(hold chan struct{}) (stored func() []string) {
+	all := map[string]int{}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.saving = func(some []engine.Snapshot) {
+		<-hold
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		for _, s := range some {
+			all[s.Stream]++
+		}
+	}
+	return func() []string {
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		out := slices.Sorted(maps.Keys(all))
+		clear(all)
+		return out
+	}
+}
+
+func TestSnapshotsDoNotBlockCommands(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.reopen() // all are stored
+		hold := make(chan struct{})
+		stored := p.log.recordSnapshots(hold)
+		for i := range 1100 {
+			p.must("head", "m1", show(2+i%2)) // also while one is being stored
+		}
+		if got := stored(); len(got) > 0 {
+			t.Errorf("stored %q while the disk is busy", got)
+		}
+		close(hold)
+		synctest.Wait()
+		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
+			t.Errorf("stored %q, and only item/m1/i1 has moved on", got)
+		}
+		saved, err := p.log.Load(context.Background(), "meeting/m1", meeting.ReducerVersion)
+		must(t, err)
+		if len(saved.Snapshots) < 2 || len(saved.Entries) > 1000 {
+			t.Errorf("%d snapshots, %d entries", len(saved.Snapshots), len(saved.Entries))
+		}
+		p.registry.Close()
+		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
+			t.Errorf("at the end stored %q", got)
+		}
+		p.open()
+		p.registry.Close()
+		if got := stored(); len(got) > 0 {
+			t.Errorf("stored %q, and nothing has happened", got)
+		}
+		p.open()
+	})
+}

@@ -1,0 +1,201 @@
+package engine
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// summaryBody is what the list of meetings keeps of one. verify-log compares it with a
+// replay, so a new field needs the stored rows rebuilt (see verifylog.EnsureBaseline).
+type summaryBody struct {
+	protocol.MeetingSummary
+	People map[string][]string `json:"people"` // roles by person
+	// Answers holds the replies to the invitation, by person.
+	Answers map[string]string `json:"answers,omitempty"`
+	// Due is true if the meeting must run to close or count a vote.
+	Due bool `json:"due,omitempty"`
+	// ToHandIn holds the open submission requests, by person.
+	ToHandIn map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
+}
+
+func summaryOf(id string, s meeting.State) ([]byte, error) {
+	b := summaryBody{
+		MeetingSummary: protocol.MeetingSummary{
+			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason,
+			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda),
+			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
+		},
+		People:  make(map[string][]string, len(s.People)),
+		Answers: map[string]string{},
+		Due:     hasPendingVote(s), ToHandIn: submissionRequests(id, s),
+	}
+	if n := len(s.Sittings); n > 0 {
+		b.Since = s.Sittings[n-1].Ended
+		if b.Since.IsZero() {
+			b.Since = s.Sittings[n-1].Started
+		}
+	}
+	for id, p := range s.People {
+		roles := make([]string, len(p.Roles))
+		for i, f := range p.Roles {
+			roles[i] = string(f)
+		}
+		b.People[string(id)] = roles
+		if a, ok := s.RSVPs[id]; ok {
+			b.Answers[string(id)] = string(a.Reply)
+		} else if s.MayRSVP(id) {
+			b.Answers[string(id)] = protocol.RSVPPending
+		}
+	}
+	out, err := json.Marshal(b)
+	if err != nil {
+		return nil, fmt.Errorf("summary of %s: %w", id, err)
+	}
+	return out, nil
+}
+
+// affectsSummary reports whether an event may change the summary. Frequent in-sitting events do not, which avoids work
+// per participant.
+func affectsSummary(e meeting.Event) bool {
+	if e.Document != "" || e.Sealed {
+		return false
+	}
+	switch e.Body.(type) {
+	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled, meeting.FollowersRecalled, meeting.FollowersHeld,
+		meeting.VoterAdmitted, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded,
+		meeting.PresenceRecorded, meeting.SeatAssigned, meeting.AnnouncementMade,
+		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
+		return false
+	}
+	return true
+}
+
+// forPerson returns the list entry for person, and whether they may see it.
+func (b summaryBody) forPerson(person string, changed Summary) (protocol.MeetingSummary, bool) {
+	roles, ok := b.People[person]
+	if !ok {
+		return protocol.MeetingSummary{}, false
+	}
+	out := b.MeetingSummary
+	out.Roles, out.RSVP = roles, b.Answers[person]
+	out.Changed = changed.Changed
+	if slices.Contains(roles, string(meeting.Secretary)) {
+		return out, true
+	}
+	out.TakenOver = protocol.TakenOver{}
+	return out, out.Phase != string(meeting.Draft)
+}
+
+// Meetings lists person's meetings, latest first. For a projector it lists all meetings that it may show.
+func (h *Registry) Meetings(person string) []protocol.MeetingSummary {
+	wall := slices.Contains(h.rosterActor.Projectors(), roster.PersonID(person))
+	now := h.Now()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	out := []protocol.MeetingSummary{}
+	for _, s := range h.summaries {
+		line, ok := s.body.forPerson(person, s.Summary)
+		if _, takesPart := s.body.People[person]; wall && !takesPart {
+			line, ok = s.body.forProjector(s.Summary, now)
+		}
+		if ok {
+			out = append(out, line)
+		}
+	}
+	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
+		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
+	})
+	return out
+}
+
+// takeOverWindow is how long a closed meeting is still offered to other secretaries, as conclusions may be missing.
+const takeOverWindow = 90 * 24 * time.Hour
+
+// OtherMeetings lists the meetings of which person is not a secretary, with their secretaries: unfinished ones by
+// start time, then recently closed ones, latest first.
+func (h *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidate) {
+	now := h.Now()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for id, s := range h.summaries {
+		secretaries := []string{}
+		for who, roles := range s.body.People {
+			if slices.Contains(roles, string(meeting.Secretary)) {
+				secretaries = append(secretaries, who)
+			}
+		}
+		if isClosed(s.body.Phase) && now.Sub(s.Changed) >= takeOverWindow || s.body.Discarded != "" || slices.Contains(secretaries, person) {
+			continue
+		}
+		slices.Sort(secretaries)
+		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries})
+	}
+	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
+		if over := isClosed(a.Phase); over != isClosed(b.Phase) {
+			if over {
+				return 1
+			}
+			return -1
+		} else if over {
+			a, b = b, a
+		}
+		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.ID, b.ID))
+	})
+	return out
+}
+
+func isClosed(phase string) bool { return phase == string(meeting.Closed) }
+
+// NotifyListChanged notifies devices that they should fetch the meeting list again.
+func (h *Registry) NotifyListChanged() { h.rosterActor.meetingsChanged() }
+
+// onSummary is called by an actor after a commit that changed its summary.
+func (h *Registry) onSummary(s Summary) {
+	if err := h.cacheSummary(s); err == nil {
+		h.rosterActor.meetingsChanged()
+	}
+}
+
+func (h *Registry) cacheSummary(s Summary) error {
+	e := summaryEntry{Summary: s}
+	if err := json.Unmarshal(s.Body, &e.body); err != nil {
+		return fmt.Errorf("summary of %s: %w", s.Meeting, err)
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if was := h.summaries[s.Meeting].body.Phase; was != e.body.Phase && was != "" && isInterrupted(e.body.Phase) {
+		h.breaks++
+	}
+	h.summaries[s.Meeting] = e
+	return nil
+}
+
+func isInterrupted(phase string) bool {
+	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || isClosed(phase)
+}
+
+// Sittings reports whether any meeting is in a sitting (a break counts as part of
+// it), and how often a meeting has been paused, adjourned or closed since Open.
+func (h *Registry) Sittings() (active bool, breaks uint64) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, s := range h.summaries {
+		if s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused) {
+			return true, h.breaks
+		}
+	}
+	return false, h.breaks
+}
+
+func (h *Registry) storedSummary(id string) []byte {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.summaries[id].Body
+}

@@ -1,0 +1,236 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+const (
+	tasksOwner           = "tasks" // owner of task command receipts
+	maxCachedTaskStreams = 500     // above this, streams without subscribers are evicted
+	taskSnapshotEvents   = 300     // events between snapshots
+	familyStreamPrefix   = "task/" // followed by the root task's ID; clients cannot name it
+)
+
+// Tasks serializes all task commands. A task and its subtasks (a family) are decided together in a server-only stream.
+// Events are copied to the streams of the people involved in the same transaction.
+type Tasks struct {
+	registry   *Registry
+	background sync.WaitGroup // background work
+
+	mu       sync.Mutex
+	closed   bool
+	streams  map[string]*taskStream
+	receipts *receiptCache
+	last     time.Time // of the newest event
+}
+
+// taskStream is a task stream and its current state.
+type taskStream struct {
+	feed    *feed
+	book    task.List
+	unsaved int
+}
+
+func newTasks(h *Registry) *Tasks {
+	return &Tasks{registry: h, streams: map[string]*taskStream{}, receipts: newReceiptCache()}
+}
+
+// TaskCommand is a task command with its idempotency key.
+type TaskCommand struct {
+	Key     CommandKey
+	Payload task.Command
+	// After is the id of an earlier command of the same client, as in Command.
+	After string
+}
+
+// Do executes a command. If the result has positions, the change is durable and visible. An error means that the room
+// is closed or ctx is done, and the command may be retried.
+func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
+	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.Person)]
+	if who.ID == "" {
+		return Result{Code: protocol.CodeNotAllowed, What: "person"}, nil
+	}
+	order := resolvedTaskCommand{command: c.Key.Command, raw: c.Payload}
+	var err error
+	if order.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
+		order.resolved, err = t.registry.taskFacts(ctx, who, c.Payload)
+	}
+	if err != nil && !errors.As(err, &order.refusal) {
+		return Result{}, err
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.closed {
+		return Result{}, ErrClosed
+	}
+	r, answered, err := t.receipt(ctx, c.Key)
+	if err == nil && !answered && c.After != "" {
+		before := c.Key
+		before.Command = c.After
+		if _, there, err := t.receipt(ctx, before); err != nil || !there {
+			return Result{Code: protocol.CodeUnavailable, What: "after"}, nil
+		}
+	}
+	if err == nil && !answered {
+		r, err = t.execute(ctx, c.Key, order)
+	}
+	switch {
+	case err == nil:
+		return r.result(t.registry.epoch.Name()), nil
+	case errors.Is(err, ErrFull):
+		return Result{Code: protocol.CodeStorageFull}, nil
+	case ctx.Err() != nil:
+		return Result{}, ctx.Err()
+	}
+	slog.Error("cannot save task command", "command", c.Payload.Kind(), "err", err)
+	return Result{Code: protocol.CodeUnavailable}, nil
+}
+
+func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error) {
+	if r, ok := t.receipts.byKey[k]; ok {
+		return r, true, nil
+	}
+	return t.registry.opt.Log.Receipt(ctx, tasksOwner, k)
+}
+
+// resolvedTaskCommand is a task command with server-side facts added.
+type resolvedTaskCommand struct {
+	command  string
+	actor    task.Actor
+	raw      task.Command // as received
+	resolved task.Command // with names and file sizes filled in
+	refusal  *meeting.Refusal
+}
+
+// decide returns the command's events. Permission errors take precedence over refusals based on facts, so that the
+// facts do not leak.
+func (o resolvedTaskCommand) decide(b task.List, at time.Time) ([]task.Event, error) {
+	if o.refusal == nil {
+		return task.Decide(b, o.actor, o.resolved, at)
+	}
+	var earlier *meeting.Refusal
+	if _, err := task.Decide(b, o.actor, o.raw, at); errors.As(err, &earlier) && earlier.Code != meeting.Invalid {
+		return nil, earlier
+	}
+	return nil, o.refusal
+}
+
+// execute decides a command and commits its events and receipt.
+func (t *Tasks) execute(ctx context.Context, k CommandKey, o resolvedTaskCommand) (Receipt, error) {
+	r := Receipt{CommandKey: k}
+	family, err := t.familyOf(ctx, o.raw)
+	if err != nil {
+		return r, err
+	}
+	events, err := o.decide(family.book, t.now())
+	var refusal *meeting.Refusal
+	if errors.As(err, &refusal) {
+		r.Code, r.What = string(refusal.Code), refusal.What
+	} else if err != nil {
+		return r, err
+	}
+	all, err := t.planChanges(ctx, family, o.command, events)
+	if err != nil {
+		return r, err
+	}
+	for _, g := range all.changes {
+		if g.feed.name == protocol.TasksStream(k.Person) {
+			r.Positions = setPosition(r.Positions, g.feed.name, g.entries[len(g.entries)-1].Seq)
+		}
+	}
+	if k != (CommandKey{}) {
+		all.batch.Receipts = []Receipt{r}
+	}
+	return r, t.commit(all)
+}
+
+// now returns the room's time, never earlier than the newest event.
+func (t *Tasks) now() time.Time {
+	return latest(t.registry.opt.clock.now().UTC().Truncate(time.Millisecond), t.last)
+}
+
+// familyOf returns the stream of the task family that c refers to.
+func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*taskStream, error) {
+	ids := []task.ID{c.TaskID()}
+	if give, ok := c.(task.Assign); ok && give.Parent != "" {
+		ids = append(ids, give.Parent)
+	}
+	for _, id := range ids {
+		if id == "" {
+			continue
+		}
+		lines, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Task: string(id)})
+		if err != nil {
+			return nil, err
+		}
+		if len(lines) > 0 {
+			return t.loadStream(ctx, familyStreamPrefix+lines[0].Root)
+		}
+	}
+	return &taskStream{feed: newFeed(familyStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), book: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
+}
+
+// loadStream returns a task stream from the cache or the log.
+func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error) {
+	if f, ok := t.streams[name]; ok {
+		return f, nil
+	}
+	saved, err := t.registry.opt.Log.Load(ctx, name, task.ReducerVersion)
+	if err != nil {
+		return nil, err
+	}
+	f := &taskStream{feed: newFeed(name, t.registry.epoch, 0), unsaved: len(saved.Entries)}
+	for _, s := range saved.Snapshots {
+		if f.book, err = task.Restore(s.State); err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		f.feed.seq = s.Seq
+	}
+	if strings.HasPrefix(name, familyStreamPrefix) {
+		f.book = f.book.Unbounded()
+	}
+	events := make([]task.Event, 0, len(saved.Entries))
+	for _, e := range saved.Entries {
+		event, err := decodeTaskEntry(e)
+		if err != nil {
+			return nil, err
+		}
+		events = append(events, event)
+		f.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+	}
+	f.book = task.Apply(f.book, events...)
+	t.last = latest(t.last, saved.Last)
+	t.cacheStream(f)
+	return f, nil
+}
+
+// cacheStream caches f, evicting streams without subscribers if the cache is full.
+func (t *Tasks) cacheStream(f *taskStream) {
+	for name, old := range t.streams {
+		if len(t.streams) < maxCachedTaskStreams {
+			break
+		}
+		if old.feed.subscribers.len() == 0 {
+			delete(t.streams, name)
+		}
+	}
+	t.streams[f.feed.name] = f
+}
+
+func (t *Tasks) close() {
+	t.mu.Lock()
+	t.closed = true
+	t.mu.Unlock()
+	t.background.Wait()
+}

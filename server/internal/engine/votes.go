@@ -1,0 +1,388 @@
+package engine
+
+import (
+	"context"
+	"encoding/base64"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// BallotBox stores the ballots of secret votes. Votes are named "meeting/item/vote"; see VoteName.
+type BallotBox interface {
+	// Key returns the vote's public key, creating its ballot box on first use.
+	Key(ctx context.Context, vote string) ([]byte, error)
+	// Seal ends a vote and returns its ballots. It is idempotent.
+	Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error)
+	// Count returns the number of ballots in a vote.
+	Count(ctx context.Context, vote string) (int, error)
+	// Discard destroys a vote's ballots. It is idempotent.
+	Discard(ctx context.Context, vote string) error
+}
+
+// VoteName returns the name of a vote in the ballot box.
+func VoteName(id string, item meeting.ItemID, vote meeting.VoteID) string {
+	return id + "/" + string(item) + "/" + string(vote)
+}
+
+const (
+	// maxDeadlineWait caps the timer for a vote's deadline, because the wall clock may jump.
+	maxDeadlineWait = 30 * time.Second
+	// retryInterval is the delay after a failed write.
+	retryInterval = 2 * time.Second
+	// lateBallotTimeout is how long a closed secret vote waits for outstanding ballots. Clients send them after a
+	// random delay, and the network may be down. A restart resets the wait.
+	lateBallotTimeout = 20 * time.Second
+	// ballotPollInterval is how often the ballot box is polled meanwhile.
+	ballotPollInterval = 500 * time.Millisecond
+)
+
+// voteScheduler closes votes at their deadline and has secret votes counted. It is owned by the actor's goroutine;
+// only ballot box calls run elsewhere.
+type voteScheduler struct {
+	timer *time.Timer
+	// stale is true if votes or the chair changed since the last check.
+	stale bool
+	// chairAbsentSince is when the last person who may chair disconnected, or zero.
+	chairAbsentSince time.Time
+	// busy holds the secret votes with a ballot box call in progress.
+	busy map[string]bool
+	// inCountdown is true while a vote countdown runs.
+	inCountdown bool
+	// nextCheck is when the next check is due, or zero if none is scheduled. It starts in the distant past, so that
+	// loading counts as a stall.
+	nextCheck time.Time
+	// resumedAt is when the last stall ended.
+	resumedAt time.Time
+	// waitingSince records when each closed secret vote began waiting for its last ballots.
+	waitingSince map[string]time.Time
+	// discarded holds the cancelled votes whose ballots have been destroyed.
+	discarded map[string]bool
+
+	ctx    context.Context
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+}
+
+func (t *voteScheduler) init() {
+	t.timer = time.NewTimer(time.Hour)
+	t.timer.Stop()
+	t.stale, t.nextCheck = true, time.Unix(0, 0)
+	t.busy, t.discarded, t.waitingSince = map[string]bool{}, map[string]bool{}, map[string]time.Time{}
+	t.ctx, t.cancel = context.WithCancel(context.Background())
+}
+
+func (t *voteScheduler) due() <-chan time.Time { return t.timer.C }
+
+// stop cancels ballot box calls and waits for them. Their results are dropped, and the calls are repeated after a
+// restart.
+func (t *voteScheduler) stop() {
+	t.cancel()
+	t.timer.Stop()
+	t.wg.Wait()
+}
+
+func affectsVoteScheduler(b meeting.Body) bool {
+	switch b.(type) {
+	case meeting.SittingStarted, meeting.ChairPassed, meeting.ActingEnded, // the chair's presence is checked too
+		meeting.VoteOpened, meeting.VoteExtended, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteTallied, meeting.VoteCancelled:
+		return true
+	}
+	return false
+}
+
+// checkVotes closes expired votes, starts counting closed secret votes, and sets the timer for the next deadline.
+func (l *MeetingActor) checkVotes() {
+	l.votes.stale = false
+	waits := l.extendVotesAfterStall()
+	counts := hasCountdown(l.state)
+	l.setCountdown(counts)
+	now := l.eventTime()
+	next := time.Duration(-1)
+	soon := func(d time.Duration) {
+		if d = min(max(d, time.Millisecond), maxDeadlineWait); next < 0 || d < next {
+			next = d
+		}
+	}
+	if counts {
+		soon(countdownInterval)
+	}
+	again, tried := l.checkChairPresence()
+	if again {
+		soon(chairCheckInterval)
+	}
+	for item, c := range l.state.Contents {
+		for _, v := range c.Votes {
+			switch {
+			case v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
+				if left := v.Deadline.Sub(now); left > 0 {
+					soon(left)
+					continue
+				}
+				l.issueVoteCommand("end", item, v, meeting.EndVote{Item: item, Vote: v.ID, CutOff: l.disconnectedVoters(item, v)})
+				tried = true
+			case v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret:
+				soon(l.countSecretVote(item, v))
+			case v.State == meeting.Cancelled && v.Key != "":
+				l.discardBallots(item, v)
+			}
+		}
+	}
+	if tried || waits {
+		l.commit()
+		soon(retryInterval) // in case the commit failed
+	}
+	l.votes.nextCheck = time.Time{}
+	if next >= 0 {
+		l.votes.timer.Reset(next)
+		l.votes.nextCheck = l.opt.Now().Add(next)
+	}
+}
+
+// connectedPeople returns the people subscribed to an item, except projectors.
+func (l *MeetingActor) connectedPeople(item meeting.ItemID) map[meeting.PersonID]bool {
+	here := map[meeting.PersonID]bool{}
+	if f, ok := l.feeds[protocol.ItemStream(l.id, string(item))]; ok {
+		for r := range f.subscribers.all() {
+			if who := meeting.PersonID(r.Person()); !l.state.IsProjector(who) {
+				here[who] = true
+			}
+		}
+	}
+	return here
+}
+
+// disconnectedVoters lists the voters who have not voted and are not connected.
+func (l *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting) (out []meeting.PersonID) {
+	here := l.connectedPeople(item)
+	for _, who := range v.PendingVoters() {
+		if !here[who] {
+			out = append(out, who)
+		}
+	}
+	return out
+}
+
+// issueVoteCommand issues a server command, at most once per vote and deadline.
+func (l *MeetingActor) issueVoteCommand(what string, item meeting.ItemID, v meeting.Voting, cmd meeting.Command) {
+	l.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", what, item, v.ID, v.Deadline.UnixMilli()), meeting.Actor{Server: true}, cmd) // IDs contain no slash
+}
+
+// issueServerCommand issues a command on behalf of the server. Clients cannot send these.
+func (l *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
+	(&Command{Key: CommandKey{Client: "room", Command: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
+		if r.Code != "" {
+			slog.Warn("the server's own command was not carried out", "kind", cmd.Kind(), "owner", l.owner, "code", r.Code)
+		}
+	}}).handle(l)
+}
+
+// callBallotBox runs f in a new goroutine, one at a time per vote, and handles the request it returns on the actor's
+// goroutine.
+func (l *MeetingActor) callBallotBox(name string, f func(ctx context.Context) request) {
+	if l.opt.BallotBox == nil || l.votes.busy[name] {
+		return
+	}
+	l.votes.busy[name] = true
+	l.votes.wg.Go(func() {
+		r := f(l.votes.ctx)
+		// An error means shutdown; the call is repeated after the restart.
+		_ = l.send(l.votes.ctx, funcRequest(func() {
+			delete(l.votes.busy, name)
+			r.handle(l)
+		}))
+	})
+}
+
+// countSecretVote counts a closed secret vote once all issued ballots have arrived or the wait has timed out. It
+// returns the delay until the next check.
+func (l *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) time.Duration {
+	name := VoteName(l.id, item, v.ID)
+	since, ok := l.votes.waitingSince[name]
+	if !ok {
+		since = time.Now()
+		l.votes.waitingSince[name] = since
+	}
+	waits := time.Since(since) < lateBallotTimeout
+	l.callBallotBox(name, func(ctx context.Context) request {
+		if waits && v.Voted.Len() > 0 {
+			if n, err := l.opt.BallotBox.Count(ctx, name); err != nil || n < v.Voted.Len() {
+				return funcRequest(func() {})
+			}
+		}
+		list, err := l.opt.BallotBox.Seal(ctx, name)
+		return funcRequest(func() {
+			if err != nil {
+				l.logAndRetry("secret ballots not counted", name, err)
+				return
+			}
+			delete(l.votes.waitingSince, name)
+			l.issueVoteCommand("count", item, v, meeting.CountVote{Item: item, Vote: v.ID, Name: name, List: list})
+		})
+	})
+	if waits {
+		return ballotPollInterval
+	}
+	return retryInterval
+}
+
+// discardBallots destroys the ballots of a cancelled vote.
+func (l *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
+	name := VoteName(l.id, item, v.ID)
+	delete(l.votes.waitingSince, name) // stop waiting for ballots
+	if l.votes.discarded[name] {
+		return
+	}
+	l.callBallotBox(name, func(ctx context.Context) request {
+		err := l.opt.BallotBox.Discard(ctx, name)
+		return funcRequest(func() {
+			if err != nil {
+				l.logAndRetry("the ballots of a cancelled vote are still there", name, err)
+				return
+			}
+			l.votes.discarded[name] = true
+		})
+	})
+}
+
+func (l *MeetingActor) logAndRetry(what, name string, err error) {
+	slog.Error(what, "vote", name, "err", err)
+	l.votes.timer.Reset(retryInterval)
+}
+
+// hasPendingVote reports whether a meeting must keep running to close or count a vote, even without clients.
+func hasPendingVote(s meeting.State) bool {
+	for _, c := range s.Contents {
+		for _, v := range c.Votes {
+			if v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 ||
+				v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// VoteView is a vote as one person may see it.
+type VoteView struct {
+	Voting meeting.Voting
+	// MayVote is true if the person may vote now or could be admitted late.
+	MayVote bool
+	// CanManage is true if the person runs the vote and sees the result first.
+	CanManage bool
+	// OwnBallot is the person's open ballot, or nil.
+	OwnBallot *poll.Ballot
+	// Connected lists, sorted, the people connected to the item. It is set only if CanManage is true.
+	Connected []meeting.PersonID
+	// Result is nil until the person may see the result.
+	Result *poll.Result
+	Digest string
+}
+
+// Vote returns a vote as person may see it. ok is false if it does not exist or is hidden from them.
+func (h *Registry) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
+	var seen VoteView
+	var found bool
+	err = h.query(ctx, id, func(l *MeetingActor) {
+		seen, found = voteViewFor(l.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
+		if seen.CanManage {
+			seen.Connected = slices.Sorted(maps.Keys(l.connectedPeople(meeting.ItemID(item))))
+		}
+	})
+	if err != nil {
+		return s, false, err
+	}
+	return seen, found, nil
+}
+
+func voteViewFor(s meeting.State, who meeting.PersonID, item meeting.ItemID, vote meeting.VoteID) (out VoteView, ok bool) {
+	if !s.MaySee(who, item) {
+		return out, false
+	}
+	if out.Voting, ok = s.Contents[item].FindVote(vote); !ok {
+		return out, false
+	}
+	out.MayVote = s.MayVote(who, item, out.Voting)
+	out.CanManage = s.MayChair(who) || out.Voting.Plan.InAdvance && s.People[who].Has(meeting.Secretary)
+	if b, voted := s.Choice(item, vote, who); voted {
+		out.OwnBallot = &b
+	}
+	kept := s.Sealed[item].Votes[vote]
+	switch {
+	case out.Voting.State == meeting.Announced:
+		r := out.Voting.Result
+		out.Result, out.Digest = &r, out.Voting.Digest
+	case out.Voting.State == meeting.Tallied && out.CanManage:
+		out.Result, out.Digest = &kept.Result, kept.Digest
+		if out.Voting.Plan.InAdvance && out.Voting.Plan.Poll.Mode == poll.NamedAfterResult {
+			out.Voting.Choices = kept.Choices // needed to summarize the written opinions
+		}
+	}
+	return out, true
+}
+
+// NotifyBallotCast notifies a meeting that an anonymous ballot arrived, so that an auto-closing vote can close on the
+// last one.
+func (h *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string) error {
+	return h.withActor(ctx, id, false, func(l *MeetingActor) error { return h.closeIfAllVoted(ctx, l, item, vote) })
+}
+
+func (h *Registry) closeIfAllVoted(ctx context.Context, l *MeetingActor, item, vote string) error {
+	var v meeting.Voting
+	err := l.call(ctx, func() { v, _ = l.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
+	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
+		return err
+	}
+	n, err := h.opt.BallotBox.Count(ctx, VoteName(l.id, meeting.ItemID(item), v.ID))
+	if err != nil || n < v.Voted.Len() {
+		return err
+	}
+	return l.send(ctx, funcRequest(func() {
+		now, _ := l.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
+		if now.Voted.Len() != v.Voted.Len() || len(now.PendingVoters()) > 0 {
+			return // a voter was admitted meanwhile; their ballot will close the vote
+		}
+		l.issueVoteCommand("full", meeting.ItemID(item), v, meeting.EndVote{Item: meeting.ItemID(item), Vote: v.ID, Full: true})
+	}))
+}
+
+// checkVoteKey refuses, with a retryable error, to open a secret vote without a key. That happens if the vote became
+// secret after the key lookup.
+func (l *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
+	open, ok := c.(meeting.OpenVote)
+	if !ok || open.Key != "" {
+		return nil
+	}
+	v, ok := l.batch.state.Contents[open.Item].FindVote(open.Vote)
+	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.Posed {
+		return nil
+	}
+	return &meeting.Refusal{Code: protocol.CodeUnavailable, What: "key"}
+}
+
+// withVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
+func (h *Registry) withVoteKey(ctx context.Context, l *MeetingActor, c meeting.OpenVote, who meeting.PersonID) (meeting.OpenVote, error) {
+	c.Key = ""
+	var secret bool
+	err := l.call(ctx, func() {
+		s, _ := voteViewFor(l.state, who, c.Item, c.Vote)
+		v := s.Voting
+		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.Posed)
+	})
+	if err != nil || !secret {
+		return c, err
+	}
+	if h.opt.BallotBox == nil {
+		return c, &meeting.Refusal{Code: meeting.BadState, What: "ballot box"}
+	}
+	key, err := h.opt.BallotBox.Key(ctx, VoteName(l.id, c.Item, c.Vote))
+	c.Key = base64.StdEncoding.EncodeToString(key)
+	return c, err
+}

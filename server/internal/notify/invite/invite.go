@@ -1,0 +1,222 @@
+// Package invite builds meeting invitations: e-mails with the invitation as PDF, iCalendar entries, and a short text
+// for SMS or Zalo.
+package invite
+
+import (
+	"bytes"
+	"fmt"
+	"net/mail"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/typeset"
+)
+
+// Revision is one version of a meeting's time and place, as sent in invitations.
+type Revision struct {
+	// Sequence increases with every change that calendars must apply.
+	Sequence  int       `json:"sequence"`
+	Starts    time.Time `json:"starts,omitzero"`
+	Ends      time.Time `json:"ends,omitzero"`
+	Place     string    `json:"place,omitempty"`
+	Cancelled bool      `json:"cancelled,omitempty"`
+}
+
+// Next returns the revision that follows e, which is zero before the first invitation. Sequence stays the same if
+// nothing changed.
+func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
+	out := Revision{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: cancelled}
+	if !e.Starts.Equal(out.Starts) || !e.Ends.Equal(out.Ends) || e.Place != out.Place || e.Cancelled != cancelled {
+		out.Sequence++
+	}
+	return out
+}
+
+// Invitation holds the data for inviting people to a meeting.
+type Invitation struct {
+	// Data is the meeting as a secretary sees it.
+	Data report.MeetingData
+	// Edits holds manual edits to the invitation, by passage ID.
+	Edits    map[string]string
+	Meeting  string // meeting ID, used in the calendar UID
+	Revision Revision
+	Previous Revision  // last revision sent to anyone
+	At       time.Time // time of sending
+}
+
+// Recipient is a person who gets an e-mail.
+type Recipient struct {
+	meeting.Participant
+	Address  string
+	LastSent Revision // last revision sent to this person
+}
+
+// Attachment returns the invitation PDF that is attached to the e-mails.
+func (o Invitation) Attachment() (mailqueue.Attachment, error) {
+	p, err := o.Data.Invitation()
+	if err != nil {
+		return mailqueue.Attachment{}, err
+	}
+	var b bytes.Buffer
+	if err := p.WithEdits(o.Edits).PDF(&b); err != nil {
+		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
+	}
+	return mailqueue.Attachment{Name: "Giấy mời.pdf", Type: "application/pdf", Data: b.Bytes()}, nil
+}
+
+// Email returns the e-mail for a current or former participant. Someone who is no longer invited gets a withdrawal.
+func (o Invitation) Email(from mail.Address, who Recipient) (mailqueue.Email, error) {
+	withdrawn := o.isWithdrawnFor(who.Person)
+	to := mail.Address{Name: who.Name, Address: who.Address}
+	entry, err := o.calendarFor(from, to, who.LastSent, withdrawn)
+	if err != nil {
+		return mailqueue.Email{}, err
+	}
+	return mailqueue.Email{Person: who.Person, To: to, Subject: o.subject(who.LastSent, withdrawn), Text: o.emailBody(who, withdrawn),
+		Calendar: entry, Method: itipMethod(to, withdrawn), NoAttachments: withdrawn}, nil
+}
+
+func (o Invitation) isWithdrawnFor(who meeting.PersonID) bool {
+	p, there := o.Data.Meeting.People[who]
+	return o.Revision.Cancelled || !there || !p.ExpectsRSVP()
+}
+
+// supersedes reports whether e changes an invitation that was already sent.
+func (e Revision) supersedes(lastSent Revision) bool {
+	return lastSent.Sequence > 0 && !lastSent.Cancelled && lastSent.Sequence != e.Sequence
+}
+
+func (o Invitation) subject(lastSent Revision, withdrawn bool) string {
+	title := o.Data.Meeting.Title
+	switch {
+	case withdrawn:
+		return "Thu hồi giấy mời: " + title
+	case o.Revision.supersedes(lastSent):
+		return "Thay đổi thời gian, địa điểm: " + title
+	}
+	return "Giấy mời: " + title
+}
+
+// emailBody returns the plain text, which is complete without the attachments.
+func (o Invitation) emailBody(who Recipient, withdrawn bool) string {
+	m, issuer := o.Data.Meeting, o.Data.Issuer()
+	out := []string{"Kính gửi: " + nameWithPosition(who.Participant), ""}
+	if withdrawn {
+		return strings.Join(append(out, o.withdrawalText(who.LastSent), "", issuer), "\n")
+	}
+	if o.Revision.supersedes(who.LastSent) {
+		out = append(out, m.Title+" có thay đổi so với giấy mời đã gửi. Nay kính mời đại biểu dự theo thời gian, địa điểm mới:")
+	} else {
+		out = append(out, issuer+" trân trọng kính mời đại biểu dự "+m.Title+".")
+	}
+	out = append(append(out, ""), o.detailLines()...)
+	if items := guestItemLines(m, who.Participant); len(items) > 0 {
+		out = append(append(out, "", "Nội dung mời đại biểu dự:"), items...)
+	}
+	out = append(out, "", "Giấy mời và chương trình ở tệp PDF kèm theo.")
+	if !o.Revision.Starts.IsZero() {
+		out = append(out, "Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.")
+	}
+	return strings.Join(append(out, "", issuer), "\n")
+}
+
+func (o Invitation) withdrawalText(lastSent Revision) string {
+	return o.Data.Issuer() + " xin thu hồi giấy mời dự " + o.Data.Meeting.Title + formatDateTime(" dự kiến ", o.Data, lastSent.orIfUnscheduled(o.Revision).Starts) + ". Mong đại biểu thông cảm."
+}
+
+func nameWithPosition(p meeting.Participant) string {
+	if p.Position == "" {
+		return p.Name
+	}
+	return p.Name + ", " + p.Position
+}
+
+func (e Revision) orIfUnscheduled(other Revision) Revision {
+	if e.Starts.IsZero() {
+		return other
+	}
+	return e
+}
+
+// detailLines returns one line each for the time, the venue and the chair.
+func (o Invitation) detailLines() (out []string) {
+	s := o.Data
+	if at := formatDateTime("", s, s.Meeting.Starts); at != "" {
+		out = append(out, "Thời gian: "+at)
+	}
+	if s.Meeting.Place != "" {
+		out = append(out, "Địa điểm: "+s.Meeting.Place)
+	}
+	for _, id := range s.Meeting.Precedence() {
+		if p := s.Meeting.People[id]; p.Has(meeting.Chair) {
+			return append(out, "Chủ trì: "+nameWithPosition(p))
+		}
+	}
+	return out
+}
+
+// agendaLines lists the public agenda items.
+func (o Invitation) agendaLines() (out []string) {
+	m := o.Data.Meeting
+	for _, id := range m.Agenda {
+		i := m.Items[id]
+		if i.Restricted || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
+			continue
+		}
+		out = append(out, m.Number(id)+". "+m.ItemDetails(id).Title)
+	}
+	if len(out) > 0 {
+		out = append([]string{"Chương trình:"}, out...)
+	}
+	return out
+}
+
+// guestItemLines lists the items that a guest is invited to, or nil for other participants. Restricted items show only
+// their number.
+func guestItemLines(m meeting.State, who meeting.Participant) (out []string) {
+	if !who.Has(meeting.Guest) {
+		return nil
+	}
+	for _, id := range m.Agenda {
+		i := m.Items[id]
+		for _, p := range i.Audience {
+			if p == who.Person && i.State != meeting.Withdrawn && i.State != meeting.Postponed {
+				line := "Nội dung " + m.Number(id)
+				if !i.Restricted {
+					line += ": " + m.ItemDetails(id).Title
+				}
+				out = append(out, line)
+			}
+		}
+	}
+	return out
+}
+
+// formatDateTime formats a time with its weekday after the given prefix. It returns "" for the zero time.
+func formatDateTime(before string, s report.MeetingData, t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	t = t.In(s.Zone)
+	day := [...]string{"Chủ nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"}[t.Weekday()]
+	return before + t.Format("15 giờ 04") + ", " + day + ", " + typeset.LongDate(t)
+}
+
+// ShortText returns the invitation as one text for all recipients, to paste into SMS or Zalo.
+func (o Invitation) ShortText() string {
+	m, issuer := o.Data.Meeting, o.Data.Issuer()
+	facts := strings.Join(o.detailLines(), ". ")
+	if facts != "" {
+		facts += "."
+	}
+	switch {
+	case o.Revision.Cancelled:
+		return o.withdrawalText(o.Previous)
+	case o.Revision.supersedes(o.Previous):
+		return m.Title + " có thay đổi. " + facts + " " + issuer + " trân trọng kính mời."
+	}
+	return strings.TrimSpace(issuer + " trân trọng kính mời đại biểu dự " + m.Title + ". " + facts)
+}

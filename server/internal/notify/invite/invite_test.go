@@ -1,0 +1,277 @@
+package invite
+
+import (
+	"bytes"
+	"net/mail"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	ics "github.com/arran4/golang-ical"
+
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+)
+
+var sender = mail.Address{Name: `Văn phòng UBND, thành phố "Hải Lam"`, Address: "vanphong@hailam.gov.vn"}
+
+// sampleMeeting is on a Tuesday at 08:00, with a chair, a member and a guest for one item.
+func sampleMeeting() meeting.State {
+	return meeting.State{
+		Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11; nhiệm kỳ 2026-2031 của Ủy ban nhân dân thành phố Hải Lam", Place: "Phòng họp số 1, tầng 2",
+			Starts: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC), Ends: time.Date(2026, 11, 24, 4, 30, 0, 0, time.UTC)},
+		Phase: meeting.Published,
+		People: map[meeting.PersonID]meeting.Participant{
+			"minh": {Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Roles: []meeting.Role{meeting.Chair}},
+			"an":   {Person: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch", Member: true},
+			"moi":  {Person: "moi", Name: "Vũ Thị Mời", Roles: []meeting.Role{meeting.Guest}},
+		},
+		Agenda: []meeting.ItemID{"a", "b", "c"},
+		Items: map[meeting.ItemID]meeting.AgendaItem{
+			"a": {ID: "a", Number: "1", Details: meeting.ItemDetails{Title: "Dự toán ngân sách"}},
+			"b": {ID: "b", Number: "2", Details: meeting.ItemDetails{Title: "Quy hoạch ven sông"}, Audience: []meeting.PersonID{"moi"}},
+			"c": {ID: "c", Number: "3", Restricted: true, Audience: []meeting.PersonID{"moi"}},
+		},
+		Contents: map[meeting.ItemID]meeting.Content{"c": {Details: meeting.ItemDetails{Title: "Công tác nhân sự"}}},
+	}
+}
+
+func newInvitation(m meeting.State, before Revision) Invitation {
+	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: m, Zone: workday.Zone}, Meeting: "m",
+		Previous: before, Revision: before.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
+}
+
+func recipient(m meeting.State, id meeting.PersonID, lastSent Revision) Recipient {
+	return Recipient{Participant: m.People[id], Address: string(id) + "@hailam.gov.vn", LastSent: lastSent}
+}
+
+// parseEvent parses a calendar with one event and returns a getter for its properties.
+func parseEvent(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentProperty) string) {
+	t.Helper()
+	c, err := ics.ParseCalendar(bytes.NewReader(data))
+	if err != nil || len(c.Events()) != 1 {
+		t.Fatalf("%v in %s", err, data)
+	}
+	return c, func(p ics.ComponentProperty) string {
+		if got := c.Events()[0].GetProperty(p); got != nil {
+			return got.Value
+		}
+		return ""
+	}
+}
+
+func TestCalendarEntry(t *testing.T) {
+	m := sampleMeeting()
+	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, value := parseEvent(t, l.Calendar)
+	for p, want := range map[ics.ComponentProperty]string{
+		ics.ComponentPropertyUniqueId: "m@phonghop", ics.ComponentPropertySequence: "1", ics.ComponentPropertyStatus: "CONFIRMED",
+		ics.ComponentPropertyDtStart: "20261124T010000Z", ics.ComponentPropertyDtEnd: "20261124T043000Z",
+		ics.ComponentPropertySummary: m.Title, ics.ComponentPropertyLocation: m.Place,
+		ics.ComponentPropertyOrganizer: "mailto:vanphong@hailam.gov.vn", ics.ComponentPropertyAttendee: "mailto:an@hailam.gov.vn",
+	} {
+		if got := value(p); got != want {
+			t.Errorf("%s is %q, not %q", p, got, want)
+		}
+	}
+	if l.Method != "REQUEST" || !strings.Contains(string(l.Calendar), "\r\nMETHOD:REQUEST\r\n") {
+		t.Errorf("the method is %s", l.Method)
+	}
+	if cn := c.Events()[0].GetProperty(ics.ComponentPropertyOrganizer).ICalParameters["CN"]; len(cn) != 1 || cn[0] != "Văn phòng UBND thành phố Hải Lam" {
+		t.Errorf("the organizer is %q", cn)
+	}
+}
+
+// Lines have at most 75 bytes, end with CRLF and never split a character.
+func TestCalendarLineFolding(t *testing.T) {
+	m := sampleMeeting()
+	for range 60 { // moves a three-byte character through every position
+		m.Title, m.Place = "a"+m.Title, strings.Repeat("ở", len(m.Title)%80)
+		data, err := newInvitation(m, Revision{}).Calendar()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.SplitSeq(strings.TrimSuffix(string(data), "\r\n"), "\r\n") {
+			if len(line) > 75 || strings.ContainsAny(line, "\r\n") || strings.ToValidUTF8(line, "") != line {
+				t.Fatalf("%d bytes: %q", len(line), line)
+			}
+		}
+		if _, value := parseEvent(t, data); value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
+			t.Fatal("it is read as something else")
+		}
+	}
+}
+
+func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
+	m := sampleMeeting()
+	first := Revision{}.Next(m.Description, false)
+	if again := first.Next(m.Description, false); again != first {
+		t.Errorf("the same is %+v", again)
+	}
+	renamed := m.Description
+	renamed.Title = "Phiên họp"
+	if again := first.Next(renamed, false); again.Sequence != first.Sequence {
+		t.Error("a title makes people answer anew")
+	}
+	last := first
+	for name, change := range map[string]func(*meeting.Description){
+		"start": func(d *meeting.Description) { d.Starts = d.Starts.Add(time.Hour) },
+		"end":   func(d *meeting.Description) { d.Ends = time.Time{} },
+		"place": func(d *meeting.Description) { d.Place = "Hội trường" },
+	} {
+		change(&m.Description)
+		next := last.Next(m.Description, false)
+		if next.Sequence != last.Sequence+1 {
+			t.Errorf("after a change of the %s: %+v", name, next)
+		}
+		last = next
+	}
+	off := last.Next(m.Description, true)
+	if off.Sequence != last.Sequence+1 || off.Next(m.Description, false).Sequence != off.Sequence+1 {
+		t.Errorf("withdrawn: %+v", off)
+	}
+}
+
+func TestEmailAnnouncesChanges(t *testing.T) {
+	m := sampleMeeting()
+	first := Revision{}.Next(m.Description, false)
+	m.Starts, m.Place = m.Starts.Add(24*time.Hour), "Hội trường"
+	o := newInvitation(m, first)
+	moved, err := o.Email(sender, recipient(m, "an", first))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.HasPrefix(moved.Subject, "Thay đổi") || !strings.Contains(moved.Text, "08 giờ 00, thứ Tư, ngày 25 tháng 11 năm 2026") || !strings.Contains(moved.Text, "Hội trường") {
+		t.Errorf("%s\n%s", moved.Subject, moved.Text)
+	}
+	if _, value := parseEvent(t, moved.Calendar); value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
+		t.Errorf("%s", moved.Calendar)
+	}
+	// A new recipient gets a plain invitation, not a change notice.
+	fresh, err := o.Email(sender, recipient(m, "moi", Revision{}))
+	if err != nil || !strings.HasPrefix(fresh.Subject, "Giấy mời: ") || strings.Contains(fresh.Text, "thay đổi") {
+		t.Errorf("%v, %s\n%s", err, fresh.Subject, fresh.Text)
+	}
+}
+
+// The withdrawal cancels the entry with the time that the recipient has.
+func TestAWithdrawnInvitation(t *testing.T) {
+	m := sampleMeeting()
+	first := Revision{}.Next(m.Description, false)
+	gone := recipient(m, "moi", first)
+	delete(m.People, "moi")
+	m.Starts = m.Starts.Add(time.Hour)
+	o := newInvitation(m, first)
+	check := func(o Invitation, who Recipient) {
+		t.Helper()
+		l, err := o.Email(sender, who)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, value := parseEvent(t, l.Calendar)
+		if l.Method != "CANCEL" || !l.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
+			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" || !strings.Contains(l.Text, "thu hồi giấy mời") || !strings.Contains(l.Text, "08 giờ 00, thứ Ba") {
+			t.Errorf("%s\n%s\n%s", l.Subject, l.Text, l.Calendar)
+		}
+	}
+	check(o, gone)
+	m = sampleMeeting()
+	o = newInvitation(m, first)
+	o.Revision = first.Next(m.Description, true)
+	check(o, recipient(m, "an", first))
+	if s := o.ShortText(); !strings.Contains(s, "thu hồi") {
+		t.Error(s)
+	}
+}
+
+func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
+	m, last := sampleMeeting(), Revision{}
+	var deliveries []mailqueue.Delivery
+	send := func(withdraw bool) {
+		t.Helper()
+		people, before, err := Statuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
+		if err != nil {
+			t.Fatal(err)
+		}
+		o := newInvitation(m, before)
+		o.Revision = before.Next(m.Description, withdraw)
+		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(o.Revision) })
+		sent, err := o.Mailing("", sender, people)
+		if err != nil || len(sent.Emails) != 1 {
+			t.Fatalf("%v, %d letters", err, len(sent.Emails))
+		}
+		l := sent.Emails[0]
+		deliveries = append(deliveries, mailqueue.Delivery{Person: l.Person, Address: l.To.Address, State: mailqueue.Sent, Metadata: l.Metadata})
+		if _, last, err = Statuses(m, nil, deliveries); err != nil {
+			t.Fatal(err)
+		}
+	}
+	send(false)
+	an := m.People["an"]
+	m.Starts = m.Starts.Add(time.Hour)
+	delete(m.People, "an")
+	send(false)
+	if last.Cancelled || last.Sequence != 2 || !last.Starts.Equal(m.Starts) {
+		t.Errorf("with one withdrawn: %+v", last)
+	}
+	m.People["an"] = an
+	send(false)
+	send(true)
+	if !last.Cancelled {
+		t.Errorf("with all withdrawn: %+v", last)
+	}
+}
+
+func TestEmailBody(t *testing.T) {
+	m := sampleMeeting()
+	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "moi", Revision{}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = `Kính gửi: Vũ Thị Mời
+
+Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp.
+
+Thời gian: 08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2026
+Địa điểm: Phòng họp số 1, tầng 2
+Chủ trì: Nguyễn Văn Minh, Chủ tịch
+
+Nội dung mời đại biểu dự:
+Nội dung 2: Quy hoạch ven sông
+Nội dung 3
+
+Giấy mời và chương trình ở tệp PDF kèm theo.
+Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện thoại hoặc máy tính.
+
+Ủy ban nhân dân thành phố Hải Lam`
+	if got := strings.ReplaceAll(l.Text, m.Title, "Phiên họp"); got != want {
+		t.Errorf("%s", got)
+	}
+	if strings.Contains(l.Text+string(l.Calendar), "nhân sự") {
+		t.Error("the letter tells what few may know")
+	}
+	p, err := newInvitation(m, Revision{}).Attachment()
+	if err != nil || !bytes.HasPrefix(p.Data, []byte("%PDF-")) {
+		t.Errorf("%s, %v", p.Name, err)
+	}
+}
+
+func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
+	m := sampleMeeting()
+	m.Starts, m.Ends, m.Place = time.Time{}, time.Time{}, ""
+	l, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
+	if err != nil || l.Calendar != nil || strings.Contains(l.Text, "tệp lịch") || strings.Contains(l.Text, "Thời gian") {
+		t.Errorf("%v\n%s", err, l.Text)
+	}
+	const want = "Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp. Chủ trì: Nguyễn Văn Minh, Chủ tịch."
+	if got := strings.ReplaceAll(newInvitation(m, Revision{}).ShortText(), m.Title, "Phiên họp"); got != want {
+		t.Error(got)
+	}
+}

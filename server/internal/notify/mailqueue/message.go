@@ -1,0 +1,80 @@
+// Package mailqueue is a persistent queue for outgoing e-mail. [Service] retries each e-mail, also across restarts,
+// until the SMTP server accepts or rejects it or it expires.
+package mailqueue
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"mime"
+	"net/mail"
+	"strings"
+	"time"
+	"unicode"
+
+	gomail "github.com/wneessen/go-mail"
+)
+
+// Attachment is a file attached to an e-mail.
+type Attachment struct {
+	Name string `json:"name"` // display name; may be non-ASCII
+	Type string `json:"type"` // media type
+	Data []byte `json:"data"`
+}
+
+// Message is a complete e-mail message.
+type Message struct {
+	// ID is the Message-ID, such as "x@phonghop.invalid". Retries reuse it, so that mailboxes can drop duplicates.
+	ID       string
+	From, To mail.Address
+	Date     time.Time // in the time zone to display
+	Subject  string
+	Text     string
+	// Calendar is an optional iCalendar object, and Method is its iTIP method.
+	Calendar []byte
+	Method   string
+	Files    []Attachment
+}
+
+// Write writes the message in RFC 5322 format, as ASCII lines ending in CRLF.
+func (m Message) Write(w io.Writer) error {
+	from, to := sanitizeAddress(m.From), sanitizeAddress(m.To)
+	out := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
+	out.FromMailAddress(&from)
+	out.ToMailAddress(&to)
+	out.Subject(sanitizeHeader(m.Subject))
+	out.SetDateWithValue(m.Date)
+	out.SetMessageIDWithValue(sanitizeHeader(m.ID))
+	out.SetBodyString(gomail.TypeTextPlain, strings.ToValidUTF8(m.Text, "?"))
+	if len(m.Calendar) > 0 { // Outlook and Gmail expect the calendar as an alternative to the text
+		out.AddAlternativeString(gomail.ContentType("text/calendar; method="+m.Method), string(m.Calendar), gomail.WithPartEncoding(gomail.EncodingB64))
+	}
+	for _, f := range m.Files {
+		if err := out.AttachReader("", bytes.NewReader(f.Data), attachmentHeaders(f)); err != nil {
+			return fmt.Errorf("attach %s: %w", f.Name, err)
+		}
+	}
+	_, err := out.WriteTo(w)
+	return err
+}
+
+// attachmentHeaders encodes non-ASCII file names as in RFC 2231. Only some mail clients understand go-mail's own
+// encoding.
+func attachmentHeaders(f Attachment) gomail.FileOption {
+	named := mime.FormatMediaType("attachment", map[string]string{"filename": sanitizeHeader(f.Name)})
+	return func(out *gomail.File) {
+		out.Header.Set("Content-Type", f.Type)
+		out.Header.Set("Content-Disposition", strings.Replace(named, "; ", ";\r\n ", 1))
+	}
+}
+
+// sanitizeAddress also removes backslashes from the name, which would escape the next character.
+func sanitizeAddress(a mail.Address) mail.Address {
+	return mail.Address{Name: sanitizeHeader(strings.ReplaceAll(a.Name, `\`, " ")), Address: sanitizeHeader(a.Address)}
+}
+
+// sanitizeHeader prevents header injection, and prevents the text from being decoded as an encoded word.
+func sanitizeHeader(s string) string {
+	words := strings.FieldsFunc(strings.ToValidUTF8(s, "?"), func(r rune) bool { return r == 0x7f || !unicode.IsGraphic(r) || unicode.IsSpace(r) })
+	return strings.ReplaceAll(strings.Join(words, " "), "=?", "= ?")
+}

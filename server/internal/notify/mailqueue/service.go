@@ -1,0 +1,330 @@
+package mailqueue
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"net/mail"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Failure is the reason why an e-mail was not sent.
+type Failure struct {
+	Code        string // see package protocol
+	ServerReply string
+	// Temporary means that a retry may succeed.
+	Temporary bool
+	// AffectsAll means that the failure is not specific to this e-mail: none can be sent now.
+	AffectsAll bool
+}
+
+func (f *Failure) Error() string { return strings.TrimSpace(f.Code + ": " + f.ServerReply) }
+
+// Transport connects to a mail server. Its errors are of type *Failure.
+type Transport interface {
+	Open(ctx context.Context) (Conn, error)
+}
+
+// Conn is an open connection to a mail server.
+type Conn interface {
+	// Send returns nil once the server has accepted the message.
+	Send(ctx context.Context, m Message) error
+	Close()
+}
+
+// The retry delay starts at minRetryDelay and doubles up to maxRetryDelay.
+const (
+	minRetryDelay = time.Minute
+	maxRetryDelay = time.Hour
+)
+
+func backoff(tries int) time.Duration { return min(minRetryDelay<<min(tries, 10), maxRetryDelay) }
+
+// Config configures a Service.
+type Config struct {
+	Store     Store
+	Transport Transport // nil disables sending
+	From      mail.Address
+	Now       func() time.Time
+	Log       *slog.Logger
+}
+
+// Service sends the e-mails in its store. An e-mail is sent again only if a crash or a broken connection left its
+// acceptance unknown. It then has the same Message-ID, so that mailboxes can drop the duplicate.
+//
+// Service is safe for concurrent use.
+type Service struct {
+	Config
+	wake chan struct{}
+
+	mu            sync.Mutex
+	retries       map[emailKey]*retryState
+	serverFailure *Failure // nil if the mail server works
+	failedRounds  int      // consecutive
+}
+
+type emailKey struct {
+	mailing string
+	person  roster.PersonID
+}
+
+// retryState tracks the failed attempts of one e-mail.
+type retryState struct {
+	attempts int
+	next     time.Time
+	last     *Failure
+}
+
+// New creates a Service. Call Run to start sending.
+func New(c Config) *Service {
+	return &Service{Config: c, wake: make(chan struct{}, 1), retries: map[emailKey]*retryState{}}
+}
+
+// Enabled reports whether a Transport is configured.
+func (s *Service) Enabled() bool { return s.Transport != nil }
+
+// Send queues a mailing. It is stored durably when Send returns.
+func (s *Service) Send(ctx context.Context, m Mailing) error {
+	if err := s.Store.Add(ctx, m); err != nil {
+		return err
+	}
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+	return nil
+}
+
+// Deliveries is like Store.Deliveries, but adds the last failure to pending e-mails.
+func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, error) {
+	all, err := s.Store.Deliveries(ctx, meeting)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for i, r := range all {
+		if r.State != Pending {
+			continue
+		}
+		if f := s.lastFailure(emailKey{r.Mailing, r.Person}); f != nil {
+			all[i].Code, all[i].ServerReply = f.Code, f.ServerReply
+		}
+	}
+	return all, err
+}
+
+// lastFailure returns the last failure that affects an e-mail. The caller must hold s.mu.
+func (s *Service) lastFailure(k emailKey) *Failure {
+	if s.serverFailure != nil {
+		return s.serverFailure
+	}
+	if t := s.retries[k]; t != nil {
+		return t.last
+	}
+	return nil
+}
+
+// Run sends e-mails until ctx is done. An e-mail in transit then gets a few seconds to finish.
+func (s *Service) Run(ctx context.Context) {
+	if !s.Enabled() {
+		return
+	}
+	for {
+		select {
+		case <-s.wake: // the round below sees that mailing
+		default:
+		}
+		next := s.runRound(ctx)
+		timer := time.NewTimer(next)
+		select {
+		case <-ctx.Done():
+			timer.Stop()
+			return
+		case <-s.wake:
+			timer.Stop()
+		case <-timer.C:
+		}
+	}
+}
+
+// idlePollInterval is how often the store is checked when nothing is queued.
+const idlePollInterval = 24 * time.Hour
+
+type dueEmail struct {
+	emailKey
+	mailing *Mailing
+	email   Email
+	tries   int
+}
+
+// runRound sends the e-mails that are due and returns the delay until the next round.
+func (s *Service) runRound(ctx context.Context) time.Duration {
+	all, err := s.Store.ListPending(ctx)
+	if err != nil {
+		s.Log.Error("cannot read mail queue", "err", err)
+		return minRetryDelay
+	}
+	now, next := s.Now(), idlePollInterval
+	var list []dueEmail
+	s.mu.Lock()
+	for i := range all {
+		for _, l := range all[i].Emails {
+			d := dueEmail{emailKey: emailKey{all[i].ID, l.Person}, mailing: &all[i], email: l}
+			if t := s.retries[d.emailKey]; t != nil {
+				d.tries = t.attempts
+				if left := t.next.Sub(now); left > 0 && now.Before(all[i].Expires) {
+					next = min(next, left)
+					continue
+				}
+			}
+			list = append(list, d)
+		}
+	}
+	s.mu.Unlock()
+	// Send retries last, so that an e-mail that breaks the connection does not block the others.
+	slices.SortStableFunc(list, func(a, b dueEmail) int { return cmp.Compare(a.tries, b.tries) })
+	return min(next, s.sendBatch(ctx, list))
+}
+
+// sendBatch sends e-mails over one connection and returns the delay until the next retry.
+func (s *Service) sendBatch(ctx context.Context, list []dueEmail) time.Duration {
+	var line Conn
+	defer func() {
+		if line != nil {
+			line.Close()
+		}
+	}()
+	next := idlePollInterval
+	for _, d := range list {
+		if ctx.Err() != nil {
+			return next
+		}
+		var err error
+		if now := s.Now(); !now.Before(d.mailing.Expires) {
+			s.saveOutcome(ctx, d, s.expiryFailure(d.emailKey))
+			continue
+		}
+		if line == nil {
+			line, err = s.Transport.Open(ctx)
+		}
+		if err == nil {
+			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailing, d.person)
+			if readErr != nil {
+				s.Log.Error("cannot read mail queue", "err", readErr)
+				return minRetryDelay
+			}
+			if !pending { // replaced since the round started
+				continue
+			}
+			err = line.Send(ctx, s.buildMessage(d))
+		}
+		f := failureOf(err)
+		switch {
+		case f == nil, !f.Temporary:
+			s.saveOutcome(ctx, d, f)
+		default:
+			next = min(next, s.scheduleRetry(d.emailKey, f))
+		}
+		if f != nil && f.AffectsAll {
+			return s.recordServerFailure(ctx, f)
+		}
+		s.clearServerFailure()
+	}
+	return next
+}
+
+func failureOf(err error) *Failure {
+	if err == nil {
+		return nil
+	}
+	var f *Failure
+	if errors.As(err, &f) {
+		return f
+	}
+	return &Failure{Code: protocol.MailNoServer, ServerReply: err.Error(), Temporary: true, AffectsAll: true}
+}
+
+// scheduleRetry records a failed attempt and returns the delay until the next one.
+func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	t := s.retries[k]
+	if t == nil {
+		t = &retryState{}
+		s.retries[k] = t
+	}
+	left := backoff(t.attempts)
+	if f.AffectsAll {
+		left = 0 // the server backoff applies instead
+	}
+	t.attempts, t.next, t.last = t.attempts+1, s.Now().Add(left), f
+	return left
+}
+
+// recordServerFailure records a failure that affects all e-mails and returns the backoff delay.
+func (s *Service) recordServerFailure(ctx context.Context, f *Failure) time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	left := backoff(s.failedRounds)
+	if ctx.Err() == nil {
+		s.serverFailure = f
+		s.failedRounds++
+		s.Log.Warn("mail server is not accepting e-mail; will retry", "err", f, "again_in", left)
+	}
+	return left
+}
+
+func (s *Service) clearServerFailure() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.serverFailure, s.failedRounds = nil, 0
+}
+
+// expiryFailure returns the reason why an e-mail was not sent before it expired.
+func (s *Service) expiryFailure(k emailKey) *Failure {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if f := s.lastFailure(k); f != nil {
+		return f
+	}
+	return &Failure{Code: protocol.MailNoServer}
+}
+
+// saveOutcome saves the outcome of an e-mail. It retries until the store succeeds, because the e-mail would otherwise
+// be sent again.
+func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
+	r := Delivery{Mailing: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
+	if f != nil {
+		r.State, r.Code, r.ServerReply = Refused, f.Code, f.ServerReply
+	}
+	for n := 0; ; n++ {
+		err := s.Store.SaveOutcome(context.WithoutCancel(ctx), r)
+		if err == nil {
+			break
+		}
+		s.Log.Error("cannot save e-mail delivery status", "err", err)
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(min(time.Second<<min(n, 10), minRetryDelay)):
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.retries, d.emailKey)
+}
+
+func (s *Service) buildMessage(d dueEmail) Message {
+	_, domain, _ := strings.Cut(s.From.Address, "@")
+	m := Message{ID: d.emailKey.mailing + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.At,
+		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, Method: d.email.Method}
+	if !d.email.NoAttachments {
+		m.Files = d.mailing.Files
+	}
+	return m
+}

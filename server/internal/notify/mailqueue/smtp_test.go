@@ -1,0 +1,87 @@
+package mailqueue_test
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"net"
+	"net/http/httptest"
+	"net/mail"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/mailqueue/smtptest"
+	"phonghop/shared/protocol"
+)
+
+// testTLS returns a server configuration for 127.0.0.1 and the roots that trust it.
+func testTLS(t *testing.T) (*tls.Config, *x509.CertPool) {
+	t.Helper()
+	s := httptest.NewTLSServer(nil)
+	defer s.Close()
+	roots := x509.NewCertPool()
+	roots.AddCert(s.Certificate())
+	return &tls.Config{Certificates: s.TLS.Certificates, MinVersion: tls.VersionTLS12}, roots
+}
+
+// sendVia sends one e-mail and returns the failure code.
+func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
+	t.Helper()
+	var err error
+	if c.Host, c.Port, err = net.SplitHostPort(server.Listen(t)); err != nil {
+		t.Fatal(err)
+	}
+	if server.ImplicitTLS { // implicit TLS is selected by the port number
+		address := net.JoinHostPort(c.Host, c.Port)
+		c.Port, c.Dial = "465", func(ctx context.Context, network, _ string) (net.Conn, error) {
+			return new(net.Dialer).DialContext(ctx, network, address)
+		}
+	}
+	line, err := c.Open(t.Context())
+	if err == nil {
+		defer line.Close()
+		err = line.Send(t.Context(), mailqueue.Message{ID: "1@hailam.gov.vn", From: mail.Address{Address: "vanphong@hailam.gov.vn"}, To: mail.Address{Address: "an@hailam.gov.vn"}, Date: time.Now(), Text: "Kính mời"})
+	}
+	var f *mailqueue.Failure
+	if errors.As(err, &f) {
+		return f.Code
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return ""
+}
+
+func TestSMTPAuth(t *testing.T) {
+	conf, roots := testTLS(t)
+	for _, c := range []struct {
+		name   string
+		server *smtptest.Server
+		client *mailqueue.SMTP
+		want   string
+	}{
+		{"plain", &smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"}, &mailqueue.SMTP{User: "vp", Password: "mật khẩu", Roots: roots}, ""},
+		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", LoginOnly: true}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
+		{"encrypted at once", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
+		{"encrypted at once by another", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificate},
+		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignIn},
+		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{Roots: roots}, protocol.MailSignIn},
+		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificate},
+		{"another server", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, protocol.MailCertificate},
+		{"a server of the house", &smtptest.Server{}, &mailqueue.SMTP{}, ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if got := sendVia(t, c.client, c.server); got != c.want {
+				t.Errorf("%q, not %q", got, c.want)
+			}
+			if c.server.SawPlaintextAuth() {
+				t.Error("the password was sent without encryption")
+			}
+			if came := len(c.server.Messages()) == 1; came != (c.want == "") {
+				t.Errorf("the letter came: %t", came)
+			}
+		})
+	}
+}

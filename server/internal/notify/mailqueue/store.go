@@ -1,0 +1,82 @@
+package mailqueue
+
+import (
+	"context"
+	"encoding/json"
+	"net/mail"
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Mailing is one send request: an e-mail for each of several people, with shared attachments.
+type Mailing struct {
+	// ID is the idempotency key: repeating a request sends nothing twice.
+	ID      string
+	Meeting string
+	At      time.Time
+	// Expires is the time after which unsent e-mails are given up.
+	Expires time.Time
+	Files   []Attachment
+	Emails  []Email
+}
+
+// Email is one recipient's message in a Mailing.
+type Email struct {
+	Person  roster.PersonID `json:"person"`
+	To      mail.Address    `json:"to"`
+	Subject string          `json:"subject"`
+	Text    string          `json:"text"`
+	// Calendar is an iCalendar object, and Method is its iTIP method.
+	Calendar []byte `json:"calendar,omitempty"`
+	Method   string `json:"method,omitempty"`
+	// NoAttachments omits the mailing's files.
+	NoAttachments bool `json:"bare,omitempty"`
+	// Metadata is opaque caller data, returned in the Delivery.
+	Metadata json.RawMessage `json:"-"`
+}
+
+// State is the delivery state of an e-mail.
+type State string
+
+// Delivery states.
+const (
+	Pending  State = "waiting"
+	Sent     State = "sent" // accepted by the mail server
+	Refused  State = "refused"
+	Replaced State = "replaced" // superseded by a newer e-mail before it was sent
+)
+
+// Delivery is the delivery status of one e-mail.
+type Delivery struct {
+	Mailing string
+	Person  roster.PersonID
+	Address string
+	State   State
+	// At is when the state was reached, or when a pending e-mail was queued.
+	At time.Time
+	// Code tells why the e-mail was refused or is still pending; see package protocol. ServerReply is the mail
+	// server's response text.
+	Code, ServerReply string
+	Metadata          json.RawMessage
+}
+
+// Store persists mailings and contact details. Writes are durable when they return.
+type Store interface {
+	// Add saves a mailing with all its e-mails pending. It does nothing if the ID exists. Pending e-mails about the
+	// same meeting to the same people become Replaced.
+	Add(ctx context.Context, m Mailing) error
+	// ListPending returns the mailings that have pending e-mails, with only those e-mails, oldest first.
+	ListPending(ctx context.Context) ([]Mailing, error)
+	// IsPending reports whether a person's e-mail in a mailing is still pending.
+	IsPending(ctx context.Context, mailing string, person roster.PersonID) (bool, error)
+	// SaveOutcome records the outcome of a pending e-mail, or that a replaced one had already been sent. It deletes
+	// the e-mail's text, and the attachments after the mailing's last e-mail.
+	SaveOutcome(ctx context.Context, r Delivery) error
+	// Deliveries returns the status of all e-mails about a meeting, oldest mailing first and then by person.
+	Deliveries(ctx context.Context, meeting string) ([]Delivery, error)
+
+	// SetContact saves a person's contact details. An empty Contact deletes them.
+	SetContact(ctx context.Context, person roster.PersonID, c roster.Contact) error
+	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
+}

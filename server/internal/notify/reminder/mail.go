@@ -1,0 +1,102 @@
+package reminder
+
+import (
+	"context"
+	"fmt"
+	"net/mail"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+)
+
+// reminderExpiry is how long a reminder is still worth sending.
+const reminderExpiry = 12 * time.Hour
+
+// MailQueue queues outgoing e-mail.
+type MailQueue interface {
+	// Contacts returns contact details by person.
+	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
+	// Send queues a mailing. It is idempotent per mailing ID.
+	Send(ctx context.Context, m mailqueue.Mailing) error
+}
+
+// EmailNotifier sends reminders by e-mail. E-mail leaves the system, so it omits task content and gives only counts,
+// due dates and source documents.
+type EmailNotifier struct {
+	Queue MailQueue
+	// Room returns the roster, for names.
+	Room func() roster.State
+}
+
+// Remind implements Notifier.
+func (w EmailNotifier) Remind(ctx context.Context, m Batch) error {
+	contacts, err := w.Queue.Contacts(ctx)
+	if err != nil {
+		return fmt.Errorf("read contacts: %w", err)
+	}
+	room := w.Room()
+	out := mailqueue.Mailing{ID: m.ID, Meeting: m.ID, At: m.At, Expires: m.At.Add(reminderExpiry)}
+	for _, d := range m.Digests {
+		person, there := room.People[d.To]
+		if address := contacts[d.To].Mail; there && address != "" {
+			out.Emails = append(out.Emails, mailqueue.Email{
+				Person: d.To, To: mail.Address{Name: person.Name, Address: address}, Subject: formatSubject(m, d), Text: formatBody(room.Name, person, m, d),
+			})
+		}
+	}
+	if len(out.Emails) == 0 {
+		return nil
+	}
+	return w.Queue.Send(ctx, out)
+}
+
+func formatSubject(m Batch, d task.Digest) string {
+	overdue := 0
+	for _, r := range d.Reminders {
+		if r.Reason == task.PastDue || r.Reason == task.Escalated {
+			overdue++
+		}
+	}
+	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", m.At.In(workday.Zone).Format("02/01/2006"), len(d.Reminders))
+	if overdue > 0 {
+		out += fmt.Sprintf(", %d việc quá hạn", overdue)
+	}
+	return out
+}
+
+func formatBody(room string, to roster.Person, m Batch, d task.Digest) string {
+	name := to.Name
+	if to.Position != "" {
+		name += ", " + to.Position
+	}
+	out := []string{"Kính gửi: " + name, ""}
+	for _, r := range d.Reminders {
+		out = append(out, "- "+formatReminder(m.Tasks[r.Task], r))
+	}
+	return strings.Join(append(out, "", "Nội dung từng việc có trong ứng dụng Phòng họp không giấy.", "", room), "\n")
+}
+
+// formatReminder describes the action that a task needs.
+func formatReminder(x task.Task, r task.Reminder) string {
+	due := "Việc không có hạn"
+	if day, err := time.Parse(time.DateOnly, x.Due); err == nil {
+		due = "Việc có hạn ngày " + day.Format("02/01/2006")
+	}
+	if x.Source.Paper != "" {
+		due += " theo " + x.Source.Paper
+	}
+	return due + ": " + map[task.ReminderReason]string{
+		task.PastDue:         fmt.Sprintf("đã quá hạn %d ngày làm việc", r.Days),
+		task.Escalated:       fmt.Sprintf("%s chưa hoàn thành, đã quá hạn %d ngày làm việc", x.Assignee.Name, r.Days),
+		task.AssigneeRemoved: "người chủ trì không còn ở phòng họp, đề nghị giao người khác",
+		task.DueToday:        "hôm nay là hạn cuối",
+		task.AwaitingReview:  fmt.Sprintf("%s đã báo cáo hoàn thành, đang chờ xác nhận", x.Assignee.Name),
+		task.AwaitingReply:   fmt.Sprintf("có ý kiến đang chờ trả lời %d ngày làm việc", r.Days),
+		task.DueSoon:         fmt.Sprintf("còn %d ngày làm việc", r.Days),
+		task.NotAccepted:     "chưa được tiếp nhận",
+	}[r.Reason] + "."
+}

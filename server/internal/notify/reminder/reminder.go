@@ -1,0 +1,155 @@
+// Package reminder notifies people on workday mornings of tasks that are due, overdue or waiting for their response.
+// Each person gets one digest per morning, exactly once, even across restarts.
+package reminder
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+)
+
+// TimeOfDay is when reminders are sent, as an offset from midnight.
+const TimeOfDay = 7*time.Hour + 30*time.Minute
+
+// pollInterval is how often the time is checked. A single long timer would not do, because the clock may jump and the
+// machine may sleep.
+const pollInterval = 5 * time.Minute
+
+// settingPrefix starts the names of the progress settings. The value is the time up to which reminders were sent,
+// followed by the end of the batch in progress, if any.
+const settingPrefix = "reminded"
+
+// Tasks provides the tenant's tasks.
+type Tasks interface {
+	// ListOpen returns the unfinished tasks, possibly without their steps.
+	ListOpen(ctx context.Context) ([]task.Task, error)
+	// DaysOff returns the calendar from the yearly holiday decrees.
+	DaysOff() workday.Calendar
+}
+
+// Settings durably stores short strings by name.
+type Settings interface {
+	Setting(ctx context.Context, name string) (value string, ok bool, err error)
+	SetSetting(ctx context.Context, name, value string) error
+}
+
+// Batch holds the reminders of one morning.
+type Batch struct {
+	// ID stays the same when a batch is repeated after a crash.
+	ID      string
+	At      time.Time
+	Digests []task.Digest // one per person
+	Tasks   map[task.ID]task.Task
+}
+
+// Notifier delivers reminders. Repeating a batch must not notify anyone twice.
+type Notifier interface {
+	Remind(ctx context.Context, m Batch) error
+}
+
+// Service sends reminders through one Notifier, so that notifiers do not block each other. All fields are required
+// except Name, which distinguishes its progress setting from those of other services.
+type Service struct {
+	Tasks    Tasks
+	Settings Settings
+	Notifier Notifier
+	Name     string
+	Now      func() time.Time
+	Log      *slog.Logger
+}
+
+// Run sends reminders until ctx is done.
+func (s *Service) Run(ctx context.Context) {
+	for timer := time.NewTimer(0); ; timer.Reset(pollInterval) {
+		select {
+		case <-ctx.Done():
+			timer.Stop()
+			return
+		case <-timer.C:
+		}
+		if err := s.SendDue(ctx); err != nil && ctx.Err() == nil {
+			s.Log.Error("cannot send task reminders; will retry", "by", s.Name, "err", err)
+		}
+	}
+}
+
+// SendDue sends reminders if a workday morning has passed since the last batch. An unfinished batch is repeated
+// unchanged. If another morning has passed meanwhile, or the clock was days ahead when the batch started, one new
+// batch is sent from the current state instead.
+func (s *Service) SendDue(ctx context.Context) error {
+	saved, _, err := s.Settings.Setting(ctx, settingPrefix+s.Name)
+	if err != nil {
+		return err
+	}
+	now := s.Now().UTC().Truncate(time.Second)
+	from, to := parseProgress(saved)
+	if from.IsZero() { // first run, or an unreadable setting
+		return s.saveProgress(ctx, now)
+	}
+	begun := !to.IsZero() && morningDate(to) <= morningDate(now) && !s.hasWorkdayMorning(to, now)
+	if !begun {
+		from, to = task.ReminderWatermark(from, now, TimeOfDay), now
+		if !s.hasWorkdayMorning(from, to) {
+			return nil
+		}
+		if err := s.saveProgress(ctx, from, to); err != nil {
+			return err
+		}
+	}
+	if err := s.remind(ctx, from, to); err != nil {
+		return err
+	}
+	return s.saveProgress(ctx, to)
+}
+
+// hasWorkdayMorning reports whether a workday morning lies between from and to.
+func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
+	if morningDate(from) == morningDate(to) {
+		return false
+	}
+	m := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	return m.At(from) < m.At(to)
+}
+
+// morningDate returns the date of the last morning before t, workday or not.
+func morningDate(t time.Time) string { return task.MorningOf(t, TimeOfDay) }
+
+func parseProgress(saved string) (from, to time.Time) {
+	a, b, _ := strings.Cut(saved, " ")
+	from, _ = time.Parse(time.RFC3339, a) // zero if invalid
+	to, _ = time.Parse(time.RFC3339, b)
+	return from, to
+}
+
+func (s *Service) saveProgress(ctx context.Context, all ...time.Time) error {
+	var out []string
+	for _, t := range all {
+		out = append(out, t.UTC().Format(time.RFC3339))
+	}
+	return s.Settings.SetSetting(ctx, settingPrefix+s.Name, strings.Join(out, " "))
+}
+
+// remind sends the reminders for the mornings between from and to.
+func (s *Service) remind(ctx context.Context, from, to time.Time) error {
+	open, err := s.Tasks.ListOpen(ctx)
+	if err != nil {
+		return fmt.Errorf("read tasks: %w", err)
+	}
+	mornings := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	m := Batch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
+	var all []task.Reminder
+	for _, x := range open {
+		if reminders := task.Reminders(x, task.DefaultReminderRules, mornings, from, to); len(reminders) > 0 {
+			all, m.Tasks[x.ID] = append(all, reminders...), x
+		}
+	}
+	if m.Digests = task.Digests(all); len(m.Digests) == 0 {
+		return nil
+	}
+	return s.Notifier.Remind(ctx, m)
+}

@@ -1,0 +1,169 @@
+package reminder
+
+import (
+	"bytes"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+)
+
+// Webhook sends reminders to the institution's messaging service: one signed POST per person, following Standard
+// Webhooks. A retry after a lost reply or a restart has the same webhook-id.
+type Webhook struct {
+	URL    string
+	Secret []byte // signing key
+	Client *http.Client
+	Now    func() time.Time
+	// Room returns the roster, for names. Contacts returns phone numbers and e-mail addresses.
+	Room     func() roster.State
+	Contacts func(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
+
+	batchID string // the batch that done refers to
+	done    map[task.PersonID]bool
+}
+
+// Webhook limits.
+const (
+	webhookTimeout = 10 * time.Second
+	minSecretBytes = 24 // per Standard Webhooks
+	maxSecret      = 64
+)
+
+// NewWebhook validates the service URL and the shared secret ("whsec_" followed by base64).
+func NewWebhook(address, secret string) (*Webhook, error) {
+	u, err := url.Parse(address)
+	if err != nil || u.Host == "" || u.User != nil || u.Scheme != "https" && (u.Scheme != "http" || !isLoopback(u.Hostname())) {
+		return nil, fmt.Errorf("%q is not a URL such as https://tin-nhan.example.vn/nhac-viec; plain HTTP is allowed only for localhost", address)
+	}
+	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
+	if err != nil || len(key) < minSecretBytes || len(key) > maxSecret {
+		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)", minSecretBytes, maxSecret)
+	}
+	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: &http.Client{
+		Timeout: webhookTimeout,
+		// Personal data must go only to the configured URL.
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}}, nil
+}
+
+func isLoopback(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return host == "localhost" || err == nil && ip.IsLoopback()
+}
+
+// webhookPayload is the JSON body for one person.
+type webhookPayload struct {
+	Type      string    `json:"type"`
+	Timestamp time.Time `json:"timestamp"`
+	Data      struct {
+		Person  task.PersonID `json:"person"`
+		Name    string        `json:"name"`
+		Phone   string        `json:"phone,omitempty"`
+		Mail    string        `json:"mail,omitempty"`
+		Subject string        `json:"subject"`
+		Text    string        `json:"text"`
+	} `json:"data"`
+}
+
+// Remind implements Notifier. If the service is down, the next call resumes with the people not yet delivered. If one
+// message fails, the others are still sent and that one is retried until it expires, without repeating the others.
+func (w *Webhook) Remind(ctx context.Context, m Batch) error {
+	contacts, err := w.Contacts(ctx)
+	if err != nil {
+		return fmt.Errorf("read contacts: %w", err)
+	}
+	if w.batchID != m.ID {
+		w.batchID, w.done = m.ID, map[task.PersonID]bool{}
+	}
+	room := w.Room()
+	var refused, failed error
+	for _, d := range m.Digests {
+		person, there := room.People[d.To]
+		if !there || w.done[d.To] {
+			continue
+		}
+		out := webhookPayload{Type: "tasks.reminded", Timestamp: m.At}
+		out.Data.Person, out.Data.Name = d.To, person.Name
+		out.Data.Phone, out.Data.Mail = contacts[d.To].Phone, contacts[d.To].Mail
+		out.Data.Subject, out.Data.Text = formatSubject(m, d), formatBody(room.Name, person, m, d)
+		result, err := w.post(ctx, m.ID+"/"+string(d.To), out)
+		if result == outcomeServiceDown {
+			return err
+		}
+		if result == outcomeMessageFailed && (len(w.done) == 0 || w.Now().Sub(m.At) < reminderExpiry) {
+			failed = err // only the last is reported
+			continue
+		}
+		w.done[d.To] = true
+		refused = errors.Join(refused, err)
+	}
+	return errors.Join(refused, failed)
+}
+
+// outcome is the result of posting a message.
+type outcome int
+
+const (
+	outcomeFinal         outcome = iota // accepted, or rejected permanently
+	outcomeMessageFailed                // server error, perhaps only for this message
+	outcomeServiceDown                  // no message can be sent now
+)
+
+// post sends a message.
+func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (outcome, error) {
+	body, err := json.Marshal(m)
+	if err != nil {
+		return outcomeFinal, err
+	}
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, bytes.NewReader(body))
+	if err != nil {
+		return outcomeFinal, err
+	}
+	at := strconv.FormatInt(w.Now().Unix(), 10)
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("Webhook-Id", id)
+	r.Header.Set("Webhook-Timestamp", at)
+	r.Header.Set("Webhook-Signature", sign(w.Secret, id, at, body))
+	answer, err := w.Client.Do(r)
+	if e := (*url.Error)(nil); errors.As(err, &e) {
+		err = e.Err // omit the URL, which may contain an API key
+	}
+	if err != nil {
+		return outcomeServiceDown, fmt.Errorf("messaging service: %w", err)
+	}
+	_, _ = io.CopyN(io.Discard, answer.Body, 64<<10) // allows connection reuse
+	_ = answer.Body.Close()
+	code := answer.StatusCode
+	if code >= 200 && code < 300 {
+		return outcomeFinal, nil
+	}
+	err = fmt.Errorf("messaging service returned %s", answer.Status)
+	switch code {
+	case http.StatusBadRequest, http.StatusUnprocessableEntity:
+		return outcomeFinal, err
+	case http.StatusInternalServerError:
+		return outcomeMessageFailed, err
+	}
+	return outcomeServiceDown, err
+}
+
+// sign returns the Standard Webhooks signature of a message.
+func sign(secret []byte, id, at string, body []byte) string {
+	h := hmac.New(sha256.New, secret)
+	_, _ = fmt.Fprintf(h, "%s.%s.%s", id, at, body)
+	return "v1," + base64.StdEncoding.EncodeToString(h.Sum(nil))
+}

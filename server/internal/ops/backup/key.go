@@ -1,0 +1,284 @@
+package backup
+
+import (
+	"crypto/ed25519"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"filippo.io/age"
+
+	"phonghop/server/internal/ops/backup/sheet"
+)
+
+// StateDir is the directory of a data folder that holds the backup keys and the
+// state of the schedule. It is never part of a backup.
+const StateDir = "backup-key"
+
+const (
+	pendingFile = "recovery-key.txt" // an age identity file; exists until Confirm
+	serverFile  = "server-key.json"  // a serverKey; written by Confirm
+)
+
+var (
+	// ErrConfirmed means that the server does not hold a recovery key.
+	ErrConfirmed = errors.New("the server does not hold a recovery key: it is only on the recovery sheet")
+	// ErrWrongCode means that the text given to Confirm is not the end of the key.
+	ErrWrongCode = errors.New("these are not the last 6 characters of the recovery key")
+)
+
+// keyMu serialises changes to the key files within this process.
+var keyMu sync.Mutex
+
+// RecoveryKey is the private key that decrypts a room's backups.
+type RecoveryKey struct {
+	identity *age.X25519Identity
+	pending  bool // it was read from a data folder, so nobody has confirmed storing it
+}
+
+// ParseKey parses a key as printed on the recovery sheet, or an age identity file.
+// It ignores case, white space and comment lines. Errors do not contain the key.
+func ParseKey(text string) (*RecoveryKey, error) {
+	var key strings.Builder
+	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		if identity, err := age.ParseX25519Identity(normalize(line)); err == nil {
+			return &RecoveryKey{identity: identity}, nil // the text may be a whole sheet
+		}
+		if !strings.HasPrefix(line, "#") {
+			key.WriteString(normalize(line))
+		}
+	}
+	identity, err := age.ParseX25519Identity(key.String())
+	if err != nil {
+		return nil, errors.New("this is not a valid recovery key: it begins with AGE-SECRET-KEY-1; check for typing errors")
+	}
+	return &RecoveryKey{identity: identity}, nil
+}
+
+// ReadKey is ParseKey for the contents of a file.
+func ReadKey(path string) (*RecoveryKey, error) {
+	text, err := os.ReadFile(path) //nolint:gosec // named by the operator
+	if err != nil {
+		return nil, err
+	}
+	key, err := ParseKey(string(text))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	key.pending = filepath.Base(filepath.Dir(path)) == StateDir
+	return key, nil
+}
+
+// normalize also corrects O and B, which never occur in a key but look like 0 and 8.
+func normalize(text string) string {
+	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(strings.Join(strings.Fields(text), "")))
+}
+
+// Sheet returns the recovery sheet for this key and the named room.
+func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
+	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.server().signer())}
+}
+
+// serverKey is what the server needs to write and verify backups. It cannot
+// decrypt them.
+type serverKey struct {
+	Recipient string `json:"recipient"` // the age public key
+	// Seed is derived one-way from the recovery key. The recovery sheet alone is
+	// therefore enough to authenticate a manifest on a new machine.
+	Seed []byte `json:"signing_seed"`
+}
+
+func mac(key []byte, message string) []byte {
+	h := hmac.New(sha256.New, key)
+	h.Write([]byte(message))
+	return h.Sum(nil)
+}
+
+func (k *RecoveryKey) server() serverKey {
+	return serverKey{Recipient: k.identity.Recipient().String(), Seed: mac([]byte(k.identity.String()), "phonghop backup seed")}
+}
+
+func (k serverKey) signingKey() ed25519.PrivateKey {
+	return ed25519.NewKeyFromSeed(mac(k.Seed, "manifest"))
+}
+
+// signer returns the public half of the signing key in hex.
+func (k serverKey) signer() string { return hex.EncodeToString(k.signingKey()[ed25519.SeedSize:]) }
+
+// keyID shortens a signer so that a person can match a backup to a sheet.
+func keyID(signer string) string { return strings.ToUpper(signer[:8]) }
+
+// documentName returns the file name of the document with this SHA-256. The name is
+// keyed, so a reader of the share cannot test whether the room has a known document.
+func (k serverKey) documentName(hash string) string {
+	id := hex.EncodeToString(mac(k.Seed, "document "+hash)[:16])
+	return "documents/" + id[:2] + "/" + id + ".age"
+}
+
+// Unconfirmed reports whether the recovery key is still in the data folder.
+func Unconfirmed(data string) bool {
+	_, err := os.Lstat(filepath.Join(data, StateDir, pendingFile))
+	return err == nil
+}
+
+// PendingKey returns the recovery key of a data folder. It returns ErrConfirmed
+// after Confirm, and if no key has been created yet.
+func PendingKey(data string) (*RecoveryKey, error) {
+	key, err := ReadKey(filepath.Join(data, StateDir, pendingFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, ErrConfirmed
+	}
+	return key, err
+}
+
+// loadKey returns the current key. The error wraps fs.ErrNotExist if there is none.
+func loadKey(data string) (key serverKey, err error) {
+	if pending, err := PendingKey(data); err == nil {
+		return pending.server(), nil
+	} else if !errors.Is(err, ErrConfirmed) {
+		return key, err
+	}
+	path := filepath.Join(data, StateDir, serverFile)
+	text, err := os.ReadFile(path) //nolint:gosec // in the data folder
+	if err != nil {
+		return key, err
+	}
+	var saved savedKey
+	if json.Unmarshal(text, &saved) != nil || saved.Checksum != saved.checksum() {
+		return key, fmt.Errorf("%s is damaged: run phonghop-server backup-key replace", path)
+	}
+	return saved.serverKey, nil
+}
+
+// savedKey adds a checksum, because backups signed with a corrupted seed would look
+// good to the server and be refused by restore.
+type savedKey struct {
+	serverKey
+	Checksum string `json:"checksum"`
+}
+
+func (k serverKey) checksum() string { return hex.EncodeToString(mac(k.Seed, k.Recipient)[:8]) }
+
+func (k serverKey) save(data string) error {
+	text, err := json.Marshal(savedKey{k, k.checksum()})
+	if err != nil {
+		return err
+	}
+	return saveState(data, serverFile, text)
+}
+
+func (k *RecoveryKey) savePending(data string) error {
+	return saveState(data, pendingFile, []byte(k.identity.String()+"\n"))
+}
+
+// EnsureKey creates a key pair if the data folder has none, and reports whether it did.
+func EnsureKey(data string) (created bool, err error) {
+	keyMu.Lock()
+	defer keyMu.Unlock()
+	if _, err := loadKey(data); !errors.Is(err, fs.ErrNotExist) {
+		return false, err
+	}
+	_, err = createKey(data)
+	return err == nil, err
+}
+
+func currentKey(data string) (serverKey, error) {
+	if _, err := EnsureKey(data); err != nil {
+		return serverKey{}, err
+	}
+	return loadKey(data)
+}
+
+// ReplaceKey creates a new, unconfirmed key pair for all later backups. Existing
+// backups still need the previous key. It refuses while the current key is
+// unconfirmed, because it would destroy what may be the only copy.
+func ReplaceKey(data string) (*RecoveryKey, error) {
+	keyMu.Lock()
+	defer keyMu.Unlock()
+	if _, err := PendingKey(data); err == nil {
+		return nil, errors.New("the server still holds the current key: store it (backup-key show) and confirm that (backup-key confirm) first")
+	}
+	return createKey(data)
+}
+
+func createKey(data string) (*RecoveryKey, error) {
+	identity, err := age.GenerateX25519Identity()
+	key := &RecoveryKey{identity: identity, pending: true}
+	if err == nil {
+		err = key.savePending(data)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("create the backup key: %w", err)
+	}
+	return key, nil
+}
+
+// Confirm deletes the recovery key from the data folder. code must be at least the
+// last sheet.CodeLength characters of the key, which shows that the caller has the
+// current sheet. It returns ErrWrongCode or ErrConfirmed otherwise.
+func Confirm(data, code string) error {
+	keyMu.Lock()
+	defer keyMu.Unlock()
+	key, err := PendingKey(data)
+	if err != nil {
+		return err
+	}
+	if code = normalize(code); len(code) < sheet.CodeLength || !strings.HasSuffix(key.identity.String(), code) {
+		return ErrWrongCode
+	}
+	if err := key.server().save(data); err != nil {
+		return fmt.Errorf("save the public backup key: %w", err)
+	}
+	if err := shred(filepath.Join(data, StateDir, pendingFile)); err != nil {
+		return fmt.Errorf("delete the recovery key: %w", err)
+	}
+	return nil
+}
+
+// shred overwrites and removes a small file. It renames the file first, so that a
+// crash cannot leave a half-erased key under the real name.
+func shred(path string) error {
+	doomed := path + ".deleted"
+	if err := os.Rename(path, doomed); err != nil {
+		return err
+	}
+	if err := syncDir(filepath.Dir(path)); err != nil {
+		return errors.Join(err, os.Rename(doomed, path))
+	}
+	f, err := os.OpenFile(doomed, os.O_WRONLY, 0) //nolint:gosec // in the data folder
+	if err == nil {
+		_, err = f.Write(make([]byte, 512))
+		err = errors.Join(err, f.Sync(), f.Close())
+	}
+	return errors.Join(err, os.Remove(doomed), syncDir(filepath.Dir(path)))
+}
+
+// saveState atomically replaces a file in StateDir.
+func saveState(data, name string, content []byte) error {
+	dir := filepath.Join(data, StateDir)
+	if err := os.Mkdir(dir, 0o700); err == nil {
+		if err := syncDir(data); err != nil {
+			return err
+		}
+	} else if !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	path := filepath.Join(dir, name)
+	part, err := writePart(path, writeBytes(content))
+	if err != nil {
+		return err
+	}
+	// A running server must never see a file that only root can read.
+	if err := chownLike(data, dir); err != nil {
+		return errors.Join(err, os.Remove(part))
+	}
+	return commitPart(part, path)
+}

@@ -1,0 +1,284 @@
+package backup
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"filippo.io/age"
+	"github.com/klauspost/compress/gzip"
+
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+)
+
+// restored lists what Restore puts into a data folder. The database comes last,
+// because a folder without it has no room.
+var restored = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
+
+// journals lists the files that SQLite would apply to the restored databases, although
+// they belong to earlier ones.
+var journals = []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"}
+
+// CheckEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
+func CheckEmpty(data string) error {
+	for _, name := range slices.Concat(restored, journals) {
+		if _, err := os.Lstat(filepath.Join(data, name)); err == nil {
+			return fmt.Errorf("%s in %s: %w", name, data, ErrExists)
+		}
+	}
+	return nil
+}
+
+// Verify reads every file of the backup to its end and checks the database. It writes
+// only to the system's temporary directory. Without a key it can only compare the
+// files with the hashes in the manifest.
+func (b *Backup) Verify(ctx context.Context) error {
+	if b.manifest != nil && b.key == nil {
+		return b.verifyHashes(ctx)
+	}
+	return b.withExtracted(ctx, true, func(dir string) error {
+		db := filepath.Join(dir, sqlite.FileName)
+		if err := sqlite.Check(ctx, db); err != nil {
+			return err
+		}
+		contents, err := sqlite.Inspect(ctx, db)
+		if b.manifest == nil {
+			b.Room, b.Created = contents.Room, contents.LastEvent
+		}
+		return err
+	})
+}
+
+// WithFolder extracts the whole backup, unchanged, into the system's temporary
+// directory, calls use with that data folder, and removes it.
+func (b *Backup) WithFolder(ctx context.Context, use func(dir string) error) error {
+	return b.withExtracted(ctx, false, use)
+}
+
+func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(dir string) error) (err error) {
+	temp, err := os.MkdirTemp("", "phonghop-read-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+	if err := b.extract(ctx, output{dir: temp, databaseOnly: databaseOnly}); err != nil {
+		return err
+	}
+	return use(temp)
+}
+
+// Restore copies the backup into a data folder that has no room, and ends all sign-ins.
+// Later backups use the same recovery key. After an error the folder still has no room.
+func (b *Backup) Restore(ctx context.Context, data string) (err error) {
+	if err := CheckEmpty(data); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(data, 0o700); err != nil {
+		return fmt.Errorf("create the data folder: %w", err)
+	}
+	temp, err := os.MkdirTemp(data, "restoring-")
+	if err != nil {
+		return fmt.Errorf("restore: %w", err)
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+	if err := b.extract(ctx, output{dir: temp}); err != nil {
+		return err
+	}
+	// Opening checks and migrates the database, and starts a new epoch.
+	db, err := sqlite.Open(ctx, temp)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(db.RevokeAllSessions(ctx), db.Close(), b.saveKey(temp)); err != nil {
+		return err
+	}
+	if err := chownLike(data, temp); err != nil {
+		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
+	}
+	return moveInto(temp, data)
+}
+
+func (b *Backup) saveKey(data string) error {
+	switch {
+	case b.manifest == nil:
+		return nil // the first start creates one
+	case b.key.pending:
+		return b.key.savePending(data)
+	}
+	return b.key.server().save(data)
+}
+
+func moveInto(temp, data string) error {
+	// Trusted roots that the operator has already put in place take precedence.
+	if _, err := os.Lstat(filepath.Join(data, "authorities")); err != nil {
+		if err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(data, "authorities")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	for _, name := range restored {
+		if err := os.Rename(filepath.Join(temp, name), filepath.Join(data, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return syncDir(data)
+}
+
+// output receives the files of a backup.
+type output struct {
+	dir          string
+	databaseOnly bool // all other files are read and discarded
+}
+
+// copy stores a file under a name that the caller has validated.
+func (o output) copy(name string, r io.Reader) error {
+	if o.databaseOnly && name != sqlite.FileName {
+		_, err := io.Copy(io.Discard, r)
+		return err
+	}
+	path := filepath.Join(o.dir, filepath.FromSlash(name))
+	if err := mkdirBelow(o.dir, filepath.Dir(path)); err != nil {
+		return err
+	}
+	return writeAtomic(path, func(w io.Writer) error {
+		_, err := io.Copy(w, r)
+		return err
+	})
+}
+
+func (b *Backup) extract(ctx context.Context, out output) error {
+	if b.manifest == nil {
+		return extractLegacy(ctx, &b.zip.Reader, out)
+	}
+	if b.key == nil {
+		return ErrKeyRequired
+	}
+	// Anyone with the public key can encrypt, so nothing is unpacked before the signed
+	// hash has been compared. The second comparison catches a change in between.
+	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
+		return err
+	}
+	err := readVerified(ctx, b.fsys, b.manifest.Snapshot, func(r io.Reader) error { return b.extractSnapshot(r, out) })
+	if err != nil {
+		return err
+	}
+	b.Skipped = nil
+	for _, f := range b.manifest.Documents {
+		if err := b.extractDocument(ctx, f.Name, out); errors.Is(err, ErrDocumentDamaged) && b.SkipDamaged && ctx.Err() == nil {
+			b.Skipped = append(b.Skipped, f.Name)
+		} else if err != nil {
+			return cmp.Or(ctx.Err(), err)
+		}
+	}
+	return nil
+}
+
+func (b *Backup) extractSnapshot(r io.Reader, out output) error {
+	plain, err := age.Decrypt(r, b.key.identity)
+	if err != nil {
+		return err
+	}
+	unzipped, err := gzip.NewReader(plain)
+	if err != nil {
+		return err
+	}
+	for archive := tar.NewReader(unzipped); ; {
+		h, err := archive.Next()
+		if errors.Is(err, io.EOF) {
+			_, err = io.Copy(io.Discard, unzipped) // the checksums are at the end
+			return err
+		} else if err != nil {
+			return err
+		}
+		if h.Typeflag != tar.TypeReg || !inSnapshot(h.Name) {
+			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, h.Name)
+		}
+		if err := out.copy(h.Name, archive); err != nil {
+			return err
+		}
+	}
+}
+
+// extractDocument authenticates a document by its keyed name, not by the hash in the
+// manifest: a damaged file may have been encrypted again since, with another result.
+func (b *Backup) extractDocument(ctx context.Context, name string, out output) error {
+	damaged := func(err error) error { return fmt.Errorf("%w: %w: %s: %w", ErrDamaged, ErrDocumentDamaged, name, err) }
+	f, err := b.fsys.Open(name)
+	if err != nil {
+		return damaged(err)
+	}
+	defer func() { _ = f.Close() }()
+	plain, err := age.Decrypt(contextReader{ctx, f}, b.key.identity)
+	if err != nil {
+		return damaged(err)
+	}
+	const staged = "document"
+	sum := newDigest()
+	if err := out.copy(staged, io.TeeReader(sourceReader{plain}, sum)); errors.Is(err, errSource) {
+		return damaged(errors.New("it is truncated or corrupt"))
+	} else if err != nil {
+		return err
+	}
+	if b.key.server().documentName(sum.sum()) != name {
+		return damaged(errors.New("it has other content"))
+	}
+	if out.databaseOnly {
+		return nil
+	}
+	path := pathOfDocument(out.dir, sum.sum())
+	if err := mkdirBelow(out.dir, filepath.Dir(path)); err != nil {
+		return err
+	}
+	return commitPart(filepath.Join(out.dir, staged), path)
+}
+
+func (b *Backup) verifyHashes(ctx context.Context) error {
+	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
+		return err
+	}
+	// A later backup may have rewritten a damaged document.
+	current := map[string]fileInfo{}
+	if newest := newestManifest(b.fsys, b.manifest.Signer); newest != nil {
+		for _, f := range newest.Documents {
+			current[f.Name] = f
+		}
+	}
+	for _, f := range b.manifest.Documents {
+		if now, ok := current[f.Name]; ok {
+			f = now
+		}
+		if err := readVerified(ctx, b.fsys, f, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// newestManifest returns the last backup of a series by the given signer, or by any
+// signer if that is empty. It returns nil if there is none.
+func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
+	entries, _ := fs.ReadDir(fsys, ".") // an unreadable directory has none
+	for _, e := range entries {
+		if !strings.HasSuffix(e.Name(), manifestSuffix) {
+			continue
+		}
+		m, err := readManifest(fsys, e.Name())
+		if err == nil && e.Name() == m.Name+manifestSuffix && (signer == "" || m.Signer == signer) && (newest == nil || m.Seq > newest.Seq) {
+			newest = m
+		}
+	}
+	return newest
+}
+
+func corruptZIP(err error) bool {
+	return errors.Is(err, zip.ErrChecksum) || errors.Is(err, zip.ErrFormat) || errors.Is(err, io.ErrUnexpectedEOF)
+}

@@ -1,0 +1,371 @@
+package backup
+
+import (
+	"archive/zip"
+	"bytes"
+	"crypto/sha256"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/shared/discovery"
+)
+
+func TestRestoreBringsTheRoomBack(t *testing.T) {
+	r := newRoom(t)
+	file, report := r.writeFile()
+	if report.Documents != 1 || report.Voting || len(report.Damaged) > 0 {
+		t.Errorf("report: %+v", report)
+	}
+	r.appendEvents(1)
+	if _, err := WriteFile(t.Context(), r.data, file); !errors.Is(err, ErrExists) {
+		t.Errorf("writing over a backup: %v", err)
+	}
+	b := must(Open(file, r.key))
+	if err := errors.Join(b.Restore(t.Context(), r.data), b.Close()); !errors.Is(err, ErrExists) {
+		t.Errorf("restoring over a room: %v", err)
+	}
+	back := r.restore(file)
+	back.wantReport()
+	if back.events() != 1 || must(back.db.Log().Epoch(t.Context())) == must(r.db.Log().Epoch(t.Context())) {
+		t.Errorf("%d events, or the epoch did not change", back.events())
+	}
+	files := readTree(t, back.data)
+	if string(files["tls/authority.pem"]) != tlsKey || string(files["authorities/Ban Cơ yếu.cer"]) != "a trusted root" {
+		t.Error("the room's key or its trusted roots are missing")
+	}
+	if Unconfirmed(back.data) {
+		t.Error("the restored server holds the recovery key")
+	}
+	again, _ := back.writeFile()
+	r.restore(again).wantReport() // the same sheet opens later backups
+}
+
+// SQLite would apply a leftover journal to the restored database.
+func TestRestoreRefusesLeftoverJournals(t *testing.T) {
+	r := newRoom(t)
+	file, _ := r.writeFile()
+	for _, name := range []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"} {
+		data := t.TempDir()
+		writeTo(t, filepath.Join(data, name), "pages of another database")
+		b := must(Open(file, r.key))
+		if err := errors.Join(b.Restore(t.Context(), data), b.Close()); !errors.Is(err, ErrExists) {
+			t.Errorf("restoring beside %s: %v", name, err)
+		}
+	}
+}
+
+func TestBackupReportsDocumentsThatItLacks(t *testing.T) {
+	r := newRoom(t)
+	if _, report := r.writeFile(); report.Missing != 0 {
+		t.Errorf("with all documents: %+v", report)
+	}
+	noErr(t, os.Remove(pathOfDocument(r.data, r.report)))
+	if _, report := r.writeFile(); report.Missing != 1 {
+		t.Errorf("with a lost document: %+v", report)
+	}
+}
+
+func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
+	r := newRoom(t)
+	db := must(sql.Open("sqlite", filepath.Join(r.data, sqlite.FileName)))
+	must(db.ExecContext(t.Context(), `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
+		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`))
+	noErr(t, db.Close())
+	file, _ := r.writeFile()
+	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].Wipe != "all" {
+		t.Errorf("sessions after the restore: %+v", left)
+	}
+}
+
+func TestBackupsRevealNothing(t *testing.T) {
+	r := newRoom(t)
+	r.key = must(ReplaceKey(r.data)) // unconfirmed, so it is in the data folder
+	s := r.scheduler(t.TempDir())
+	s.once(t, true)
+	file, _ := r.writeFile()
+	stored := readTree(t, s.Folder)
+	stored["manual"] = must(os.ReadFile(file))
+	for name, content := range stored {
+		for _, secret := range []string{reportText, tlsKey, "confidential", r.report, r.report[:16], "SQLite format", "AGE-SECRET", "authority"} {
+			if strings.Contains(name+string(content), secret) {
+				t.Errorf("%s contains %q", name, secret)
+			}
+		}
+	}
+	secret := r.key.identity.String()
+	r.key = must(ParseKey(secret))
+	for name, content := range readTree(t, r.restore(s.Folder).data) {
+		if bytes.Contains(content, []byte(secret)) {
+			t.Errorf("the backup brought the recovery key back in %s", name)
+		}
+	}
+}
+
+// The commands are taken from the manual, so that they are known to work.
+func TestRecoveryByHandWithAge(t *testing.T) {
+	for _, program := range []string{"age", "tar", "sha256sum", "sh"} {
+		if _, err := exec.LookPath(program); err != nil {
+			t.Skipf("%s is not installed: packaging/debian-packages.sh backup", program)
+		}
+	}
+	manual := must(os.ReadFile("../../../../docs/admin/backup.md"))
+	script := regexp.MustCompile("(?s)```sh\n(mkdir -m 700 .*?)```").FindSubmatch(manual)
+	if script == nil {
+		t.Fatal("the manual has no recovery by hand")
+	}
+	r := newRoom(t)
+	r.upload(randomBytes(200<<10), 1)
+	s := r.scheduler(t.TempDir())
+	s.once(t, true)
+	file, _ := r.writeFile()
+	unzipped, z := t.TempDir(), must(zip.OpenReader(file))
+	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
+	key := filepath.Join(t.TempDir(), "key.txt")
+	writeTo(t, key, r.key.identity.String()+"\n")
+	for dir, name := range map[string]string{s.series.dir(): s.series.state.Last, unzipped: singleName} {
+		out := filepath.Join(t.TempDir(), "data")
+		cmd := exec.CommandContext(t.Context(), "sh", "-ec", string(script[1])) //nolint:gosec // from our own manual
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "KEY="+key, "OUT="+out, "NAME="+name)
+		if text, err := cmd.CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, text)
+		}
+		back := openRoom(t, out)
+		back.report = r.report
+		back.wantReport()
+		if n := len(must(listDocuments(out))); back.events() != 1 || n != 2 {
+			t.Errorf("%d events, %d documents", back.events(), n)
+		}
+	}
+}
+
+func TestOpenVoteIsLeftOut(t *testing.T) {
+	r := newRoom(t)
+	for _, vote := range []string{"m/i/closed", "m/i/open"} {
+		must(r.boxes.Create(t.Context(), ballotbox.Box{Vote: vote, Private: []byte("private key of " + vote), Public: []byte("q")}))
+		noErr(t, r.boxes.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
+	}
+	must(r.boxes.Seal(t.Context(), "m/i/closed"))
+	s := r.scheduler(t.TempDir())
+	s.once(t, false)
+	file, report := r.writeFile()
+	if !report.Voting {
+		t.Error("the report does not mention the vote")
+	}
+	for _, path := range []string{file, s.Folder} {
+		back := r.restore(path)
+		if bytes.Contains(readTree(t, back.data)[ballots.FileName], []byte("m/i/open")) {
+			t.Errorf("%s has the open vote", path)
+		}
+		if closed := must(back.boxes.ClosedVotes(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
+			t.Errorf("%s has the closed votes %q", path, closed)
+		}
+	}
+}
+
+func TestDamagedSourceFilesDoNotPreventABackup(t *testing.T) {
+	r := newRoom(t)
+	bad := r.upload([]byte("another document"), 1)
+	flipByte(t, pathOfDocument(r.data, bad), false)
+	noErr(t, r.boxes.Close())
+	writeTo(t, filepath.Join(r.data, ballots.FileName), strings.Repeat("not a database ", 1000))
+	file, report := r.writeFile()
+	if !slices.Equal(report.Damaged, []string{bad}) || !report.BallotsDamaged {
+		t.Errorf("report: %+v", report)
+	}
+	r.restore(file).wantReport()
+}
+
+// wantRefused checks that Verify and Restore both fail and leave nothing behind.
+func wantRefused(t *testing.T, path string, key *RecoveryKey, want error) {
+	t.Helper()
+	b, err := Open(path, key)
+	if err != nil {
+		if !errors.Is(err, want) {
+			t.Errorf("Open: %v, want %v", err, want)
+		}
+		return
+	}
+	defer func() { _ = b.Close() }()
+	if err := b.Verify(t.Context()); !errors.Is(err, want) {
+		t.Errorf("Verify: %v, want %v", err, want)
+	}
+	data := filepath.Join(t.TempDir(), "data")
+	if err := b.Restore(t.Context(), data); err == nil || key != nil && !errors.Is(err, want) {
+		t.Errorf("Restore: %v, want %v", err, want)
+	}
+	if left, _ := os.ReadDir(data); len(left) > 0 {
+		t.Errorf("left behind: %v", left)
+	}
+}
+
+func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
+	r := newRoom(t)
+	large := r.upload(randomBytes(200<<10), 1) // more than one age chunk
+	s := r.scheduler(t.TempDir())
+	s.once(t, true)
+	key, name := r.key.server(), s.series.state.Last
+	doc, manifestFile := key.documentName(large), name+manifestSuffix
+	stranger := must(createKey(t.TempDir())).server()
+	resign := func(with serverKey, change func(*manifest)) func() {
+		return func() {
+			m := must(readManifest(os.DirFS("."), manifestFile))
+			change(m)
+			writeTo(t, manifestFile, string(must(m.sign(with))))
+		}
+	}
+	reencrypt := func(name string) func() { // anyone who knows the public key can do this
+		return func() { noErr(t, writeAtomic(name, (&sealedFile{}).seal(key, writeBytes([]byte("forged"))))) }
+	}
+	for title, c := range map[string]struct {
+		change func()
+		want   error
+	}{
+		"changed snapshot":   {func() { flipByte(t, name+snapshotSuffix, true) }, ErrDamaged},
+		"replaced snapshot":  {reencrypt(name + snapshotSuffix), ErrDamaged},
+		"changed document":   {func() { flipByte(t, doc, true) }, ErrDamaged},
+		"truncated document": {func() { noErr(t, os.Truncate(doc, 100<<10)) }, ErrDamaged},
+		"missing document":   {func() { noErr(t, os.Remove(doc)) }, ErrDamaged},
+		"replaced document":  {reencrypt(doc), ErrDamaged},
+		"edited manifest": {func() {
+			writeTo(t, manifestFile, strings.Replace(string(must(os.ReadFile(manifestFile))), `"created": "2`, `"created": "3`, 1))
+		}, ErrDamaged},
+		"path outside":       {resign(key, func(m *manifest) { m.Documents[0].Name = "../above" }), ErrDamaged},
+		"signed by stranger": {resign(stranger, func(*manifest) {}), ErrWrongKey},
+	} {
+		t.Run(title, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			noErr(t, os.CopyFS(".", s.series.fs()))
+			c.change()
+			wantRefused(t, manifestFile, r.key, c.want)
+			if errors.Is(c.want, ErrDamaged) {
+				wantRefused(t, manifestFile, nil, ErrDamaged)
+			}
+		})
+	}
+}
+
+func TestDamagedArchivesAreRefused(t *testing.T) {
+	r := newRoom(t)
+	file, _ := r.writeFile()
+	whole, old := string(must(os.ReadFile(file))), string(r.legacyArchive())
+	for title, content := range map[string]string{
+		"truncated": whole[:len(whole)/2], "empty": "", "not an archive": "a letter",
+		"changed":             whole[:len(whole)/2] + "changed" + whole[len(whole)/2+7:],
+		"old and changed":     strings.Replace(old, reportText, strings.ToUpper(reportText), 1),
+		"old, no database":    string(legacyArchive(map[string][]byte{"letter.txt": nil})),
+		"old, a path outside": string(legacyArchive(map[string][]byte{sqlite.FileName: nil, "tls/..": nil})),
+	} {
+		t.Run(title, func(t *testing.T) {
+			path := filepath.Join(t.TempDir(), "b")
+			writeTo(t, path, content)
+			wantRefused(t, path, r.key, ErrDamaged)
+		})
+	}
+}
+
+func TestSkipDamagedRestoresTheRest(t *testing.T) {
+	r := newRoom(t)
+	lost := r.key.server().documentName(r.upload([]byte("another document"), 1))
+	s := r.scheduler(t.TempDir())
+	s.once(t, true)
+	flipByte(t, filepath.Join(s.series.dir(), lost), true)
+	b, data := must(Open(s.Folder, r.key)), t.TempDir()
+	b.SkipDamaged = true
+	noErr(t, b.Restore(t.Context(), data))
+	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.report}) || !slices.Equal(b.Skipped, []string{lost}) {
+		t.Errorf("restored %q, skipped %q", got, b.Skipped)
+	}
+}
+
+func legacyArchive(files map[string][]byte) []byte {
+	var out, sums bytes.Buffer
+	z := zip.NewWriter(&out)
+	for name, content := range files {
+		must(must(z.CreateHeader(&zip.FileHeader{Name: name})).Write(content))
+		fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(content), name)
+	}
+	must(must(z.Create("SHA256SUMS")).Write(sums.Bytes()))
+	must(0, z.Close())
+	return out.Bytes()
+}
+
+func (r *testRoom) legacyArchive() []byte {
+	db := filepath.Join(r.t.TempDir(), "copy")
+	noErr(r.t, sqlite.Copy(r.t.Context(), r.data, db))
+	return legacyArchive(map[string][]byte{
+		sqlite.FileName: must(os.ReadFile(db)), "tls/authority.pem": []byte(tlsKey), "documents/" + r.report[:2] + "/" + r.report: []byte(reportText),
+	})
+}
+
+func TestOldFormatRestoresAndIsPointedOut(t *testing.T) {
+	r, folder := newRoom(t), t.TempDir()
+	old := filepath.Join(folder, "phonghop-2026-11-20-0100.backup")
+	writeTo(t, old, string(r.legacyArchive()))
+	must(WriteFile(t.Context(), r.data, filepath.Join(folder, "phonghop-new.backup")))
+	if got := Unencrypted(folder); !slices.Equal(got, []string{old}) {
+		t.Errorf("Unencrypted = %q", got)
+	}
+	r.key = nil
+	back := r.restore(old)
+	back.wantReport()
+	if back.events() != 1 {
+		t.Errorf("%d events", back.events())
+	}
+}
+
+func TestSavedSheetServesAsKeyFile(t *testing.T) {
+	key := must(createKey(t.TempDir()))
+	got, err := ParseKey(must(key.Sheet("Phòng họp số 1").Text(discovery.OnLight)))
+	if err != nil || got.identity.String() != key.identity.String() {
+		t.Errorf("the sheet gives another key, or: %v", err)
+	}
+}
+
+func TestKeyLifecycle(t *testing.T) {
+	data := t.TempDir()
+	if !must(EnsureKey(data)) || must(EnsureKey(data)) || !Unconfirmed(data) {
+		t.Fatal("want exactly one new, unconfirmed key")
+	}
+	key := must(PendingKey(data))
+	secret := key.identity.String()
+	if _, err := ReplaceKey(data); err == nil {
+		t.Error("the only copy of the key was replaced")
+	}
+	for _, code := range []string{"", secret[len(secret)-5:], "BBBBBB"} {
+		if err := Confirm(data, code); !errors.Is(err, ErrWrongCode) {
+			t.Errorf("Confirm(%q) = %v", code, err)
+		}
+	}
+	noErr(t, Confirm(data, " "+strings.ToLower(secret[len(secret)-6:])))
+	for name, content := range readTree(t, data) {
+		if bytes.Contains(content, []byte(secret[16:40])) {
+			t.Errorf("%s still has the key", name)
+		}
+	}
+	if _, err := PendingKey(data); !errors.Is(err, ErrConfirmed) || must(EnsureKey(data)) || must(loadKey(data)).signer() != key.server().signer() {
+		t.Errorf("after Confirm: %v, or the key has changed", err)
+	}
+	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R").HTML())))[1]
+	if typed, err := ParseKey(strings.ReplaceAll(strings.ToLower(printed), "0", "o")); err != nil || typed.identity.String() != secret {
+		t.Errorf("the key as printed does not parse: %v", err)
+	}
+	path := filepath.Join(data, StateDir, serverFile)
+	writeTo(t, path, strings.Replace(string(must(os.ReadFile(path))), `"age1`, `"age2`, 1))
+	if _, err := EnsureKey(data); err == nil {
+		t.Error("a corrupt server key is accepted")
+	}
+	if must(ReplaceKey(data)).identity.String() == secret || !Unconfirmed(data) {
+		t.Error("ReplaceKey made no new, unconfirmed key")
+	}
+}

@@ -1,0 +1,158 @@
+package backup
+
+import (
+	"bytes"
+	"crypto/rand"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+)
+
+const (
+	reportText = "%PDF of a confidential report"
+	tlsKey     = "the private key of the room"
+	eventText  = `{"title":"a confidential event"}`
+)
+
+// testRoom is a data folder with open databases, as a running server has it.
+type testRoom struct {
+	t      testing.TB
+	data   string
+	db     *sqlite.DB
+	boxes  *ballots.Store
+	blobs  *blob.Store
+	key    *RecoveryKey
+	report string // the hash of its first document
+	seq    uint64
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func noErr(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func openRoom(t testing.TB, data string) *testRoom {
+	t.Helper()
+	r := &testRoom{t: t, data: data, db: must(sqlite.Open(t.Context(), data))}
+	r.boxes, r.blobs = must(ballots.Open(t.Context(), data)), must(blob.Open(filepath.Join(data, "documents")))
+	t.Cleanup(func() { _, _ = r.db.Close(), r.boxes.Close() })
+	return r
+}
+
+// newRoom returns a room with one event, one document and a confirmed key.
+func newRoom(t testing.TB) *testRoom {
+	t.Helper()
+	r := openRoom(t, filepath.Join(t.TempDir(), "data"))
+	r.report = r.upload([]byte(reportText), 1)
+	writeTo(t, filepath.Join(r.data, "tls", "authority.pem"), tlsKey)
+	writeTo(t, filepath.Join(r.data, "authorities", "Ban Cơ yếu.cer"), "a trusted root")
+	r.appendEvents(1)
+	must(EnsureKey(r.data))
+	secret := must(PendingKey(r.data)).identity.String()
+	noErr(t, Confirm(r.data, secret))
+	r.key = must(ParseKey(secret))
+	return r
+}
+
+func writeTo(t testing.TB, path, content string) {
+	t.Helper()
+	noErr(t, os.MkdirAll(filepath.Dir(path), 0o700))
+	_ = os.Remove(path) // documents are read-only
+	noErr(t, os.WriteFile(path, []byte(content), 0o600))
+}
+
+func (r *testRoom) upload(content []byte, pages int) (hash string) {
+	r.t.Helper()
+	hash = must(r.blobs.Put(r.t.Context(), bytes.NewReader(content), 1<<30)).Hash
+	noErr(r.t, r.db.Documents().PutDocument(r.t.Context(), document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, pages)}}))
+	return hash
+}
+
+func randomBytes(n int) []byte {
+	b := make([]byte, n)
+	_, _ = rand.Read(b)
+	return b
+}
+
+func (r *testRoom) appendEvents(n int) {
+	r.t.Helper()
+	batch := engine.Batch{Owner: "meeting/m"}
+	for range n {
+		r.seq++
+		batch.Entries = append(batch.Entries, engine.Entry{Stream: "meeting/m", Seq: r.seq, At: time.UnixMilli(5000), Body: []byte(eventText)})
+	}
+	noErr(r.t, r.db.Log().Append(r.t.Context(), batch))
+}
+
+func (r *testRoom) events() int {
+	return len(must(r.db.Log().Load(r.t.Context(), "meeting/m", 1)).Entries)
+}
+
+func (r *testRoom) writeFile() (path string, report Report) {
+	path = filepath.Join(r.t.TempDir(), "room.backup")
+	return path, must(WriteFile(r.t.Context(), r.data, path))
+}
+
+// restore verifies and restores a backup with the room's key, and opens the result.
+func (r *testRoom) restore(path string) *testRoom {
+	r.t.Helper()
+	b, err := Open(path, r.key)
+	noErr(r.t, err)
+	defer func() { _ = b.Close() }()
+	data := filepath.Join(r.t.TempDir(), "restored")
+	noErr(r.t, b.Verify(r.t.Context()))
+	noErr(r.t, b.Restore(r.t.Context(), data))
+	back := openRoom(r.t, data)
+	back.key, back.report, back.seq = r.key, r.report, uint64(back.events()) //nolint:gosec // not negative
+	return back
+}
+
+func (r *testRoom) wantReport() {
+	r.t.Helper()
+	if got, err := os.ReadFile(pathOfDocument(r.data, r.report)); string(got) != reportText {
+		r.t.Errorf("the document is %q, %v", got, err)
+	}
+}
+
+// readTree returns the contents of all files below root.
+func readTree(t testing.TB, root string) map[string][]byte {
+	t.Helper()
+	files := map[string][]byte{}
+	noErr(t, fs.WalkDir(os.DirFS(root), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			files[name], err = fs.ReadFile(os.DirFS(root), name)
+		}
+		return err
+	}))
+	return files
+}
+
+// flipByte corrupts a file without changing its size. With silent it keeps the
+// modification time too, as a failing disk does.
+func flipByte(t testing.TB, path string, silent bool) {
+	t.Helper()
+	modified, content := must(os.Stat(path)).ModTime(), must(os.ReadFile(path))
+	content[len(content)-3] ^= 1
+	writeTo(t, path, string(content))
+	if !silent {
+		modified = modified.Add(time.Minute)
+	}
+	noErr(t, os.Chtimes(path, modified, modified))
+}

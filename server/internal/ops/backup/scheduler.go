@@ -1,0 +1,418 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/workday"
+)
+
+const (
+	pollInterval    = 2 * time.Second
+	sittingInterval = 15 * time.Minute
+	// dailyInterval is less than a day, so that a machine that runs only in office
+	// hours makes a backup every day.
+	dailyInterval = 23 * time.Hour
+	checkInterval = time.Hour // between checks that the newest backup is still intact
+	retryInterval = 5 * time.Minute
+	// startDelay lets devices reconnect before a backup competes for the disk. It is
+	// skipped once maxShortRuns runs in a row have ended before their first check.
+	startDelay   = time.Minute
+	maxShortRuns = 2
+	stallTimeout = 10 * time.Minute // without any file being finished
+	lateGrace    = 30 * time.Minute // after a start or a clock jump, before Late is reported
+
+	// On a full disk, up to evictOnFull old backups are deleted to make space, once
+	// per outage, and never the newest keepOnFull.
+	evictOnFull = 2
+	keepOnFull  = 3
+)
+
+// Scheduler backs up a data folder once a day, at every break and close of a
+// meeting, and every 15 minutes during a sitting. It writes into its own directory
+// below Folder, so several rooms can share Folder.
+//
+// Set the fields before Run. Status is safe for concurrent use.
+type Scheduler struct {
+	Data, Folder string
+	Room         string // the room's ID, used in the directory name
+	Log          *slog.Logger
+	// Sittings reports whether a sitting is in progress, and a counter that changes at
+	// every break, adjournment and close. It must not block. It may be nil.
+	Sittings func() (active bool, breaks uint64)
+	// Changed is called when the Problem or the result of Unconfirmed changes. It may be nil.
+	Changed func()
+	// Damaged is called for each document found corrupt in the data folder. It may be nil.
+	Damaged func(hash string)
+
+	// Replaced in tests.
+	wallClock   func() time.Time
+	diskOf      func(path string) (uint64, bool)
+	beforeWrite func() error
+
+	// Owned by the worker goroutine. These times use the monotonic clock.
+	series     series
+	breaks     uint64
+	sitting    bool
+	wanted     bool // a backup is needed now
+	evicted    bool // see evictOnFull
+	notBefore  time.Time
+	nextCheck  time.Time
+	nextPeriod time.Time // of the next backup within a sitting
+	rejected   []string  // manifests that the log has already named
+
+	mu           sync.Mutex
+	last         time.Time // of the newest verified backup, by the wall clock
+	err          error     // of the last attempt
+	lastProgress time.Time // zero while the worker is idle
+	lateAfter    time.Time // zero while the backups are not overdue
+}
+
+func (s *Scheduler) now() time.Time {
+	if s.wallClock != nil {
+		return s.wallClock()
+	}
+	return time.Now().Round(0) // the monotonic clock stops while the machine sleeps
+}
+
+// Status returns the time of the newest verified backup, or zero if none is known,
+// and the current problem. It never waits for a disk.
+func (s *Scheduler) Status() (last time.Time, problem Problem) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case !s.lastProgress.IsZero() && time.Since(s.lastProgress) > stallTimeout:
+		return s.last, Stalled
+	case s.err == nil && !s.lateAfter.IsZero() && !time.Now().Before(s.lateAfter) && Overdue(s.last, s.now()):
+		return s.last, Late
+	}
+	return s.last, problemOf(s.err)
+}
+
+// Run runs the schedule until ctx is done. It then waits for the current file
+// operation, which on a hung share may never return.
+func (s *Scheduler) Run(ctx context.Context) {
+	var worker sync.WaitGroup
+	defer worker.Wait()
+	worker.Go(func() {
+		s.attempt(ctx, s.start)
+		every(ctx, func() { s.step(ctx) })
+	})
+	// Problems are reported from this goroutine, because the worker may hang.
+	reported, unconfirmed := OK, Unconfirmed(s.Data)
+	every(ctx, func() {
+		problem, err := s.watch()
+		if problem != reported && problem != OK {
+			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.Folder, "do", remedies[problem], "err", err)
+		}
+		if now := Unconfirmed(s.Data); problem != reported || now != unconfirmed {
+			if reported, unconfirmed = problem, now; s.Changed != nil {
+				s.Changed()
+			}
+		}
+	})
+}
+
+func every(ctx context.Context, do func()) {
+	ticker := time.NewTicker(pollInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+			do()
+		}
+	}
+}
+
+// watch starts or ends the grace period for Late, and returns the current problem.
+func (s *Scheduler) watch() (Problem, error) {
+	s.mu.Lock()
+	if !Overdue(s.last, s.now()) {
+		s.lateAfter = time.Time{}
+	} else if s.lateAfter.IsZero() {
+		s.lateAfter = time.Now().Add(lateGrace)
+	}
+	err := s.err
+	s.mu.Unlock()
+	_, problem := s.Status()
+	return problem, err
+}
+
+func (s *Scheduler) progress() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.lastProgress = time.Now()
+}
+
+func (s *Scheduler) setLast(last time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.last = last
+}
+
+// attempt runs do and records its result. A panic counts as a failed attempt.
+func (s *Scheduler) attempt(ctx context.Context, do func(context.Context) error) {
+	var err error
+	defer func() {
+		if v := recover(); v != nil {
+			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
+		}
+		if err != nil {
+			s.notBefore, s.nextCheck = time.Now().Add(retryInterval), time.Time{}
+		}
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.lastProgress = (time.Time{}); ctx.Err() == nil {
+			s.err = err
+		}
+	}()
+	s.progress()
+	err = do(ctx)
+}
+
+// start loads the state and finds the newest backup.
+func (s *Scheduler) start(ctx context.Context) error {
+	st := loadState(s.Data)
+	s.series = series{data: s.Data, folder: s.Folder, state: st, progress: s.progress}
+	s.wanted = st.Pending
+	shortRuns := st.Starts
+	if st.Starts++; shortRuns < maxShortRuns {
+		s.notBefore = time.Now().Add(startDelay)
+	}
+	if err := st.save(s.Data); err != nil {
+		return err
+	}
+	if err := s.check(ctx); err != nil {
+		return err
+	}
+	if shortRuns > maxShortRuns { // the server never runs long enough for the grace period to end
+		s.mu.Lock()
+		s.lateAfter = time.Now()
+		s.mu.Unlock()
+	}
+	if plain := Unencrypted(s.Folder); len(plain) > 0 {
+		s.Log.Warn("unencrypted backups of an earlier version remain; delete them once the recovery sheet is stored", "folder", s.Folder, "count", len(plain))
+	}
+	return nil
+}
+
+// step does whatever is due.
+func (s *Scheduler) step(ctx context.Context) {
+	s.observe()
+	now := time.Now()
+	if now.Before(s.notBefore) {
+		return
+	}
+	if s.sitting && !now.Before(s.nextPeriod) {
+		s.wanted = true
+	}
+	switch {
+	case s.wanted:
+		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
+	case s.dailyDue():
+		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, true) })
+	case !now.Before(s.nextCheck) || !s.keyUnchanged():
+		s.attempt(ctx, s.checkAndRepair)
+	}
+}
+
+// dailyDue lets the daily backup wait up to a day for a sitting to end, because it
+// reads every file. It is also due if the clock was set back.
+func (s *Scheduler) dailyDue() bool {
+	age := s.now().Sub(s.series.state.Verified)
+	if s.sitting {
+		return age.Abs() >= 2*dailyInterval
+	}
+	return age >= dailyInterval || age < -time.Minute
+}
+
+func (s *Scheduler) checkAndRepair(ctx context.Context) error {
+	if err := s.check(ctx); err != nil {
+		return err
+	}
+	if s.wanted {
+		return s.backUp(ctx, false)
+	}
+	return s.upToDate()
+}
+
+func (s *Scheduler) keyUnchanged() bool {
+	key, err := loadKey(s.Data)
+	return err == nil && key.Recipient == s.series.key.Recipient
+}
+
+// observe turns the activity in the room into due backups.
+func (s *Scheduler) observe() {
+	if s.Sittings == nil {
+		return
+	}
+	sitting, breaks := s.Sittings()
+	if sitting && !s.sitting {
+		s.nextPeriod = time.Now().Add(sittingInterval)
+	}
+	if breaks != s.breaks {
+		s.wanted, s.notBefore = true, time.Time{}
+	}
+	s.sitting, s.breaks = sitting, breaks
+	// If the machine is switched off before the backup, the next start makes up for it.
+	if st := s.series.state; (sitting || s.wanted) && !st.Pending {
+		st.Pending = true
+		_ = st.save(s.Data) // the backup saves the state too, and reports the error
+	}
+}
+
+// open loads the key and lists the backups. It starts a new series if the key has
+// changed, or if a copy of this data folder has written to the directory.
+func (s *Scheduler) open() (err error) {
+	if s.series.key, err = currentKey(s.Data); err != nil {
+		return err
+	}
+	if err := s.prepareFolder(); err != nil {
+		return err
+	}
+	st := s.series.state
+	if st.Signer != s.series.key.signer() {
+		s.series.restart(s.Room)
+	}
+	rejected, err := s.series.scan()
+	if len(rejected) > 0 && !slices.Equal(rejected, s.rejected) {
+		s.Log.Warn("ignoring backup manifests that are damaged or not signed by this room", "folder", s.series.dir(), "files", rejected)
+	}
+	s.rejected = rejected
+	if slices.ContainsFunc(s.series.backups, func(h header) bool { return !st.wrote(h) }) {
+		s.Log.Warn("a copy of this data folder also writes to the backup directory; continuing in a new one", "folder", s.series.dir())
+		s.series.restart(s.Room)
+	}
+	if all := s.series.backups; len(all) > 0 && all[0].Name == st.Writing { // the server stopped right after the commit
+		st.Seq, st.Last = all[0].Seq, all[0].Name
+	}
+	if len(s.series.backups) == 0 {
+		s.setLast(time.Time{})
+	}
+	return err
+}
+
+// check verifies the newest backup, and asks for a new one if it is gone or damaged.
+func (s *Scheduler) check(ctx context.Context) error {
+	if err := s.open(); err != nil {
+		return err
+	}
+	i := s.series.newestIntact(ctx)
+	if i < 0 {
+		s.setLast(time.Time{})
+	} else {
+		s.setLast(s.series.backups[i].Created)
+	}
+	if i != 0 || s.series.backups[0].Name != s.series.state.Last {
+		s.wanted = true
+		if s.series.state.Last != "" && ctx.Err() == nil {
+			s.Log.Warn("the newest backup is missing or damaged; a new one will be made", "folder", s.series.dir())
+		}
+	}
+	return ctx.Err()
+}
+
+// upToDate records that the newest backup has just been verified.
+func (s *Scheduler) upToDate() error {
+	s.nextCheck, s.series.state.Starts = time.Now().Add(checkInterval), 0
+	return s.series.state.save(s.Data)
+}
+
+func (s *Scheduler) backUp(ctx context.Context, full bool) error {
+	if err := s.open(); err != nil {
+		return err
+	}
+	full = full || len(s.series.backups) == 0
+	began, now := time.Now(), s.now()
+	r, err := s.write(ctx, now, full)
+	if spare := len(s.series.backups) - keepOnFull; problemOf(err) == Full && !s.evicted && spare > 0 {
+		s.evicted = true
+		oldest := s.series.backups[len(s.series.backups)-min(spare, evictOnFull):]
+		s.Log.Warn("the disk is full; deleting the oldest backups", "count", len(oldest))
+		if s.series.remove(oldest) == nil && s.series.collectGarbage() == nil {
+			r, err = s.write(ctx, now, full)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	s.setLast(s.series.backups[0].Created)
+	s.wanted, s.evicted, s.nextPeriod = false, false, began.Add(sittingInterval)
+	s.series.state.Pending = s.sitting
+	if full {
+		s.series.state.Verified = now
+	}
+	s.announce(r)
+	// The backup is good even if old ones cannot be deleted.
+	if err := s.prune(ctx, full); err != nil {
+		s.Log.Warn("cannot delete old backups", "folder", s.series.dir(), "err", err)
+	}
+	return s.upToDate()
+}
+
+func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report, error) {
+	if s.beforeWrite != nil {
+		if err := s.beforeWrite(); err != nil {
+			return Report{}, err
+		}
+	}
+	return s.series.write(ctx, now, full)
+}
+
+func (s *Scheduler) announce(r Report) {
+	s.Log.Info("backup written", "file", filepath.Join(s.series.dir(), s.series.state.Last+manifestSuffix), "documents", r.Documents, "bytes", r.Written)
+	if r.Missing > 0 {
+		s.Log.Warn("documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them", "count", r.Missing)
+	}
+	if r.BallotsDamaged {
+		s.Log.Error("ballots.db is damaged and was left out of the backup; restart the server to set it aside")
+	}
+	for _, hash := range r.Damaged {
+		if s.Damaged != nil {
+			s.Damaged(hash)
+		}
+	}
+}
+
+// prune applies the retention rules. With full it also drops backups that have been
+// damaged, and deletes unused files.
+func (s *Scheduler) prune(ctx context.Context, full bool) error {
+	if full {
+		bad := s.series.damagedSnapshots(ctx)
+		if len(bad) > 0 {
+			s.Log.Warn("deleting backups that were damaged after they were written; check the disk", "folder", s.series.dir(), "count", len(bad))
+		}
+		if err := s.series.remove(bad); err != nil {
+			return err
+		}
+	}
+	if err := s.series.remove(expired(s.series.backups, workday.Zone)); err != nil || !full {
+		return err
+	}
+	return errors.Join(s.series.collectGarbage(), s.removeStaleTemp())
+}
+
+// removeStaleTemp deletes the database copies of manual backups that were killed.
+func (s *Scheduler) removeStaleTemp() error {
+	entries, err := os.ReadDir(s.Data)
+	for _, e := range entries {
+		if !strings.HasPrefix(e.Name(), tempPrefix) {
+			continue
+		}
+		if info, failed := e.Info(); failed == nil && s.now().Sub(info.ModTime()) > maxAge {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(s.Data, e.Name())))
+		}
+	}
+	return err
+}

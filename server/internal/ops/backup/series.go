@@ -1,0 +1,379 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/store/blob"
+)
+
+const (
+	stateFile = "schedule.json"
+	// checkpointBytes is how much an interrupted backup may have to write again.
+	checkpointBytes = 64 << 20
+)
+
+// state is what the schedule remembers across restarts. It is not part of a backup,
+// so a restored room starts a series of its own.
+type state struct {
+	Series string `json:"series"` // the directory name
+	Signer string `json:"signer"` // a new key starts a new series
+
+	Seq     uint64 `json:"seq"`               // of the last backup that this data folder wrote
+	Last    string `json:"last"`              // its name
+	Writing string `json:"writing,omitempty"` // the backup in progress
+	// Stored lists the documents of the backup in progress, so that it can resume.
+	Stored []fileInfo `json:"stored,omitempty"`
+
+	Verified time.Time `json:"verified,omitzero"` // of the last backup with all checks
+	Pending  bool      `json:"pending,omitempty"` // a sitting has not been backed up to its end
+	Starts   int       `json:"starts,omitempty"`  // server starts since the last completed check
+}
+
+// loadState returns the zero state if the file is missing or corrupt. The only cost
+// of that is a new series.
+func loadState(data string) *state {
+	s := &state{}
+	text, err := os.ReadFile(filepath.Join(data, StateDir, stateFile)) //nolint:gosec // in the data folder
+	if err != nil || json.Unmarshal(text, s) != nil || !filepath.IsLocal(cmp.Or(s.Series, ".")) {
+		return &state{}
+	}
+	return s
+}
+
+func (s *state) save(data string) error {
+	text, err := json.Marshal(s)
+	if err == nil {
+		err = saveState(data, stateFile, text)
+	}
+	if err != nil {
+		return fmt.Errorf("save the state of the backup schedule: %w", err)
+	}
+	return nil
+}
+
+// wrote reports whether this data folder wrote the backup, and not a copy of the folder.
+func (s *state) wrote(h header) bool {
+	return h.Seq < s.Seq || h.Name == s.Last || h.Name == s.Writing
+}
+
+// series is the directory that holds the scheduled backups of one data folder. Only
+// that folder's Scheduler writes to it. It is not safe for concurrent use.
+type series struct {
+	data, folder string
+	key          serverKey
+	state        *state
+	progress     func() // called for each file that is read or written
+
+	backups []header                // the authentic ones, newest first
+	cache   map[string]cachedHeader // by file name; manifests can be large
+
+	// For the backup in progress:
+	known   map[string]fileInfo // documents that should already be stored
+	full    bool
+	unsaved int64 // bytes since the last checkpoint
+}
+
+type cachedHeader struct {
+	header
+	size     int64
+	modified time.Time
+}
+
+func (s *series) dir() string { return filepath.Join(s.folder, s.state.Series) }
+func (s *series) fs() fs.FS   { return os.DirFS(s.dir()) }
+
+// restart abandons the current directory, leaving its files alone.
+func (s *series) restart(room string) {
+	*s.state = state{
+		Series: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signer(),
+		Pending: s.state.Pending, Starts: s.state.Starts,
+	}
+	s.backups, s.cache = nil, nil
+}
+
+func randomName(length int) string { return strings.ToLower(rand.Text()[:length]) }
+
+// scan lists the authentic manifests in s.backups, and returns the names of the
+// files that look like manifests but are not.
+func (s *series) scan() (rejected []string, err error) {
+	entries, err := os.ReadDir(s.dir())
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("list the backups: %w", err)
+	}
+	cache := map[string]cachedHeader{}
+	s.backups = nil
+	for _, e := range entries {
+		if !strings.HasSuffix(e.Name(), manifestSuffix) {
+			continue
+		}
+		h, err := s.header(e)
+		if err != nil {
+			rejected = append(rejected, e.Name())
+			continue
+		}
+		cache[e.Name()] = h
+		s.backups = append(s.backups, h.header)
+	}
+	s.cache = cache
+	slices.SortFunc(s.backups, func(a, b header) int { return cmp.Compare(b.Seq, a.Seq) })
+	return rejected, nil
+}
+
+func (s *series) header(e fs.DirEntry) (cachedHeader, error) {
+	info, err := e.Info()
+	if err != nil {
+		return cachedHeader{}, err
+	}
+	if h, ok := s.cache[e.Name()]; ok && h.size == info.Size() && h.modified.Equal(info.ModTime()) {
+		return h, nil
+	}
+	m, err := s.manifest(strings.TrimSuffix(e.Name(), manifestSuffix))
+	if err != nil {
+		return cachedHeader{}, err
+	}
+	return cachedHeader{m.header, info.Size(), info.ModTime()}, nil
+}
+
+// manifest reads a manifest that this room signed for this directory and name.
+func (s *series) manifest(name string) (*manifest, error) {
+	s.progress()
+	m, err := readManifest(s.fs(), name+manifestSuffix)
+	if err != nil {
+		return nil, err
+	}
+	if m.Signer != s.key.signer() || m.Series != s.state.Series || m.Name != name {
+		return nil, fmt.Errorf("%w: %s belongs elsewhere", ErrDamaged, name)
+	}
+	return m, nil
+}
+
+// newestIntact returns the index in s.backups of the newest backup whose files match
+// its manifest, or -1.
+func (s *series) newestIntact(ctx context.Context) int {
+	return slices.IndexFunc(s.backups, func(h header) bool {
+		m, err := s.manifest(h.Name)
+		for i := 0; err == nil && i < len(m.Documents); i++ {
+			s.progress()
+			err = m.Documents[i].recheck(ctx, s.fs(), false)
+		}
+		return err == nil && m.Snapshot.recheck(ctx, s.fs(), true) == nil
+	})
+}
+
+// write adds a backup. With full it reads every stored document again.
+func (s *series) write(ctx context.Context, now time.Time, full bool) (r Report, err error) {
+	s.loadKnown()
+	s.full = full
+	j := &job{data: s.data, key: s.key, to: s, full: full}
+	m := &j.manifest
+	m.Series, m.Seq, m.Created = s.state.Series, s.state.Seq+1, now.UTC().Truncate(time.Second)
+	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
+	s.state.Writing = m.Name
+	if err := s.state.save(s.data); err != nil {
+		return r, err
+	}
+	defer func() { err = errors.Join(err, s.state.save(s.data)) }()
+	temp := filepath.Join(s.data, tempPrefix+"scheduled")
+	if err := errors.Join(os.RemoveAll(temp), os.Mkdir(temp, 0o700)); err != nil {
+		return r, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+	if err := j.run(ctx, temp); err != nil {
+		return r, err
+	}
+	return j.report, s.commit(m)
+}
+
+// commit writes the manifest, which turns the stored files into a backup.
+func (s *series) commit(m *manifest) error {
+	text, err := m.sign(s.key)
+	if err != nil {
+		return err
+	}
+	if err := writeAtomic(filepath.Join(s.dir(), m.Name+manifestSuffix), writeBytes(text)); err != nil {
+		return err
+	}
+	if _, err := s.manifest(m.Name); err != nil {
+		return err
+	}
+	s.backups = slices.Insert(s.backups, 0, m.header)
+	s.state.Seq, s.state.Last, s.state.Writing, s.state.Stored = m.Seq, m.Name, "", nil
+	return nil
+}
+
+func (s *series) loadKnown() {
+	s.known = map[string]fileInfo{}
+	for _, h := range s.backups {
+		if m, err := s.manifest(h.Name); err == nil {
+			for _, f := range m.Documents {
+				s.known[f.Name] = f
+			}
+			break
+		}
+	}
+	for _, f := range s.state.Stored {
+		s.known[f.Name] = f
+	}
+}
+
+// reuse implements destination.
+func (s *series) reuse(ctx context.Context, name string) (fileInfo, bool) {
+	s.progress()
+	f, ok := s.known[name]
+	if !ok || f.recheck(ctx, s.fs(), s.full) != nil {
+		return fileInfo{}, false
+	}
+	return f, true
+}
+
+// put implements destination.
+func (s *series) put(ctx context.Context, f *sealedFile, write producer) error {
+	s.progress()
+	path := filepath.Join(s.dir(), filepath.FromSlash(f.Name))
+	if err := mkdirBelow(s.folder, filepath.Dir(path)); err != nil {
+		return err
+	}
+	// The backups may share the disk with the database.
+	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewSpaceGuard(s.folder), w)) })
+	if err == nil {
+		err = f.readBack(ctx, s.fs())
+	}
+	if err != nil || !encryptedName.MatchString(f.Name) {
+		return err
+	}
+	info, err := os.Stat(path)
+	if err != nil {
+		return err
+	}
+	f.Modified = info.ModTime().UnixNano()
+	s.state.Stored = append(s.state.Stored, f.fileInfo)
+	if s.unsaved += f.Size; s.unsaved < checkpointBytes {
+		return nil
+	}
+	s.unsaved = 0
+	return s.state.save(s.data)
+}
+
+// mkdirBelow durably creates dir and its parents, but never root itself, which may
+// be on a disk that has just been unmounted.
+func mkdirBelow(root, dir string) error {
+	if _, err := os.Stat(dir); err == nil || dir == filepath.Clean(root) {
+		return err
+	}
+	if err := mkdirBelow(root, filepath.Dir(dir)); err != nil {
+		return err
+	}
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		return err
+	}
+	return syncDir(filepath.Dir(dir))
+}
+
+// Retention. The limits count backups, hours and days that have a backup, not
+// elapsed time, so neither a clock jump nor a long shutdown expires everything.
+const (
+	keepLatest = 8
+	keepHours  = 24
+	keepDays   = 30
+)
+
+// expired returns the backups that retention drops. all is ordered newest first.
+func expired(all []header, zone *time.Location) (drop []header) {
+	hours, days := map[string]bool{}, map[string]bool{}
+	newestOf := func(seen map[string]bool, period string, limit int) bool {
+		if seen[period] || len(seen) >= limit {
+			return false
+		}
+		seen[period] = true
+		return true
+	}
+	for i, h := range all {
+		hourly := newestOf(hours, h.Created.In(zone).Format("2006-01-02 15"), keepHours)
+		daily := newestOf(days, h.Created.In(zone).Format(time.DateOnly), keepDays)
+		if i >= keepLatest && !hourly && !daily {
+			drop = append(drop, h)
+		}
+	}
+	return drop
+}
+
+// damagedSnapshots returns the backups whose snapshot is missing or has changed.
+func (s *series) damagedSnapshots(ctx context.Context) (bad []header) {
+	for _, h := range s.backups {
+		s.progress()
+		if errors.Is(readVerified(ctx, s.fs(), h.Snapshot, nil), ErrDamaged) {
+			bad = append(bad, h)
+		}
+	}
+	return bad
+}
+
+// remove deletes backups, but not their documents. The manifest goes first, so that
+// no incomplete backup is ever listed.
+func (s *series) remove(drop []header) error {
+	for _, h := range slices.Clone(drop) {
+		for _, name := range []string{h.Name + manifestSuffix, h.Snapshot.Name} {
+			if err := os.Remove(filepath.Join(s.dir(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return fmt.Errorf("remove an old backup: %w", err)
+			}
+		}
+		s.backups = slices.DeleteFunc(s.backups, func(b header) bool { return b.Name == h.Name })
+	}
+	return nil
+}
+
+// collectGarbage deletes documents and snapshots that no manifest refers to, and
+// files left by interrupted backups. It deletes nothing if a manifest is unreadable.
+func (s *series) collectGarbage() error {
+	used, err := s.usedFiles()
+	if err != nil {
+		return fmt.Errorf("find unused backup files: %w", err)
+	}
+	return fs.WalkDir(s.fs(), ".", func(name string, d fs.DirEntry, err error) error {
+		s.progress()
+		ours := encryptedName.MatchString(name) || snapshotName.MatchString(name) || strings.HasSuffix(name, partSuffix)
+		if err != nil || d.IsDir() || used[name] || !ours {
+			return err
+		}
+		return os.Remove(filepath.Join(s.dir(), filepath.FromSlash(name)))
+	})
+}
+
+func (s *series) usedFiles() (map[string]bool, error) {
+	entries, err := os.ReadDir(s.dir())
+	if err != nil {
+		return nil, err
+	}
+	used := map[string]bool{}
+	add := func(files []fileInfo) {
+		for _, f := range files {
+			used[f.Name] = true
+		}
+	}
+	add(s.state.Stored)
+	for _, e := range entries {
+		name, ok := strings.CutSuffix(e.Name(), manifestSuffix)
+		if !ok {
+			continue
+		}
+		used[name+snapshotSuffix] = true // even with a bad manifest it can be decrypted by hand
+		if m, err := s.manifest(name); err == nil {
+			add(m.Documents)
+		} else if !errors.Is(err, ErrDamaged) {
+			return nil, err
+		}
+	}
+	return used, nil
+}

@@ -1,0 +1,163 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob"
+)
+
+// Problem is the reason why backups are not being made. The values are part of the
+// protocol (upkeep.backup).
+type Problem string
+
+// The problems that a Scheduler reports.
+const (
+	OK      Problem = ""
+	Late    Problem = "late"    // the newest verified backup is more than a day old
+	Missing Problem = "missing" // the backup folder or its disk is absent
+	Full    Problem = "full"    // the backup disk or the data disk is full
+	Denied  Problem = "denied"  // the server may not write to the backup folder
+	Stalled Problem = "stalled" // a disk or share does not respond
+	Failed  Problem = "failed"  // any other error; see the log
+)
+
+// remedies is the advice that the log gives for each problem.
+var remedies = map[Problem]string{
+	Late:    "leave the server running, and check the disk or share",
+	Missing: "reconnect the disk or share, or create the folder; the server retries every 5 minutes",
+	Full:    "free some space on the backup disk and on the data disk; the server retries every 5 minutes",
+	Denied:  "give the server's user write access; under systemd add the folder to ReadWritePaths= and restart the service",
+	Stalled: "check the disk or share, and mount it again if it hangs",
+	Failed:  "check the disk; the server retries every 5 minutes",
+}
+
+func problemOf(err error) Problem {
+	switch {
+	case err == nil:
+		return OK
+	case errors.Is(err, errNoFolder):
+		return Missing
+	case errors.Is(err, blob.ErrNoSpace), errors.Is(err, engine.ErrFull), blob.IsDiskFull(err):
+		return Full
+	case errors.Is(err, fs.ErrPermission), readOnly(err):
+		return Denied
+	}
+	return Failed
+}
+
+// maxAge is one day plus the time that the next backup may take.
+const maxAge = 25 * time.Hour
+
+// Overdue reports whether a backup made at last is too old. A time that lies far in
+// the future is overdue too, because its real age is unknown.
+func Overdue(last, now time.Time) bool { return now.Sub(last).Abs() > maxAge }
+
+// Latest returns the time of the newest intact backup that the Scheduler of a data
+// folder wrote to folder, or the zero time. It changes nothing.
+func Latest(ctx context.Context, data, folder string) (time.Time, error) {
+	key, err := loadKey(data)
+	if errors.Is(err, fs.ErrNotExist) {
+		return time.Time{}, nil
+	} else if err != nil {
+		return time.Time{}, err
+	}
+	s := &series{data: data, folder: folder, key: key, state: loadState(data), progress: func() {}}
+	if _, err := s.scan(); err != nil {
+		return time.Time{}, err
+	}
+	own := s.backups[:0]
+	for _, h := range s.backups {
+		if s.state.wrote(h) {
+			own = append(own, h)
+		}
+	}
+	s.backups = own
+	if i := s.newestIntact(ctx); i >= 0 {
+		return s.backups[i].Created, nil
+	}
+	return time.Time{}, ctx.Err()
+}
+
+// legacyName matches the daily backups of earlier versions and their temporary
+// directories, and the backup that the Linux packages make before an upgrade.
+var legacyName = regexp.MustCompile(`^(phonghop-.*\.backup|\.phonghop-backup-.*)$`)
+
+// Unencrypted returns the paths of the plain backups that earlier versions left in
+// the folders. They are never deleted automatically, because on a share they may
+// belong to another room.
+func Unencrypted(folders ...string) (paths []string) {
+	for _, folder := range folders {
+		entries, _ := os.ReadDir(folder) // a missing folder has none
+		for _, e := range entries {
+			path := filepath.Join(folder, e.Name())
+			if legacyName.MatchString(e.Name()) && (e.IsDir() || e.Type().IsRegular() && isLegacyFile(path)) {
+				paths = append(paths, path)
+			}
+		}
+	}
+	return paths
+}
+
+// SameDisk reports whether two folders are on the same file system.
+func SameDisk(a, b string) bool {
+	diskA, okA := diskOf(a)
+	diskB, okB := diskOf(b)
+	if !okA || !okB {
+		return filepath.VolumeName(a) == filepath.VolumeName(b)
+	}
+	return diskA == diskB
+}
+
+var errNoFolder = errors.New("the backup folder is missing")
+
+// mountMarker is a file in the data folder. It holds the path of the backup folder
+// once that has been seen on a separate disk, so that the empty mount point of a
+// missing disk is not mistaken for the disk.
+const mountMarker = "backups-on-another-disk"
+
+// prepareFolder creates the backup folder, but not its parents, which may be a mount point.
+func (s *Scheduler) prepareFolder() error {
+	if info, err := os.Stat(s.Folder); err == nil && !info.IsDir() {
+		return fmt.Errorf("%w: %s is a file", errNoFolder, s.Folder)
+	}
+	marker := filepath.Join(s.Data, mountMarker)
+	was, _ := os.ReadFile(marker) //nolint:gosec // in the data folder; usually absent
+	separate := s.onSeparateDisk()
+	if string(was) == s.Folder && !separate {
+		return fmt.Errorf("%w: the disk of %s is not mounted. To use the data disk instead, remove %s", errNoFolder, s.Folder, marker)
+	}
+	if err := os.Mkdir(s.Folder, 0o700); errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%w: %w", errNoFolder, err)
+	} else if err != nil && !errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("create the backup folder: %w", err)
+	}
+	if separate && string(was) != s.Folder {
+		return writeAtomic(marker, writeBytes([]byte(s.Folder)))
+	}
+	return nil
+}
+
+// onSeparateDisk reports whether the backup folder is certainly neither on the data
+// disk nor on the system disk.
+func (s *Scheduler) onSeparateDisk() bool {
+	disk := s.diskOf
+	if disk == nil {
+		disk = diskOf
+	}
+	folder := s.Folder
+	if _, err := os.Stat(folder); err != nil {
+		folder = filepath.Dir(folder)
+	}
+	backups, ok1 := disk(folder)
+	data, ok2 := disk(s.Data)
+	system, ok3 := disk(filepath.VolumeName(s.Data) + string(filepath.Separator))
+	return ok1 && ok2 && ok3 && backups != data && backups != system
+}

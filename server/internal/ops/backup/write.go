@@ -1,0 +1,343 @@
+package backup
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/klauspost/compress/gzip"
+
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/sqlite/ballots"
+)
+
+// tempPrefix begins the directories of a data folder that hold the database copy
+// during a backup. Plaintext is never written to the destination.
+const tempPrefix = "backup-temp-"
+
+// Report describes a backup that was written.
+type Report struct {
+	Documents int
+	Written   int64 // bytes written; documents that were already stored do not count
+	// Damaged lists the hashes of documents that are corrupt or unreadable in the
+	// data folder. The backup has them only if an earlier one stored an intact copy.
+	Damaged []string
+	// Missing counts the documents that the database refers to, but that are neither in
+	// the data folder nor in the backup: lost, just deleted, or kept in an S3 store.
+	Missing int
+	// Voting means that a secret vote was open. Its ballots and key are left out,
+	// and it must be repeated after a restore.
+	Voting bool
+	// BallotsDamaged means that ballots.db is corrupt and was left out.
+	BallotsDamaged bool
+}
+
+// destination stores the encrypted files of a backup.
+type destination interface {
+	// put stores what write produces as f.Name. write fills in the rest of f.
+	put(ctx context.Context, f *sealedFile, write producer) error
+	// reuse returns a document that an earlier backup stored, if it is intact.
+	reuse(ctx context.Context, name string) (fileInfo, bool)
+}
+
+// job writes the files of one backup.
+type job struct {
+	data string
+	key  serverKey
+	to   destination
+	// full adds the slow checks: SQLite's integrity check, and hashing the source of
+	// documents that are already stored.
+	full bool
+
+	manifest manifest
+	report   Report
+}
+
+// run stores the snapshot and the documents and fills in the manifest. temp is an
+// empty directory in the data folder.
+func (j *job) run(ctx context.Context, temp string) error {
+	// The database comes first: every document it refers to exists by then.
+	contents, err := j.copyDatabases(ctx, temp)
+	if err != nil {
+		return err
+	}
+	j.manifest.Room = contents.Room
+	hashes, err := listDocuments(j.data)
+	if err != nil {
+		return err
+	}
+	// A document that has vanished from the data folder keeps its stored copy.
+	hashes = append(hashes, contents.Documents...)
+	slices.Sort(hashes)
+	for _, hash := range slices.Compact(hashes) {
+		if err := j.addDocument(ctx, hash); err != nil {
+			return err
+		}
+	}
+	j.report.Documents = len(j.manifest.Documents)
+	j.manifest.Snapshot, err = j.store(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error { return j.writeSnapshot(ctx, temp, w) })
+	return err
+}
+
+func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
+	if info, err := os.Stat(filepath.Join(j.data, sqlite.FileName)); err == nil {
+		// The copy must not take the space that the running meeting needs.
+		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
+			return c, fmt.Errorf("copy the database within %s: %w", j.data, blob.ErrNoSpace)
+		}
+	}
+	db := filepath.Join(temp, sqlite.FileName)
+	if err := sqlite.Copy(ctx, j.data, db); err != nil {
+		return c, err
+	}
+	if j.full {
+		if err := sqlite.Check(ctx, db); err != nil {
+			return c, err
+		}
+	}
+	j.report.Voting, err = ballots.Copy(ctx, j.data, temp)
+	if j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged); j.report.BallotsDamaged {
+		err = os.Remove(filepath.Join(temp, ballots.FileName))
+	}
+	if err != nil {
+		return c, err
+	}
+	return sqlite.Inspect(ctx, db)
+}
+
+func (j *job) store(ctx context.Context, name string, plain producer) (fileInfo, error) {
+	f := &sealedFile{fileInfo: fileInfo{Name: name}}
+	if err := j.to.put(ctx, f, f.seal(j.key, plain)); err != nil {
+		return fileInfo{}, fmt.Errorf("write %s: %w", name, err)
+	}
+	j.report.Written += f.Size
+	return f.fileInfo, nil
+}
+
+var (
+	documentPath = regexp.MustCompile(`^documents/[0-9a-f]{2}/([0-9a-f]{64})$`)
+	settingPath  = regexp.MustCompile(`^(tls|authorities)/[^/\\:]+$`)
+)
+
+// inSnapshot reports whether a snapshot may hold a file of this name.
+func inSnapshot(name string) bool {
+	return name == sqlite.FileName || name == ballots.FileName || settingPath.MatchString(name) && fs.ValidPath(name)
+}
+
+func pathOfDocument(data, hash string) string {
+	return filepath.Join(data, "documents", hash[:2], hash)
+}
+
+func listDocuments(data string) (hashes []string, err error) {
+	err = fs.WalkDir(os.DirFS(data), "documents", func(p string, _ fs.DirEntry, err error) error {
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil // a finished upload, or a room without documents
+		}
+		if match := documentPath.FindStringSubmatch(p); match != nil && err == nil {
+			hashes = append(hashes, match[1])
+		}
+		return err
+	})
+	return hashes, err
+}
+
+// errSource marks a document that cannot be read from the data folder. One such
+// document must not prevent the backup of everything else.
+var errSource = errors.New("the document is damaged in the data folder")
+
+func (j *job) addDocument(ctx context.Context, hash string) (err error) {
+	name := j.key.documentName(hash)
+	source := func(w io.Writer) error { return copyDocument(ctx, j.data, hash, w) }
+	f, stored := j.to.reuse(ctx, name)
+	switch _, missing := os.Lstat(pathOfDocument(j.data, hash)); {
+	case errors.Is(missing, fs.ErrNotExist): // just deleted, lost, or kept in an S3 store
+		if !stored {
+			j.report.Missing++
+		}
+	case !stored:
+		f, err = j.store(ctx, name, source)
+		stored = err == nil
+	case j.full:
+		err = source(io.Discard)
+	}
+	if stored {
+		j.manifest.Documents = append(j.manifest.Documents, f)
+	}
+	if errors.Is(err, errSource) {
+		j.report.Damaged, err = append(j.report.Damaged, hash), nil
+	}
+	return errors.Join(err, ctx.Err())
+}
+
+// sourceReader marks read errors with errSource.
+type sourceReader struct{ io.Reader }
+
+func (r sourceReader) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	if err != nil && !errors.Is(err, io.EOF) {
+		err = fmt.Errorf("%w: %w", errSource, err)
+	}
+	return n, err
+}
+
+func copyDocument(ctx context.Context, data, hash string, w io.Writer) error {
+	f, err := os.Open(pathOfDocument(data, hash))
+	if err != nil {
+		return fmt.Errorf("%w: %w", errSource, err)
+	}
+	defer func() { _ = f.Close() }()
+	sum := newDigest()
+	if _, err := io.Copy(io.MultiWriter(w, sum), contextReader{ctx, sourceReader{f}}); err != nil {
+		return err
+	}
+	if sum.sum() != hash {
+		return errSource
+	}
+	return nil
+}
+
+func (j *job) writeSnapshot(ctx context.Context, temp string, w io.Writer) error {
+	compressed, err := gzip.NewWriterLevel(w, gzip.BestSpeed)
+	if err != nil {
+		return err
+	}
+	archive := tar.NewWriter(compressed)
+	for _, name := range []string{sqlite.FileName, ballots.FileName} {
+		if err := addToTar(ctx, archive, temp, name); err != nil {
+			return err
+		}
+	}
+	for _, dir := range []string{"tls", "authorities"} {
+		entries, err := os.ReadDir(filepath.Join(j.data, dir))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) && dir == "tls" {
+			return err
+		}
+		for _, e := range entries {
+			if err := addToTar(ctx, archive, j.data, dir+"/"+e.Name()); err != nil {
+				return err
+			}
+		}
+	}
+	return errors.Join(archive.Close(), compressed.Close())
+}
+
+// addToTar adds root/name if that is a regular file that belongs in a snapshot. It
+// skips trusted roots that it may not read, as the signature check does.
+func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error {
+	f, err := os.Open(filepath.Join(root, filepath.FromSlash(name))) //nolint:gosec // in the data folder
+	if errors.Is(err, fs.ErrNotExist) || err != nil && filepath.Dir(name) == "authorities" {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }()
+	info, err := f.Stat()
+	if err != nil || !info.Mode().IsRegular() || !inSnapshot(name) {
+		return err
+	}
+	if err := archive.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: info.Size(), ModTime: info.ModTime()}); err != nil {
+		return err
+	}
+	_, err = io.Copy(archive, contextReader{ctx, f})
+	return err
+}
+
+// singleName is the name of the backup inside a file written by WriteFile.
+const singleName = "backup"
+
+// WriteFile writes a complete, encrypted backup of a data folder to a new file, and
+// reads it back. The file appears complete or not at all. It shares nothing with
+// scheduled backups, so both can run at the same time.
+//
+// It creates the key pair if there is none. The error wraps ErrExists if the file exists.
+func WriteFile(ctx context.Context, data, file string) (r Report, err error) {
+	if _, err := os.Lstat(file); err == nil {
+		return r, fmt.Errorf("%s: %w", file, ErrExists)
+	}
+	if _, err := os.Stat(filepath.Join(data, sqlite.FileName)); err != nil {
+		return r, fmt.Errorf("no room in %s: %w", data, err)
+	}
+	key, err := currentKey(data)
+	if err != nil {
+		return r, err
+	}
+	temp, err := os.MkdirTemp(data, tempPrefix)
+	if err != nil {
+		return r, fmt.Errorf("write the backup: %w", err)
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+	to := &zipDestination{}
+	j := &job{data: data, key: key, to: to, full: true}
+	j.manifest.Name, j.manifest.Created = singleName, time.Now().UTC().Truncate(time.Second)
+	part, err := writePart(file, func(w io.Writer) error {
+		to.zip = zip.NewWriter(io.MultiWriter(blob.NewSpaceGuard(filepath.Dir(file)), w))
+		if err := j.run(ctx, temp); err != nil {
+			return err
+		}
+		return to.finish(&j.manifest, key)
+	})
+	if err != nil {
+		return r, fmt.Errorf("write the backup: %w", err)
+	}
+	if err := to.readBack(ctx, part); err != nil {
+		return r, errors.Join(fmt.Errorf("read the backup back: %w", err), os.Remove(part))
+	}
+	return j.report, commitPart(part, file)
+}
+
+// zipDestination stores a backup in an uncompressed ZIP archive.
+type zipDestination struct {
+	zip   *zip.Writer
+	files []*sealedFile
+}
+
+func (*zipDestination) reuse(context.Context, string) (fileInfo, bool) { return fileInfo{}, false }
+
+func (d *zipDestination) put(_ context.Context, f *sealedFile, write producer) error {
+	if err := d.add(f.Name, write); err != nil {
+		return err
+	}
+	d.files = append(d.files, f)
+	return nil
+}
+
+func (d *zipDestination) add(name string, write producer) error {
+	w, err := d.zip.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()})
+	if err != nil {
+		return err
+	}
+	return write(w)
+}
+
+func (d *zipDestination) finish(m *manifest, key serverKey) error {
+	text, err := m.sign(key)
+	if err != nil {
+		return err
+	}
+	return errors.Join(d.add(singleName+manifestSuffix, writeBytes(text)), d.zip.Close())
+}
+
+func (d *zipDestination) readBack(ctx context.Context, path string) error {
+	z, err := zip.OpenReader(path)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = z.Close() }()
+	for _, f := range d.files {
+		if err := f.readBack(ctx, z); err != nil {
+			return err
+		}
+	}
+	_, err = readManifest(z, singleName+manifestSuffix)
+	return err
+}

@@ -1,0 +1,100 @@
+package doctor
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/ops/backup"
+)
+
+// backupState is the input of the backup check.
+type backupState struct {
+	folder       string // empty if scheduled backups are off
+	last         time.Time
+	problem      backup.Problem
+	separateDisk bool // on another disk than the data
+	denied       bool // this user may not read the folders
+	running      bool // the server runs, so the first backup is imminent
+	postgres     bool // backups are left to PostgreSQL's tools
+}
+
+func checkBackups(s backupState) Finding {
+	const id = "backup"
+	switch {
+	case s.postgres:
+		return unknown(id, "others")
+	case s.folder == "":
+		return warning(id, "off")
+	case s.denied:
+		return unknown(id, "hidden")
+	case s.problem == backup.Stalled:
+		return bad(id, keyStuck)
+	case s.problem != backup.OK:
+		return bad(id, string(s.problem), s.folder, s.last)
+	case s.last.IsZero() && s.running:
+		return good(id, "soon", s.folder)
+	case s.last.IsZero():
+		return warning(id, "none", s.folder)
+	case !s.separateDisk:
+		return warning(id, "same_disk", s.last, s.folder)
+	}
+	return good(id, "apart", s.last, s.folder)
+}
+
+// readBackupState asks the running scheduler, or else verifies the newest backup itself.
+func (c Config) readBackupState(ctx context.Context) (s backupState) {
+	s.folder, s.postgres = c.Backups, c.usesPostgres()
+	if s.folder == "" || s.postgres {
+		return s
+	}
+	s.separateDisk = !backup.SameDisk(c.Data, s.folder)
+	if c.Live != nil && c.Live.Backup != nil {
+		s.last, s.problem = c.Live.Backup()
+		s.running = true
+		return s
+	}
+	var err error
+	s.last, err = backup.Latest(ctx, c.Data, s.folder)
+	switch {
+	case errors.Is(err, fs.ErrPermission):
+		s.denied = true
+	case err != nil:
+		s.problem = backup.Failed
+	case !s.last.IsZero() && backup.Overdue(s.last, c.Now()):
+		s.problem = backup.Late
+	}
+	return s
+}
+
+// checkRecoverySheet warns while the server still holds the key to its backups.
+func checkRecoverySheet(unconfirmed bool) Finding {
+	if !unconfirmed {
+		return Finding{}
+	}
+	return warning("recovery_sheet", "unconfirmed")
+}
+
+// checkUnencryptedBackups warns of the unencrypted backups that earlier versions wrote.
+func checkUnencryptedBackups(paths []string) Finding {
+	if len(paths) == 0 {
+		return Finding{}
+	}
+	return warning("plain_backups", "found", len(paths), paths[:min(len(paths), 5)])
+}
+
+// packagedData is the data folder of the Linux packages, which back it up to
+// upgradeBackups before an upgrade.
+const packagedData, upgradeBackups = "/var/lib/phonghop", "/var/backups"
+
+// backupFolders lists the folders in which earlier versions may have left backups.
+func (c Config) backupFolders() []string {
+	folders := []string{c.Backups, filepath.Join(c.Data, "backups")}
+	if c.Data == packagedData {
+		folders = append(folders, upgradeBackups)
+	}
+	return slices.Compact(folders)
+}

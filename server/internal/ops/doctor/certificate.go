@@ -1,0 +1,104 @@
+package doctor
+
+import (
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"io/fs"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/auth/pki"
+)
+
+// checkCertificate checks the validity period and names of the server's TLS certificate. own means the room's own
+// certificate, which is renewed automatically.
+func checkCertificate(chain []*x509.Certificate, own bool, err error, names []string, now time.Time) Finding {
+	const id = "certificate"
+	switch {
+	case errors.Is(err, fs.ErrPermission):
+		return unknown(id, "denied")
+	case errors.Is(err, fs.ErrNotExist):
+		return unknown(id, "none")
+	case err != nil:
+		return bad(id, "fails", err)
+	case len(chain) == 0:
+		return unknown(id, "none")
+	}
+	leaf := chain[0]
+	left := int(leaf.NotAfter.Sub(now) / (24 * time.Hour))
+	switch {
+	case own:
+		return good(id, "own", dateOnly(leaf.NotAfter))
+	case now.After(leaf.NotAfter):
+		return bad(id, "ended", issuerName(leaf), dateOnly(leaf.NotAfter))
+	case now.Before(leaf.NotBefore):
+		return bad(id, "early", issuerName(leaf), dateOnly(leaf.NotBefore))
+	case pki.ExpiresSoon(leaf, now):
+		return warning(id, "ends", issuerName(leaf), left, dateOnly(leaf.NotAfter))
+	}
+	for _, name := range names {
+		if leaf.VerifyHostname(name) != nil {
+			return warning(id, "other_name", subjectNames(leaf), name)
+		}
+	}
+	return good(id, "institution", issuerName(leaf), subjectNames(leaf), dateOnly(leaf.NotAfter))
+}
+
+// issuerName returns a display name for a certificate's issuer.
+func issuerName(c *x509.Certificate) string {
+	for _, name := range append([]string{c.Issuer.CommonName}, c.Issuer.Organization...) {
+		if name != "" {
+			return name
+		}
+	}
+	return "?"
+}
+
+// subjectNames lists the first few host names and addresses of a certificate.
+func subjectNames(c *x509.Certificate) string {
+	out := append([]string{}, c.DNSNames...)
+	for _, ip := range c.IPAddresses {
+		if a, ok := netip.AddrFromSlice(ip); ok {
+			out = append(out, a.Unmap().String())
+		}
+	}
+	const some = 4
+	if len(out) > some {
+		out = append(out[:some], "…")
+	}
+	return strings.Join(out, ", ")
+}
+
+// configuredChain reads from disk the certificate chain that the server would present.
+func (c Config) configuredChain() ([]*x509.Certificate, error) {
+	if c.Cert != "" {
+		return readChain(c.Cert)
+	}
+	return readChain(filepath.Join(c.Data, "tls", pki.ServerFile))
+}
+
+func readChain(file string) ([]*x509.Certificate, error) {
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	var chain []*x509.Certificate
+	for {
+		var b *pem.Block
+		if b, data = pem.Decode(data); b == nil {
+			return chain, nil
+		}
+		if b.Type != "CERTIFICATE" {
+			continue
+		}
+		one, err := x509.ParseCertificate(b.Bytes)
+		if err != nil {
+			return nil, err
+		}
+		chain = append(chain, one)
+	}
+}

@@ -1,0 +1,125 @@
+package doctor
+
+import (
+	"context"
+	"crypto/x509"
+	"net"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/auth/pki"
+	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// checks returns all checks in report order.
+func (c Config) checks() []check {
+	answered := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.Listen) })
+	const quiet, lost = protocol.CheckUnknown, protocol.CheckBad
+	return []check{
+		{"port", func(context.Context) Finding { return checkPort(answered()) }, lost},
+		{"version", func(context.Context) Finding { return checkVersion(c.Program, answered()) }, quiet},
+		{"network", func(context.Context) Finding {
+			addrs, _ := pki.Addresses()
+			return checkNetwork(addrs, isDHCPAddress)
+		}, quiet},
+		{"firewall", func(context.Context) Finding { return c.checkFirewall() }, quiet},
+		{"multicast", func(ctx context.Context) Finding {
+			return checkMulticast(c.Announce, answered(), func(room string) bool {
+				ctx, cancel := context.WithTimeout(ctx, mdnsTimeout)
+				defer cancel()
+				return discoversRoom(ctx, room)
+			})
+		}, quiet},
+		{"wifi", func(context.Context) Finding { return checkWiFi() }, quiet},
+		{"disk", func(context.Context) Finding { return checkDiskSpaceOf(c.Data) }, lost},
+		{"writing", func(context.Context) Finding {
+			took, err := measureWrite(c.Data)
+			return checkWriteLatency(took, err, c.Live != nil)
+		}, lost},
+		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.damagedDocuments()) }, lost},
+		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, lost},
+		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.Unconfirmed(c.Data)) }, quiet},
+		{"plain_backups", func(context.Context) Finding {
+			return checkUnencryptedBackups(backup.Unencrypted(c.backupFolders()...))
+		}, quiet},
+		{"certificate", func(context.Context) Finding { return c.checkCertificate(answered()) }, quiet},
+		{"clock", func(context.Context) Finding {
+			set, known := isClockSynced()
+			return checkClock(c.Now(), c.lastDBWrite(), set, known)
+		}, quiet},
+		{"office", func(context.Context) Finding { return checkConverters(c.converters()) }, quiet},
+	}
+}
+
+// mdnsTimeout is how long to wait for the room's mDNS announcement. It covers two queries.
+const mdnsTimeout = 3 * time.Second
+
+func (c Config) checkFirewall() Finding {
+	_, port, _ := net.SplitHostPort(c.Listen)
+	return checkFirewall(c.Live != nil && c.Live.Reached(), firewallTool(os.DirFS("/")), port)
+}
+
+func (c Config) damagedDocuments() int {
+	if c.Live == nil {
+		return 0
+	}
+	return c.Live.DamagedDocuments()
+}
+
+func (c Config) checkCertificate(a portProbe) Finding {
+	// Report the institution's certificate if there is one, because only it may need attention.
+	if chain, by := c.institutionChain(); len(chain) > 0 {
+		f := checkCertificate(chain, false, nil, nil, c.Now())
+		f.variant = by
+		return f
+	}
+	if n := len(a.chain); n > 0 && a.isRoomServer() {
+		return checkCertificate(a.chain, keypin.IsRoomCA(a.chain[n-1]), nil, c.Names, c.Now())
+	}
+	chain, err := c.configuredChain()
+	return checkCertificate(chain, c.Cert == "", err, c.Names, c.Now())
+}
+
+// institutionChain returns the institution's certificate that is served in addition to the room's own, and its source
+// ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
+func (c Config) institutionChain() (chain []*x509.Certificate, by string) {
+	if c.Cert != "" {
+		return nil, ""
+	}
+	if c.Live == nil || c.Live.Institution == nil {
+		chain, _ = readChain(filepath.Join(c.Data, "tls", pki.InstitutionFile)) // a corrupt file is not served either
+		return chain, "uploaded"
+	}
+	one, renews := c.Live.Institution()
+	switch {
+	case one == nil:
+		return nil, ""
+	case renews:
+		by = "renewed"
+	default:
+		by = "uploaded"
+	}
+	return []*x509.Certificate{one}, by
+}
+
+// lastDBWrite returns the modification time of the SQLite file, or the zero time.
+func (c Config) lastDBWrite() time.Time {
+	info, err := os.Stat(filepath.Join(c.Data, sqlite.FileName))
+	if err != nil {
+		return time.Time{}
+	}
+	return info.ModTime()
+}
+
+func (c Config) converters() office.Capabilities {
+	if c.Live == nil {
+		return office.DetectCapabilities()
+	}
+	return c.Live.Office()
+}

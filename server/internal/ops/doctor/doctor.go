@@ -1,0 +1,200 @@
+// Package doctor runs health checks on a room's server and its host, and reports problems with suggested fixes in
+// Vietnamese or English.
+package doctor
+
+import (
+	"context"
+	"crypto/x509"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/document/convert/office"
+	"phonghop/server/internal/ops/backup"
+	"phonghop/shared/protocol"
+)
+
+// Finding is the result of one check.
+type Finding struct {
+	ID      string // ID of the check
+	State   string // protocol.CheckGood and so on
+	key     string // message key within the check's ID
+	args    []any  // values for the message's placeholders
+	variant string // selects a variant of the message, such as "ufw"
+}
+
+// Config describes the server to check.
+type Config struct {
+	Data     string   // the data directory; "" if unknown
+	Backups  string   // the backup directory; "" if backups are off
+	Listen   string   // the server's address, host:port or :port
+	Names    []string // configured host names of the server
+	Cert     string   // the institution's certificate (PEM file); "" for the room's own
+	Announce bool     // whether mDNS is on
+	Program  string   // name and version of this program
+
+	// Live is set inside the running server, and nil in a separate process.
+	Live *LiveState
+
+	Now func() time.Time
+}
+
+// LiveState provides the state that only the running server knows.
+type LiveState struct {
+	Backup           func() (last time.Time, problem backup.Problem) // nil if backups are off
+	Office           func() office.Capabilities
+	PingDB           func(context.Context) error
+	DamagedDocuments func() int
+	// Institution returns the institution's certificate, or nil if there is none, and whether it is renewed
+	// automatically. The function is nil if this is unknown.
+	Institution func() (cert *x509.Certificate, renews bool)
+	Reached     func() bool // whether another machine has connected since startup
+}
+
+// Time limits for running the checks.
+const (
+	cacheTTL   = 15 * time.Second // how long a result is reused
+	runTimeout = 6 * time.Second  // checks that take longer are reported as stuck
+)
+
+// Doctor runs the checks for one server. It is safe for concurrent use.
+type Doctor struct {
+	checks func() []check
+	now    func() time.Time
+
+	mu       sync.Mutex
+	last     Result
+	running  chan struct{}   // closed when the current run ends
+	inFlight map[string]bool // checks that have not returned yet, by ID
+}
+
+// Result holds the findings of one run of all checks.
+type Result struct {
+	At       time.Time
+	Findings []Finding // in report order
+}
+
+// check is one health check. It may block forever on a hung disk.
+type check struct {
+	id           string
+	run          func(ctx context.Context) Finding
+	timeoutState string // the state to report on timeout
+}
+
+// keyStuck is the message key for a check that did not finish.
+const keyStuck = "stuck"
+
+// runSafely runs the check and recovers from a panic, so that a bug in it cannot crash the server.
+func (c check) runSafely(ctx context.Context) (f Finding) {
+	defer func() {
+		if recover() != nil {
+			f = unknown(c.id, keyStuck)
+		}
+	}()
+	return c.run(ctx)
+}
+
+// New returns a Doctor. It runs no checks yet.
+func New(c Config) *Doctor {
+	return &Doctor{checks: c.checks, now: c.Now, inFlight: map[string]bool{}}
+}
+
+// RunChecks runs all checks, or returns a result that is less than cacheTTL old. It takes at most runTimeout.
+// Concurrent callers share one run.
+func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
+	d.mu.Lock()
+	if since := d.now().Sub(d.last.At); d.running == nil && since >= 0 && since < cacheTTL {
+		defer d.mu.Unlock()
+		return d.last, nil
+	}
+	if d.running == nil {
+		d.running = make(chan struct{})
+		go d.run(context.WithoutCancel(ctx), d.running)
+	}
+	running := d.running
+	d.mu.Unlock()
+	select {
+	case <-running:
+	case <-ctx.Done():
+		return Result{}, ctx.Err()
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.last, nil
+}
+
+func (d *Doctor) run(ctx context.Context, ended chan struct{}) {
+	ctx, cancel := context.WithTimeout(ctx, runTimeout)
+	defer cancel()
+	all := d.checks()
+	found := make(chan Finding, len(all))
+	results, under := map[string]Finding{}, 0
+	for _, c := range all {
+		results[c.id] = Finding{ID: c.id, State: c.timeoutState, key: keyStuck}
+		if !d.begin(c.id) {
+			continue
+		}
+		under++
+		go func() {
+			f := c.runSafely(ctx)
+			f.ID = c.id // also if there is nothing to report
+			d.end(c.id)
+			found <- f
+		}()
+	}
+	for ; under > 0 && ctx.Err() == nil; under-- {
+		select {
+		case f := <-found:
+			results[f.ID] = f
+		case <-ctx.Done():
+		}
+	}
+	out := Result{At: d.now()}
+	for _, c := range all {
+		if f := results[c.id]; f.State != "" {
+			out.Findings = append(out.Findings, f)
+		}
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.last, d.running = out, nil
+	close(ended)
+}
+
+// begin marks a check as running. It returns false if an earlier run of it is still hanging.
+func (d *Doctor) begin(id string) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.inFlight[id] {
+		return false
+	}
+	d.inFlight[id] = true
+	return true
+}
+
+func (d *Doctor) end(id string) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	delete(d.inFlight, id)
+}
+
+// HasFailures reports whether any check has failed. Warnings do not count.
+func HasFailures(r protocol.HealthReport) bool {
+	return slices.ContainsFunc(r.Checks, func(c protocol.HealthCheck) bool { return c.State == protocol.CheckBad })
+}
+
+func good(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckGood, key: key, args: args}
+}
+
+func warning(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckWarning, key: key, args: args}
+}
+
+func bad(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckBad, key: key, args: args}
+}
+
+func unknown(id, key string, args ...any) Finding {
+	return Finding{ID: id, State: protocol.CheckUnknown, key: key, args: args}
+}

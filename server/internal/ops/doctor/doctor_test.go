@@ -1,0 +1,253 @@
+package doctor
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/shared/protocol"
+)
+
+// newTestDoctor returns a Doctor whose disk check blocks on the disk channel.
+func newTestDoctor(looks *int, disk chan struct{}) *Doctor {
+	return &Doctor{now: time.Now, inFlight: map[string]bool{}, checks: func() []check {
+		return []check{
+			{"version", func(context.Context) Finding { *looks++; return good("version", "same", "1") }, protocol.CheckUnknown},
+			{"writing", func(context.Context) Finding { <-disk; return good("writing", "fast", 1) }, protocol.CheckBad},
+		}
+	}}
+}
+
+// A hung check does not block callers, is reported as stuck, and is not restarted until it returns.
+func TestHungCheckTimesOut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		looks, disk := 0, make(chan struct{})
+		d := newTestDoctor(&looks, disk)
+		for i, wait := range []time.Duration{runTimeout, 0} {
+			began := time.Now()
+			found, err := d.RunChecks(t.Context())
+			if err != nil || time.Since(began) != wait || looks != i+1 {
+				t.Errorf("look %d took %s, %v", looks, time.Since(began), err)
+			}
+			if f := found.Findings; len(f) != 2 || f[0].State != isGood || f[1].State != isBad || f[1].ID != "writing" {
+				t.Errorf("%+v", f)
+			}
+			time.Sleep(cacheTTL)
+		}
+		close(disk)
+		synctest.Wait()
+		if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != isGood {
+			t.Errorf("when it answers again: %+v, %v", found, err)
+		}
+	})
+}
+
+// Callers share one cached run, and a cancelled caller returns at once.
+func TestConcurrentCallersShareOneRun(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		looks, disk := 0, make(chan struct{})
+		d := newTestDoctor(&looks, disk)
+		hasty, cancel := context.WithCancel(t.Context())
+		cancel()
+		if _, err := d.RunChecks(hasty); err == nil {
+			t.Error("who had gone got an answer")
+		}
+		for range 5 {
+			go func() {
+				if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != isGood {
+					t.Errorf("%+v, %v", found, err)
+				}
+			}()
+		}
+		synctest.Wait()
+		close(disk)
+		synctest.Wait()
+		if _, err := d.RunChecks(t.Context()); err != nil || looks != 1 {
+			t.Errorf("%d looks, %v", looks, err)
+		}
+	})
+}
+
+func TestProbePort(t *testing.T) {
+	room := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_ = json.NewEncoder(w).Encode(protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1"})
+	}))
+	defer room.Close()
+	a := probePort(t.Context(), room.Listener.Addr().String())
+	if !a.isRoomServer() || a.server.Name != "Phòng họp số 1" || len(a.chain) != 1 {
+		t.Errorf("a room's server: %+v", a)
+	}
+	other := httptest.NewTLSServer(http.NotFoundHandler())
+	defer other.Close()
+	if a := probePort(t.Context(), other.Listener.Addr().String()); a.isRoomServer() || a.awaitingSetup || a.free {
+		t.Errorf("another server: %+v", a)
+	}
+	first := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	defer first.Close()
+	if a := probePort(t.Context(), first.Listener.Addr().String()); !a.awaitingSetup {
+		t.Errorf("one that waits for its room's name: %+v", a)
+	}
+	if at, err := localAddr("[::]:8443"); err != nil || at != "127.0.0.1:8443" {
+		t.Errorf("a server on all addresses is at %s, %v", at, err)
+	}
+}
+
+// The server's own results are used, except for checks that need an outside view.
+func TestDiagnosePrefersServerResults(t *testing.T) {
+	room := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/healthz" {
+			_ = json.NewEncoder(w).Encode(protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"})
+			return
+		}
+		_ = json.NewEncoder(w).Encode(protocol.HealthReport{Checks: []protocol.HealthCheck{
+			{ID: "port", State: isBad, Summary: r.URL.RawQuery}, {ID: "backup", State: isBad, Summary: r.URL.RawQuery}, {ID: "database", State: isUnknown, Summary: "?"},
+		}})
+	}))
+	defer room.Close()
+	dir := t.TempDir()
+	got, err := Diagnose(t.Context(), Config{Data: dir, Listen: room.Listener.Addr().String(), Program: "phonghop-server 1.0", Now: time.Now}, English)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := map[string]protocol.HealthCheck{}
+	for _, c := range got.Checks {
+		all[c.ID] = c
+	}
+	const silent = 2 // recovery_sheet and plain_backups have nothing to report
+	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-silent {
+		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
+	}
+	if all["port"].State != isGood || all["backup"].Summary != "lang=en" || all["database"].Summary == "?" || !HasFailures(got) {
+		t.Errorf("%+v", got)
+	}
+	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
+		t.Errorf("it left %v, %v", left, err)
+	}
+}
+
+func TestDataFolder(t *testing.T) {
+	dir := t.TempDir()
+	if f := inspectSQLite(dir); f != (dbState{}) {
+		t.Errorf("an empty folder: %+v", f)
+	}
+	db, err := sqlite.Open(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if f := inspectSQLite(dir); f.size == 0 || f.corrupt || f.missing || f.err != nil {
+		t.Errorf("a room: %+v", f)
+	}
+	if err := os.MkdirAll(filepath.Join(dir, "documents", "ab"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Remove(filepath.Join(dir, sqlite.FileName)); err != nil {
+		t.Fatal(err)
+	}
+	c := Config{Data: dir}
+	if f := c.readDBState(t.Context()); !f.missing {
+		t.Errorf("documents without a room: %+v", f)
+	}
+	if err := postgres.WriteMarker(dir, "room-4tq"); err != nil {
+		t.Fatal(err)
+	}
+	if f := c.readDBState(t.Context()); f.missing || !f.postgres || f.pinged {
+		t.Errorf("a room in PostgreSQL: %+v", f)
+	}
+	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrAway }}
+	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrAway) {
+		t.Errorf("one that is away: %+v", f)
+	}
+	if k := c.readBackupState(t.Context()); !k.postgres {
+		t.Errorf("its backups: %+v", k)
+	}
+}
+
+// A folder created by the check would have the wrong owner.
+func TestBackupCheckCreatesNoFolder(t *testing.T) {
+	dir := t.TempDir()
+	c := Config{Data: dir, Backups: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}
+	if k := c.readBackupState(t.Context()); !k.last.IsZero() || k.problem != backup.OK || k.denied {
+		t.Errorf("%+v", k)
+	}
+	if left, _ := os.ReadDir(dir); len(left) > 0 {
+		t.Error("there is a folder now")
+	}
+	if err := os.Mkdir(c.Backups, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"phonghop-2026-11-20-0100.backup", "phonghop-2026-11-21-0100.backup", "other"} {
+		if err := os.WriteFile(filepath.Join(c.Backups, name), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if k := c.readBackupState(t.Context()); !k.last.IsZero() || k.separateDisk {
+		t.Errorf("a file name counts as a backup: %+v", k)
+	}
+}
+
+func TestTable(t *testing.T) {
+	r := protocol.HealthReport{Checked: today, Version: "phonghop-server 1.0", Checks: []protocol.HealthCheck{
+		{ID: "version", State: isGood, Summary: "Version 1.0."},
+		{ID: "disk", State: isWarning, Summary: "The data's disk has only 812 MB free.", Advice: "Make room on it, or keep the backups on another disk (--backups)."},
+		{ID: "database", State: isUnknown, Summary: "The database is hidden.", Advice: "Use sudo."},
+		{ID: "backup", State: isUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
+		{ID: "port", State: isBad, Summary: "Port 8443 is in use."},
+	}}
+	want := `phonghop-server 1.0, 08:30 24 November 2026
+
+  BAD      Port 8443 is in use.
+  Note     The data's disk has only 812
+           MB free.
+           > Make room on it, or keep
+             the backups on another disk
+             (--backups).
+  Unknown  The database is hidden.
+  Unknown  The backups are hidden.
+           > Use sudo.
+  Good     Version 1.0.
+`
+	if got := English.FormatTable(r, 40); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+	for line := range strings.Lines(Vietnamese.FormatTable(r, 40)) {
+		if len([]rune(strings.TrimSuffix(line, "\n"))) > 45 {
+			t.Errorf("too long: %s", line)
+		}
+	}
+}
+
+func TestLanguages(t *testing.T) {
+	for system, want := range map[string]string{"en_US.UTF-8": "en", "en-GB": "en", "vi_VN.UTF-8": "vi", "C.UTF-8": "vi", "": "vi"} {
+		if got := LanguageFor(system).name; got != want {
+			t.Errorf("%q: %s", system, got)
+		}
+	}
+}
+
+func TestCheckWithNothingToReportIsLeftOut(t *testing.T) {
+	d := New(Config{Data: t.TempDir(), Now: time.Now})
+	all := d.checks()
+	d.checks = func() []check {
+		return slices.DeleteFunc(all, func(c check) bool { return c.id != "recovery_sheet" && c.id != "plain_backups" })
+	}
+	synctest.Test(t, func(t *testing.T) {
+		if found, err := d.RunChecks(t.Context()); err != nil || len(found.Findings) != 0 {
+			t.Errorf("a room without these problems: %+v, %v", found.Findings, err)
+		}
+	})
+}

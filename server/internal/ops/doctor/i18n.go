@@ -1,0 +1,105 @@
+package doctor
+
+import (
+	"cmp"
+	_ "embed" // the files below
+	"encoding/json"
+	"fmt"
+	"runtime"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// Message catalogues. CHECK.KEY describes a finding and CHECK.KEY.do the fix. A suffix such as .windows or .ufw
+// selects a variant for that OS or tool. {0}, {1}... are placeholders.
+var (
+	//go:embed vi.json
+	vietnamese []byte
+	//go:embed en.json
+	english []byte
+)
+
+// Language formats findings in one language.
+type Language struct {
+	name  string
+	table map[string]string
+	date  string
+}
+
+// The supported languages.
+var (
+	Vietnamese = Language{"vi", mustParseCatalog(vietnamese), "02/01/2006"}
+	English    = Language{"en", mustParseCatalog(english), "2 January 2006"}
+)
+
+func mustParseCatalog(file []byte) map[string]string {
+	table := map[string]string{}
+	if err := json.Unmarshal(file, &table); err != nil {
+		panic(fmt.Sprintf("words of the doctor: %v", err)) // the file is embedded, so this is a bug
+	}
+	return table
+}
+
+// LanguageFor returns the language for a locale name such as en_US.UTF-8. The default is Vietnamese.
+func LanguageFor(system string) Language {
+	if name := strings.ToLower(system); strings.HasPrefix(name, "en") {
+		return English
+	}
+	return Vietnamese
+}
+
+// SystemLanguage returns the language of this machine's locale.
+func SystemLanguage() Language { return LanguageFor(systemLocale()) }
+
+// Report converts the result to a report in the given language.
+func (e Result) Report(program string, in Language) protocol.HealthReport {
+	out := protocol.HealthReport{Checked: e.At.UTC().Truncate(time.Second), Version: program}
+	for _, f := range e.Findings {
+		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.ID, State: f.State, Summary: in.translate(f, ""), Advice: in.translate(f, ".do")})
+	}
+	return out
+}
+
+// translate returns the message for a finding, or "" if there is none. part is "" or ".do".
+func (l Language) translate(f Finding, part string) string {
+	key := f.ID + "." + f.key + part
+	text := cmp.Or(l.table[key+"."+f.variant], l.table[key+"."+runtime.GOOS], l.table[key])
+	if f.key == keyStuck && text == "" {
+		text = strings.ReplaceAll(l.table[keyStuck+part], "{0}", l.table["check."+f.ID])
+	}
+	pairs := make([]string, 0, 2*len(f.args))
+	for i, v := range f.args {
+		pairs = append(pairs, "{"+strconv.Itoa(i)+"}", l.formatValue(v))
+	}
+	return strings.NewReplacer(pairs...).Replace(text)
+}
+
+// byteSize is a number of bytes, formatted as MB or GB.
+type byteSize uint64
+
+func (l Language) formatValue(v any) string {
+	switch v := v.(type) {
+	case time.Time:
+		if v.IsZero() {
+			return l.table["never"]
+		}
+		return v.In(workday.Zone).Format("15:04 " + l.date)
+	case dateOnly:
+		return time.Time(v).In(workday.Zone).Format(l.date)
+	case byteSize:
+		if v >= 10<<30 {
+			return fmt.Sprintf("%d GB", v>>30)
+		}
+		return fmt.Sprintf("%d MB", v>>20)
+	case []string:
+		return strings.Join(v, ", ")
+	}
+	return fmt.Sprint(v)
+}
+
+// dateOnly is a time that is formatted as a date.
+type dateOnly time.Time

@@ -1,0 +1,174 @@
+// Package verifylog checks that everything a room serves follows from its hash-chained
+// event log. It replays the events and compares the result with the snapshots, the
+// meeting and task lists, the records (see package kept), the lists of secret ballots
+// and the document files. docs/admin/verify-log.md lists what is not covered.
+package verifylog
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/codec"
+)
+
+// Report is the result of Verify.
+type Report struct {
+	// Counts of what was compared.
+	Snapshots, ListRows, Records, BallotLists, Files int
+	// Problems describes everything that differs from the log. It is empty for honest data.
+	Problems []string
+	// Unchecked describes what could not be compared.
+	Unchecked []string
+
+	hashes []string // for CheckFiles
+}
+
+type auditor struct {
+	codec.View
+	Report
+}
+
+// Verify compares the contents of a database with its events. The caller must have
+// found the chain intact. The document files are left to Report.CheckFiles.
+// The error is non-nil only if something cannot be read; findings are in the report.
+func Verify(view codec.View) (Report, error) {
+	a := &auditor{View: view}
+	for _, step := range []func() error{a.checkOwners, a.checkNotes, a.noteSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
+		if err := step(); err != nil {
+			return a.Report, err
+		}
+	}
+	return a.Report, nil
+}
+
+func (r *Report) problem(format string, args ...any) {
+	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
+}
+
+// noteSkippedSnapshots reports snapshots that this version ignores, because a server of
+// another version may still be using them.
+func (a *auditor) noteSkippedSnapshots() error {
+	return a.Query(`SELECT (SELECT count(*) FROM snapshot) + (SELECT count(*) FROM note_snapshot)`, nil, func(scan codec.Scan) error {
+		var stored int
+		err := scan(&stored)
+		if skipped := stored - a.Snapshots; skipped > 0 {
+			a.Unchecked = append(a.Unchecked, fmt.Sprintf("%d snapshots of another program version, which this version never serves", skipped))
+		}
+		return err
+	})
+}
+
+func (a *auditor) checkIndexes() error {
+	bad, err := a.BadIndexes()
+	a.Problems = append(a.Problems, bad...)
+	return err
+}
+
+// checkRecords compares the records with the digests in the log, in both directions.
+func (a *auditor) checkRecords() error {
+	logged, covered := codec.Digests{}, false
+	err := eachEntry(a.Query, codec.RecordsOwner, func(e engine.Entry) error {
+		baseline := e.Stream == codec.BaselineStream
+		if covered = covered || baseline; !covered {
+			return nil // the baseline includes its effect
+		}
+		changes, err := codec.ReadChanges(e.Body)
+		for _, c := range changes {
+			if c.Old != logged[c.Key] {
+				a.problem("record %q was changed outside the server before %s", c.Key, e.At.Format(time.DateTime+" MST"))
+			}
+			logged[c.Key] = c.New
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if !covered {
+		a.Unchecked = append(a.Unchecked, "edited passages, templates and document metadata: an earlier version wrote this room; the next start adds them to the chain")
+		return nil
+	}
+	stored, err := codec.ReadDigests(a.Query, codec.AllRecords())
+	if err != nil {
+		return err
+	}
+	a.Records = len(stored)
+	for _, c := range codec.Diff(logged, stored) {
+		switch {
+		case c.Old == "":
+			a.problem("record %q is not in the log", c.Key)
+		case c.New == "":
+			a.problem("record %q is missing", c.Key)
+		default:
+			a.problem("record %q differs from the log", c.Key)
+		}
+	}
+	return nil
+}
+
+// listFiles lists the hashes of all documents and originals. checkRecords has tied
+// them to the chain.
+func (a *auditor) listFiles() error {
+	documents, err := column(a.Query, `SELECT hash FROM document ORDER BY hash`)
+	if err != nil {
+		return err
+	}
+	originals, err := column(a.Query, `SELECT DISTINCT hash FROM original ORDER BY hash`)
+	a.hashes = slices.Concat(documents, originals)
+	return err
+}
+
+// CheckFiles adds the check of every document file to the report. It is separate from
+// Verify so that no database transaction stays open while gigabytes are read.
+//
+// check gets a SHA-256 in hexadecimal, and returns an error that wraps blob.ErrDamaged or
+// fs.ErrNotExist if that file is wrong or missing. It may be nil if the files are not available.
+func (r *Report) CheckFiles(check func(hash string) error) error {
+	if check == nil && len(r.hashes) > 0 {
+		r.Unchecked = append(r.Unchecked, fmt.Sprintf("%d document files: give --data or --files as for serve", len(r.hashes)))
+		return nil
+	}
+	for _, hash := range r.hashes {
+		r.Files++
+		switch err := check(hash); {
+		case errors.Is(err, fs.ErrNotExist):
+			r.problem("file %q is missing", hash)
+		case errors.Is(err, blob.ErrDamaged), errors.Is(err, blob.ErrBadHash):
+			r.problem("file %q does not have that hash", hash)
+		case err != nil:
+			return fmt.Errorf("read file %s: %w", hash, err)
+		}
+	}
+	return nil
+}
+
+// column returns the single text column of a query's result.
+func column(query codec.Query, sql string, args ...any) (out []string, err error) {
+	err = query(sql, args, func(scan codec.Scan) error {
+		out = append(out, "")
+		return scan(&out[len(out)-1])
+	})
+	return out, err
+}
+
+// eachEntry streams the entries of an owner in log order.
+func eachEntry(query codec.Query, owner string, do func(engine.Entry) error) error {
+	const sql = `SELECT s.name, e.seq, e.at, e.by, e."for", e.body
+		FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id WHERE o.name = $1 ORDER BY e.id`
+	return query(sql, []any{owner}, func(scan codec.Scan) error {
+		var e engine.Entry
+		var at int64
+		if err := scan(&e.Stream, &e.Seq, &at, &e.By, &e.For, &e.Body); err != nil {
+			return err
+		}
+		e.At = time.UnixMilli(at).UTC()
+		return do(e)
+	})
+}
+
+const allOwners = `SELECT name FROM owner ORDER BY name`

@@ -1,0 +1,104 @@
+package verifylog
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+)
+
+// recordsPerEntry keeps a baseline entry at about 150 kB.
+const recordsPerEntry = 1000
+
+// EnsureBaseline brings a room under the chain, once in its life. It rebuilds the
+// meeting and task lists from the events, because earlier versions wrote fewer fields,
+// and logs the digest of every record as it is now. Nothing else may write meanwhile.
+//
+// A new room gets an empty baseline. Otherwise a row inserted later would be adopted
+// at the next start.
+func EnsureBaseline(ctx context.Context, query codec.Query, log engine.Log) error {
+	done, err := column(query, `SELECT s.name FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id
+		WHERE o.name = $1 AND s.name = $2 AND e.seq = 1`, codec.RecordsOwner, codec.BaselineStream)
+	if err != nil || len(done) > 0 {
+		return err
+	}
+	if err := rebuildLists(ctx, query, log); err != nil {
+		return err
+	}
+	digests, err := codec.ReadDigests(query, codec.AllRecords())
+	if err != nil {
+		return err
+	}
+	chunks := slices.Collect(slices.Chunk(codec.Diff(nil, digests), recordsPerEntry))
+	if len(chunks) == 0 {
+		chunks = append(chunks, []codec.Change{})
+	}
+	batch := engine.Batch{Owner: codec.RecordsOwner}
+	var seq uint64
+	for _, changes := range chunks {
+		seq++
+		e, err := codec.ChangesEntry(codec.BaselineStream, seq, changes)
+		if err != nil {
+			return err
+		}
+		batch.Entries = append(batch.Entries, e)
+	}
+	return log.Append(ctx, batch)
+}
+
+func rebuildLists(ctx context.Context, query codec.Query, log engine.Log) error {
+	summaries, err := readSummaries(query)
+	if err != nil {
+		return err
+	}
+	owners, err := column(query, allOwners)
+	if err != nil {
+		return err
+	}
+	for _, owner := range owners {
+		batch, err := listRows(query, owner, summaries)
+		if err != nil {
+			// One unreadable meeting must not keep the room closed. verify-log reports it.
+			slog.Error("cannot replay events; run phonghop-server verify-log", "owner", owner, "err", err)
+			continue
+		}
+		if batch.Summary == nil && len(batch.Tasks) == 0 {
+			continue
+		}
+		if err := log.Append(ctx, batch); err != nil {
+			return fmt.Errorf("rebuild the lists: %w", err)
+		}
+	}
+	return nil
+}
+
+// listRows replays an owner and returns its rows of the meeting or task list. A
+// meeting's row is left out if the stored one is right.
+func listRows(query codec.Query, owner string, stored map[string]engine.Summary) (engine.Batch, error) {
+	batch, replay := engine.Batch{Owner: owner}, engine.NewReplay(owner)
+	if replay == nil {
+		return batch, nil
+	}
+	var last time.Time
+	err := eachEntry(query, owner, func(e engine.Entry) error {
+		last = e.At
+		return replay.Apply(e)
+	})
+	if err != nil || last.IsZero() {
+		return batch, err
+	}
+	switch r := replay.(type) {
+	case *engine.TasksReplay:
+		batch.Tasks, err = r.Rows()
+	case *engine.MeetingReplay:
+		if r.CheckSummary(stored[r.ID].Body) != nil {
+			batch.Summary = &engine.Summary{Meeting: r.ID, Changed: last}
+			batch.Summary.Body, err = r.Summary()
+		}
+	}
+	return batch, err
+}

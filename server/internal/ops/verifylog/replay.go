@@ -1,0 +1,248 @@
+package verifylog
+
+import (
+	"encoding/base64"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/shared/ballot"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// lists holds the stored rows of the meeting and task lists that no replay has
+// accounted for yet.
+type lists struct {
+	meetings map[string]engine.Summary
+	tasks    map[string]engine.TaskRow
+}
+
+func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
+	out := map[string]engine.Summary{}
+	err := query(`SELECT meeting, changed, body FROM summary`, nil, func(scan codec.Scan) error {
+		var s engine.Summary
+		var changed int64
+		err := scan(&s.Meeting, &changed, &s.Body)
+		s.Changed = time.UnixMilli(changed).UTC()
+		out[s.Meeting] = s
+		return err
+	})
+	return out, err
+}
+
+// checkOwners replays the roster, every meeting and every stream of tasks, one at a
+// time so that memory use does not grow with the room's history.
+func (a *auditor) checkOwners() error {
+	summaries, err := readSummaries(a.Query)
+	if err != nil {
+		return err
+	}
+	lines, err := a.Tasks()
+	if err != nil {
+		return err
+	}
+	left := lists{summaries, map[string]engine.TaskRow{}}
+	for _, l := range lines {
+		left.tasks[l.Task] = l
+	}
+	a.ListRows = len(summaries) + len(lines)
+	owners, err := column(a.Query, allOwners)
+	if err != nil {
+		return err
+	}
+	for _, owner := range owners {
+		if err := a.checkOwner(owner, left); err != nil {
+			return fmt.Errorf("replay %q: %w", owner, err)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(left.meetings)) {
+		a.problem("meeting list: %q is not in the log", id)
+	}
+	for _, id := range slices.Sorted(maps.Keys(left.tasks)) {
+		a.problem("task list: %q is not in the log", id)
+	}
+	return nil
+}
+
+func (a *auditor) checkOwner(owner string, left lists) error {
+	replay := engine.NewReplay(owner)
+	if replay == nil {
+		return nil
+	}
+	times, err := a.checkSnapshots(owner, replay)
+	if err != nil || len(times) == 0 {
+		return err
+	}
+	switch r := replay.(type) {
+	case *engine.MeetingReplay:
+		a.checkSummary(r, times, left)
+		a.checkBallots(r)
+	case *engine.TasksReplay:
+		return a.checkTasks(r, left)
+	}
+	return nil
+}
+
+// checkSnapshots applies all entries of an owner, and compares each snapshot when its
+// stream reaches the snapshot's position. Snapshots of another reducer version are
+// skipped: the server does not load them. It returns the entries' times in Unix ms.
+func (a *auditor) checkSnapshots(owner string, replay engine.Replay) (times []int64, err error) {
+	all, err := a.LoadSnapshots(owner, replay.Reducer())
+	if err != nil {
+		return nil, err
+	}
+	a.Snapshots += len(all)
+	pending := map[string]engine.Snapshot{}
+	for _, s := range all {
+		pending[s.Stream] = s
+	}
+	err = eachEntry(a.Query, owner, func(e engine.Entry) error {
+		times = append(times, e.At.UnixMilli())
+		if err := replay.Apply(e); err != nil {
+			return err
+		}
+		if s, ok := pending[e.Stream]; ok && s.Seq == e.Seq {
+			delete(pending, e.Stream)
+			if err := replay.Check(s); err != nil {
+				a.problem("snapshot of %q: %v", s.Stream, err)
+			}
+		}
+		return nil
+	})
+	for _, stream := range slices.Sorted(maps.Keys(pending)) {
+		a.problem("snapshot of %q: the log has no event %d", stream, pending[stream].Seq)
+	}
+	return times, err
+}
+
+func (a *auditor) checkSummary(r *engine.MeetingReplay, times []int64, left lists) {
+	stored, ok := left.meetings[r.ID]
+	delete(left.meetings, r.ID)
+	if !ok {
+		a.problem("meeting list: %q is missing", r.ID)
+	} else if err := r.CheckSummary(stored.Body); err != nil {
+		a.problem("meeting list: %q: %v", r.ID, err)
+	} else if !slices.Contains(times, stored.Changed.UnixMilli()) { // which event it is depends on batching
+		a.problem("meeting list: %q: no event has its time of change", r.ID)
+	}
+}
+
+func (a *auditor) checkTasks(r *engine.TasksReplay, left lists) error {
+	lines, err := r.Rows()
+	for _, want := range lines {
+		stored, ok := left.tasks[want.Task]
+		delete(left.tasks, want.Task)
+		if !ok {
+			a.problem("task list: %q is missing", want.Task)
+		} else if err := engine.CheckTaskRow(stored, want); err != nil {
+			a.problem("task list: %q: %v", want.Task, err)
+		}
+	}
+	return err
+}
+
+// checkBallots recounts the list of ballots that is served for each announced secret vote.
+func (a *auditor) checkBallots(r *engine.MeetingReplay) {
+	for _, item := range slices.Sorted(maps.Keys(r.State.Contents)) {
+		for _, v := range r.State.Contents[item].Votes {
+			if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced {
+				continue
+			}
+			name := engine.VoteName(r.ID, item, v.ID)
+			stored, err := a.Ballots(name)
+			if errors.Is(err, ballotbox.ErrNoVote) {
+				// A restored room can lack it. Nothing false is served, and the log has the result.
+				a.Unchecked = append(a.Unchecked, fmt.Sprintf("the ballots of secret vote %q: they are not stored here", name))
+				continue
+			}
+			a.BallotLists++
+			if err == nil {
+				err = recount(name, v, stored)
+			}
+			if err != nil {
+				a.problem("ballots of %q: %v", name, err)
+			}
+		}
+	}
+}
+
+func recount(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
+	key, err := base64.StdEncoding.DecodeString(v.Key)
+	if err != nil {
+		return err
+	}
+	list := protocol.BallotList{
+		Format: protocol.BallotFormat, Vote: name, Key: key, Poll: v.Plan.Poll, Roll: v.Roll, Taken: v.Voted.Len(), Digest: v.Digest, Result: v.Result,
+	}
+	for _, b := range stored {
+		list.Ballots = append(list.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks})
+	}
+	_, err = ballot.Recount(list)
+	return err
+}
+
+// checkNotes compares the snapshots of private notes with their entries. Those entries
+// are not chained, because superseded reading positions are deleted from them.
+func (a *auditor) checkNotes() error {
+	type snapshot struct {
+		book, seq       int64
+		person, meeting string
+	}
+	var all []snapshot
+	const sql = `SELECT b.id, s.seq, b.person, b.meeting FROM note_snapshot s JOIN note_book b ON b.id = s.book WHERE s.reducer = $1 ORDER BY b.id`
+	err := a.Query(sql, []any{notes.ReducerVersion}, func(scan codec.Scan) error {
+		var s snapshot
+		err := scan(&s.book, &s.seq, &s.person, &s.meeting)
+		all = append(all, s)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	a.Snapshots += len(all)
+	for _, s := range all {
+		if err := checkBook(a.Query, s.book, s.seq); err != nil {
+			a.problem("snapshot of the private notes of %q in %q: %v", s.person, s.meeting, err)
+		}
+	}
+	return nil
+}
+
+func checkBook(query codec.Query, book, seq int64) error {
+	var state notes.State
+	var last int64
+	err := query(`SELECT seq, at, body FROM note_entry WHERE book = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.Scan) error {
+		var at int64
+		var body []byte
+		if err := scan(&last, &at, &body); err != nil {
+			return err
+		}
+		event, err := notes.Decode(body, time.UnixMilli(at).UTC())
+		if err == nil {
+			state = notes.Apply(state, event)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if last != seq {
+		return fmt.Errorf("there is no entry %d", seq)
+	}
+	return query(`SELECT state FROM note_snapshot WHERE book = $1`, []any{book}, func(scan codec.Scan) error {
+		var stored []byte
+		if err := scan(&stored); err != nil {
+			return err
+		}
+		return engine.CheckSnapshot(stored, state, notes.Restore)
+	})
+}

@@ -1,0 +1,78 @@
+package privatenotes_test
+
+import (
+	"errors"
+	"testing"
+
+	"phonghop/server/internal/privatenotes"
+	"phonghop/shared/domain/meeting"
+)
+
+// An empty page is cleared and then drawn on. Both replies are lost and both commands are repeated: the stroke stays.
+func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
+	for name, restart := range map[string]bool{"at once": false, "after a restart": true} {
+		t.Run(name, func(t *testing.T) {
+			store := privatenotes.NewMemoryStore()
+			s := newService(store)
+			clearing := privatenotes.Command{
+				BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "k-clear",
+				Payload: meeting.ClearLayer{Item: "i", Document: "d", Page: 1},
+			}
+			if _, err := s.Submit(t.Context(), clearing); err != nil {
+				t.Fatal(err)
+			}
+			if err := addStroke(t, s, "an", "s1"); err != nil {
+				t.Fatal(err)
+			}
+			if restart {
+				s = newService(store) // the first service was killed
+			}
+			if _, err := s.Submit(t.Context(), clearing); err != nil {
+				t.Fatal(err)
+			}
+			if err := addStroke(t, s, "an", "s1"); err != nil {
+				t.Fatal(err)
+			}
+			state, err := s.Notes(t.Context(), "an", "m1")
+			if err != nil {
+				t.Fatal(err)
+			}
+			if n := state.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len(); n != 1 {
+				t.Errorf("%d strokes, want the one that was written", n)
+			}
+		})
+	}
+}
+
+// Two positions are saved and the earlier one is compacted. When both commands are repeated, the later position stays.
+func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
+	store := privatenotes.NewMemoryStore()
+	s := newService(store)
+	savePosition(t, s, "k1", "d", 5)
+	savePosition(t, s, "k2", "d", 9)
+	s.Close()
+	s = newService(store)
+	savePosition(t, s, "k1", "d", 5)
+	savePosition(t, s, "k2", "d", 9)
+	if got := lastPage(t, s, "d"); got != 9 {
+		t.Errorf("last read at %d, want 9", got)
+	}
+}
+
+// A command does not run before a delayed earlier one.
+func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
+	s := newService(privatenotes.NewMemoryStore())
+	keep := func(id, after string, page int) error {
+		_, err := s.Submit(t.Context(), privatenotes.Command{
+			BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, After: after,
+			Payload: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}},
+		})
+		return err
+	}
+	if err := keep("k2", "k1", 9); !errors.Is(err, privatenotes.ErrOutOfOrder) {
+		t.Fatalf("it overtook the first: %v", err)
+	}
+	if err := errors.Join(keep("k1", "", 5), keep("k2", "k1", 9)); err != nil || lastPage(t, s, "d") != 9 {
+		t.Errorf("%v, last read at %d", err, lastPage(t, s, "d"))
+	}
+}

@@ -1,0 +1,453 @@
+package privatenotes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/protocol"
+)
+
+const (
+	writeTimeout       = 10 * time.Second // a slower disk is considered failed
+	snapshotInterval   = 500              // entries between snapshots
+	maxCachedBooks     = 300              // above this, books without subscribers are evicted
+	evictionSampleSize = 32               // books examined per eviction
+	maxPendingResults  = 200              // no-op results per book that may wait for the next write
+)
+
+// Meetings provides what a book's owner may know about a meeting.
+type Meetings interface {
+	// PageBounds reports whether the person takes part in the meeting, and returns the page bounds of a document only
+	// if they may see it.
+	PageBounds(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, isParticipant bool, err error)
+}
+
+// Epoch identifies the tenant's current event history.
+type Epoch interface {
+	Name() string
+	// HandleClientAhead is called when a subscriber's position is beyond the end of the stream.
+	HandleClientAhead(person string, at protocol.Position, have uint64)
+	// CommonPrefix returns how much of another epoch's stream this epoch contains, or nil if unknown.
+	CommonPrefix(person string, at protocol.Position) *protocol.Position
+}
+
+// Subscriber is a client connection. Send must not block.
+type Subscriber interface {
+	Person() string
+	Send(protocol.Message)
+}
+
+// Config configures a Service. All fields except Log are required.
+type Config struct {
+	Store    Store
+	Meetings Meetings
+	Epoch    Epoch
+	Now      func() time.Time
+	Log      *slog.Logger
+}
+
+// Service manages the books. It is safe for concurrent use.
+type Service struct {
+	config Config
+
+	mu    sync.Mutex
+	books map[BookID]*book
+}
+
+// book is the in-memory state of one person's notes in one meeting.
+type book struct {
+	id   BookID
+	refs int // calls in progress; guarded by Service.mu
+
+	mu          sync.Mutex
+	loaded      bool
+	state       notes.State
+	seq         uint64
+	lastAt      time.Time
+	recent      []protocol.Event
+	unsaved     int
+	subscribers map[Subscriber]struct{}
+	// lastPositionSeq holds, per document, the newest reading position entry since loading. obsoleteSeqs lists the
+	// position entries that newer ones replaced.
+	lastPositionSeq map[meeting.LayerID]uint64
+	obsoleteSeqs    []uint64
+	// pendingResults holds the results of commands that changed nothing. They are stored with the next entry; until
+	// then, repeating those commands gives the same result.
+	pendingResults []Result
+}
+
+// New creates a Service.
+func New(config Config) *Service {
+	if config.Log == nil {
+		config.Log = slog.New(slog.DiscardHandler)
+	}
+	return &Service{config: config, books: map[BookID]*book{}}
+}
+
+// withBook loads a book if needed and runs f with exclusive access to it.
+func (s *Service) withBook(ctx context.Context, id BookID, f func(*book) error) error {
+	s.mu.Lock()
+	b, ok := s.books[id]
+	if !ok {
+		s.evict()
+		b = &book{id: id, subscribers: map[Subscriber]struct{}{}, lastPositionSeq: map[meeting.LayerID]uint64{}}
+		s.books[id] = b
+	}
+	b.refs++
+	s.mu.Unlock()
+	defer func() {
+		s.mu.Lock()
+		b.refs--
+		s.mu.Unlock()
+	}()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !b.loaded {
+		if err := s.load(ctx, b); err != nil {
+			return err
+		}
+	}
+	return f(b)
+}
+
+// evict removes unused books from a full cache. It examines only a random sample: in a large meeting all books are in
+// use, and full scans would take quadratic time.
+func (s *Service) evict() {
+	if len(s.books) < maxCachedBooks {
+		return
+	}
+	left := evictionSampleSize
+	for id, b := range s.books {
+		if left--; left < 0 {
+			return
+		}
+		if b.refs > 0 || !b.mu.TryLock() {
+			continue
+		}
+		if len(b.subscribers) == 0 {
+			s.saveSnapshot(b)
+			delete(s.books, id)
+		}
+		b.mu.Unlock()
+		if len(s.books) < maxCachedBooks {
+			return
+		}
+	}
+}
+
+func (s *Service) load(ctx context.Context, b *book) error {
+	saved, err := s.config.Store.Load(ctx, b.id, notes.ReducerVersion)
+	if err != nil {
+		return fmt.Errorf("load notes: %w", err)
+	}
+	state, seq := notes.State{}, uint64(0)
+	if saved.Snapshot != nil {
+		if state, err = notes.Restore(saved.Snapshot.State); err != nil {
+			return err
+		}
+		seq = saved.Snapshot.Seq
+	}
+	b.recent, b.lastPositionSeq, b.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
+	for _, e := range saved.Entries {
+		event, err := notes.Decode(e.Body, e.At)
+		if err != nil {
+			return fmt.Errorf("note %d: %w", e.Seq, err)
+		}
+		if e.Seq <= seq {
+			return fmt.Errorf("notes: sequence number %d after %d", e.Seq, seq)
+		}
+		if e.Seq != seq+1 {
+			b.recent = nil // compacted gap: clients cannot resume across it
+		}
+		seq = e.Seq
+		state = notes.Apply(state, event)
+		b.addRecent(e)
+		b.trackPosition(event, e.Seq)
+	}
+	b.state, b.seq, b.unsaved, b.loaded = state, seq, len(saved.Entries), true
+	return nil
+}
+
+// trackPosition marks a document's previous reading position entry as obsolete if e is a new one.
+func (b *book) trackPosition(e notes.Event, seq uint64) {
+	if _, ok := e.Body.(notes.PositionSaved); !ok {
+		return
+	}
+	if before, ok := b.lastPositionSeq[e.Layer]; ok {
+		b.obsoleteSeqs = append(b.obsoleteSeqs, before)
+	}
+	b.lastPositionSeq[e.Layer] = seq
+}
+
+// addRecent buffers an entry for clients that resume.
+func (b *book) addRecent(e Entry) protocol.Event {
+	if len(b.recent) >= 2*protocol.MaxResume {
+		b.recent = append(b.recent[:0:0], b.recent[len(b.recent)-protocol.MaxResume:]...)
+	}
+	event := protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: b.id.Person, Body: e.Body}
+	b.recent = append(b.recent, event)
+	if e.At.After(b.lastAt) {
+		b.lastAt = e.At
+	}
+	return event
+}
+
+// Subscribe sends r the missed events or a snapshot of its person's book, and then every new event.
+func (s *Service) Subscribe(ctx context.Context, r Subscriber, at protocol.Position) error {
+	name, ok := protocol.ParseStream(at.Stream)
+	refuse := func(code string) { r.Send(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: code}) }
+	if !ok || !name.Private {
+		refuse(protocol.CodeNotFound)
+		return nil
+	}
+	_, isParticipant, err := s.config.Meetings.PageBounds(ctx, r.Person(), name.Meeting, "", "")
+	if err != nil {
+		return err
+	}
+	err = s.withBook(ctx, BookID{r.Person(), name.Meeting}, func(b *book) error {
+		if at.Seq > b.seq {
+			s.config.Epoch.HandleClientAhead(b.id.Person, at, b.seq)
+		}
+		if !isParticipant && b.seq == 0 {
+			refuse(protocol.CodeNotFound) // people removed from a meeting keep their notes
+			return nil
+		}
+		m, err := s.catchUpMessage(b, at)
+		if err != nil {
+			return err
+		}
+		b.subscribers[r] = struct{}{}
+		r.Send(m)
+		return nil
+	})
+	if err != nil && ctx.Err() == nil {
+		s.config.Log.Error("cannot send private notes", "err", err)
+		refuse(protocol.CodeUnavailable)
+		return nil
+	}
+	return err
+}
+
+func (s *Service) catchUpMessage(b *book, at protocol.Position) (protocol.Message, error) {
+	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.config.Epoch.Name(), Seq: b.seq}
+	if n := b.seq - at.Seq; at.Epoch == m.Epoch && at.Seq > 0 && at.Seq <= b.seq && n <= min(uint64(len(b.recent)), protocol.MaxResume) {
+		if missed := b.recent[uint64(len(b.recent))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
+			m.Events = slices.Clone(missed)
+			return m, nil
+		}
+	}
+	var err error
+	m.Snapshot, err = b.state.Snapshot()
+	m.Before = s.config.Epoch.CommonPrefix(b.id.Person, at)
+	return m, err
+}
+
+// Unsubscribe ends r's subscription to its person's book of a meeting.
+func (s *Service) Unsubscribe(r Subscriber, meeting string) {
+	s.mu.Lock()
+	b, ok := s.books[BookID{r.Person(), meeting}]
+	s.mu.Unlock()
+	if ok {
+		b.mu.Lock()
+		delete(b.subscribers, r)
+		b.mu.Unlock()
+	}
+}
+
+// UnsubscribeAll ends all subscriptions of r. Call it when the connection closes.
+func (s *Service) UnsubscribeAll(r Subscriber) {
+	s.mu.Lock()
+	var mine []*book
+	for id, b := range s.books {
+		if id.Person == r.Person() {
+			mine = append(mine, b)
+		}
+	}
+	s.mu.Unlock()
+	for _, b := range mine {
+		b.mu.Lock()
+		delete(b.subscribers, r)
+		b.mu.Unlock()
+	}
+}
+
+// Command is a request from a book's owner.
+type Command struct {
+	BookID
+	Client, Command string
+	Payload         meeting.Command
+	// After is the ID of an earlier command of the same client, or empty. Until that command has a result, this one
+	// fails with ErrOutOfOrder.
+	After string
+}
+
+// ErrOutOfOrder means that the preceding command must be submitted again first.
+var ErrOutOfOrder = errors.New("privatenotes: preceding command has no result")
+
+// Submit executes a command. When it returns positions, the change is durable and was sent to the owner's devices. The
+// error is a *meeting.Refusal, wraps engine.ErrFull, or is another error after which nothing has changed. The same
+// command may be submitted again.
+func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
+	sheet := meeting.TargetLayer(c.Payload)
+	on, isParticipant, err := s.config.Meetings.PageBounds(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
+	if err != nil {
+		return nil, err
+	}
+	var out []protocol.Position
+	err = s.withBook(ctx, c.BookID, func(b *book) error {
+		if !isParticipant && b.seq == 0 {
+			return &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
+		}
+		a, err := s.executeOnce(ctx, b, c, on)
+		if err != nil {
+			return err
+		}
+		if a.Code != "" {
+			return &meeting.Refusal{Code: meeting.Code(a.Code), What: a.What}
+		}
+		if a.Seq > 0 {
+			out = []protocol.Position{{Stream: protocol.PrivateStream(b.id.Meeting), Epoch: s.config.Epoch.Name(), Seq: a.Seq}}
+		}
+		return nil
+	})
+	return out, err
+}
+
+// findResult returns the earlier result of a command, if any.
+func (s *Service) findResult(ctx context.Context, b *book, client, command string) (a Result, done bool, err error) {
+	for _, a := range b.pendingResults {
+		if a.Client == client && a.Command == command {
+			return a, true, nil
+		}
+	}
+	if a, done, err = s.config.Store.Find(ctx, b.id, client, command); err != nil {
+		return a, false, fmt.Errorf("look up command result: %w", err)
+	}
+	return a, done, nil
+}
+
+// executeOnce returns the earlier result of a command, or executes it.
+func (s *Service) executeOnce(ctx context.Context, b *book, c Command, on ink.PageBounds) (Result, error) {
+	a, done, err := s.findResult(ctx, b, c.Client, c.Command)
+	if err != nil || done {
+		return a, err
+	}
+	if c.After != "" {
+		if _, done, err := s.findResult(ctx, b, c.Client, c.After); err != nil || !done {
+			return a, errors.Join(ErrOutOfOrder, err)
+		}
+	}
+	a = Result{Client: c.Client, Command: c.Command}
+	a.Seq, err = s.execute(ctx, b, c, on)
+	var refusal *meeting.Refusal
+	if errors.As(err, &refusal) {
+		a.Code, a.What, err = string(refusal.Code), refusal.What, nil
+	}
+	if err == nil && a.Seq == 0 {
+		if b.pendingResults = append(b.pendingResults, a); len(b.pendingResults) > maxPendingResults {
+			s.flushResults(b)
+		}
+	}
+	return a, err
+}
+
+// flushResults stores the pending results without an entry.
+func (s *Service) flushResults(b *book) {
+	if len(b.pendingResults) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
+	defer cancel()
+	if err := s.config.Store.SaveResults(ctx, b.id, b.pendingResults...); err != nil {
+		s.config.Log.Warn("cannot save command results", "err", err) // those commands changed nothing
+	}
+	b.pendingResults = nil
+}
+
+// execute decides a command, stores its event and notifies the subscribers.
+func (s *Service) execute(ctx context.Context, b *book, c Command, on ink.PageBounds) (uint64, error) {
+	at := s.config.Now().UTC().Truncate(time.Millisecond)
+	if at.Before(b.lastAt) {
+		at = b.lastAt
+	}
+	event, err := notes.Decide(b.state, c.Payload, on, at)
+	if err != nil || event == nil {
+		return 0, err
+	}
+	body, err := notes.Encode(*event)
+	if err != nil {
+		return 0, err
+	}
+	e := Entry{Seq: b.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
+	keep, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
+	defer cancel()
+	if err := s.config.Store.Append(keep, b.id, e, b.pendingResults...); err != nil {
+		// After a conflict the cached state is stale, so reload it next time.
+		b.loaded = !errors.Is(err, ErrConflict)
+		return 0, fmt.Errorf("save note: %w", err)
+	}
+	b.pendingResults = nil
+	b.state, b.seq = notes.Apply(b.state, *event), e.Seq
+	sent := b.addRecent(e)
+	b.trackPosition(*event, e.Seq)
+	for r := range b.subscribers {
+		r.Send(protocol.Message{
+			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(b.id.Meeting), Seq: sent.Seq,
+			Command: sent.Command, At: sent.At, By: sent.By, Body: sent.Body,
+		})
+	}
+	if b.unsaved++; b.unsaved >= snapshotInterval {
+		s.saveSnapshot(b)
+	}
+	return e.Seq, nil
+}
+
+func (s *Service) saveSnapshot(b *book) {
+	s.flushResults(b)
+	if b.unsaved == 0 || !b.loaded {
+		return
+	}
+	state, err := b.state.Snapshot()
+	if err == nil {
+		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
+		defer cancel()
+		err = s.config.Store.SaveSnapshot(ctx, b.id, notes.ReducerVersion, Snapshot{Seq: b.seq, State: state})
+		if err == nil && len(b.obsoleteSeqs) > 0 {
+			err = s.config.Store.Compact(ctx, b.id, b.obsoleteSeqs)
+			b.obsoleteSeqs = nil // on failure they stay in the log, which is harmless
+		}
+	}
+	if err != nil {
+		s.config.Log.Warn("cannot save notes snapshot", "err", err) // the log is still complete
+	}
+	b.unsaved = 0
+}
+
+// Notes returns a person's private notes in a meeting, for export.
+func (s *Service) Notes(ctx context.Context, person, meeting string) (notes.State, error) {
+	var out notes.State
+	err := s.withBook(ctx, BookID{person, meeting}, func(b *book) error {
+		out = b.state
+		return nil
+	})
+	return out, err
+}
+
+// Close saves pending snapshots. No method may be called afterwards.
+func (s *Service) Close() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, b := range s.books {
+		b.mu.Lock()
+		s.saveSnapshot(b)
+		b.mu.Unlock()
+	}
+}

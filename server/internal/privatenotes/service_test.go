@@ -1,0 +1,283 @@
+package privatenotes_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+type fakeMeetings struct{}
+
+func (fakeMeetings) PageBounds(_ context.Context, _, id, _, _ string) (ink.PageBounds, bool, error) {
+	return ink.PageBounds{}, id == "m1", nil
+}
+
+type fakeSubscriber struct {
+	person string
+	mu     sync.Mutex
+	all    []protocol.Message
+}
+
+func (r *fakeSubscriber) Person() string { return r.person }
+
+func (r *fakeSubscriber) Revision() int { return protocol.Revision }
+
+func (r *fakeSubscriber) Send(m protocol.Message) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.all = append(r.all, m)
+}
+
+func (r *fakeSubscriber) take() []protocol.Message {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	out := r.all
+	r.all = nil
+	return out
+}
+
+type fakeEpoch string
+
+func (e fakeEpoch) Name() string                                      { return string(e) }
+func (fakeEpoch) HandleClientAhead(string, protocol.Position, uint64) {}
+func (fakeEpoch) CommonPrefix(string, protocol.Position) *protocol.Position {
+	return nil
+}
+
+func newService(store privatenotes.Store) *privatenotes.Service {
+	return privatenotes.New(privatenotes.Config{Store: store, Meetings: fakeMeetings{}, Epoch: fakeEpoch("e1"), Now: time.Now})
+}
+
+func addStroke(t testing.TB, s *privatenotes.Service, person, id string) error {
+	t.Helper()
+	packed, err := ink.Pack([]ink.Point{{X: 1, Y: 1}}, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = s.Submit(t.Context(), privatenotes.Command{
+		BookID: privatenotes.BookID{Person: person, Meeting: "m1"}, Client: "c", Command: "k-" + id,
+		Payload: meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}},
+	})
+	return err
+}
+
+func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, at protocol.Position) protocol.Message {
+	t.Helper()
+	at.Stream = "person/m1"
+	if err := s.Subscribe(t.Context(), r, at); err != nil {
+		t.Fatal(err)
+	}
+	all := r.take()
+	if len(all) != 1 {
+		t.Fatalf("%d messages", len(all))
+	}
+	return all[0]
+}
+
+// A note that cannot be stored is neither applied nor sent, and may be submitted again.
+func TestFailedWriteIsNotBroadcast(t *testing.T) {
+	store := privatenotes.NewMemoryStore()
+	s := newService(store)
+	r := &fakeSubscriber{person: "an"}
+	subscribe(t, s, r, protocol.Position{})
+	store.FailNext(engine.ErrFull)
+	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, engine.ErrFull) {
+		t.Fatal(err)
+	}
+	if got := r.take(); len(got) != 0 {
+		t.Errorf("told: %+v", got)
+	}
+	store.FailNext(privatenotes.ErrConflict)
+	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, privatenotes.ErrConflict) {
+		t.Fatal(err)
+	}
+	if err := addStroke(t, s, "an", "s1"); err != nil {
+		t.Fatal(err)
+	}
+	if got := r.take(); len(got) != 1 || got[0].Seq != 1 {
+		t.Errorf("told: %+v", got)
+	}
+}
+
+func TestResume(t *testing.T) {
+	store := privatenotes.NewMemoryStore()
+	s := newService(store)
+	const all = 1100 // more than one snapshot interval and the resume limit
+	for n := range all {
+		if err := addStroke(t, s, "an", fmt.Sprint("s", n)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for name, s := range map[string]*privatenotes.Service{"live": s, "started again": newService(store)} {
+		for _, c := range []struct {
+			at     protocol.Position
+			events int // -1 expects a snapshot
+		}{
+			{protocol.Position{Epoch: "e1", Seq: all - 7}, 7}, {protocol.Position{Epoch: "e1", Seq: all}, 0},
+			{protocol.Position{Epoch: "e1", Seq: 3}, -1}, {protocol.Position{Epoch: "e0", Seq: all - 7}, -1},
+			{protocol.Position{}, -1}, {protocol.Position{Epoch: "e1", Seq: all + 5}, -1}, {protocol.Position{Epoch: "e1", Seq: 1 << 63}, -1},
+		} {
+			m := subscribe(t, s, &fakeSubscriber{person: "an"}, c.at)
+			if m.Seq != all || c.events >= 0 && (len(m.Events) != c.events || len(m.Snapshot) > 0) || c.events < 0 && len(m.Snapshot) == 0 {
+				t.Errorf("%s, from %+v: %d events to %d, snapshot of %d bytes", name, c.at, len(m.Events), m.Seq, len(m.Snapshot))
+			}
+		}
+		got, err := s.Notes(t.Context(), "an", "m1")
+		if err != nil || got.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != all {
+			t.Errorf("%s: %v, %v", name, got.LayerIDs(), err)
+		}
+	}
+}
+
+// A few events can exceed the message size limit. Sending them would disconnect the client on every reconnect.
+func TestMissedNotesFitIntoAMessage(t *testing.T) {
+	s := newService(privatenotes.NewMemoryStore())
+	var points []ink.Point
+	for i := range ink.MaxPoints {
+		points = append(points, ink.Point{X: float64(i * 7919 % 397), Y: float64(i * 7907 % 397), Millis: i * 100})
+	}
+	long, err := ink.Pack(points, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	last := 0
+	give := func(c meeting.Command) {
+		last++
+		_, err := s.Submit(t.Context(), privatenotes.Command{BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Payload: c})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for size := 0; size < protocol.MaxResumeSize; size += len(long) {
+		id := fmt.Sprint("s", size)
+		give(meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: long}})
+		give(meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{id}})
+	}
+	for from, whole := range map[int]bool{1: true, last - 10: false} {
+		m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // small test value
+		if (len(m.Snapshot) > 0) != whole || int(m.Seq) != last {                                              //nolint:gosec // as above
+			t.Errorf("from %d: %d events to %d of %d, snapshot of %d bytes", from, len(m.Events), m.Seq, last, len(m.Snapshot))
+		}
+	}
+}
+
+// A repeated command runs once and gets the same result, even after a restart or after its stroke was erased.
+func TestCommandsAreIdempotent(t *testing.T) {
+	store := privatenotes.NewMemoryStore()
+	s := newService(store)
+	erase := privatenotes.Command{BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
+		Payload: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
+	if err := addStroke(t, s, "an", "s1"); err != nil {
+		t.Fatal(err)
+	}
+	first, err := s.Submit(t.Context(), erase)
+	if err != nil || len(first) != 1 || first[0] != (protocol.Position{Stream: "person/m1", Epoch: "e1", Seq: 2}) {
+		t.Fatalf("%+v, %v", first, err)
+	}
+	for name, s := range map[string]*privatenotes.Service{"live": s, "started again": newService(store)} {
+		if err := addStroke(t, s, "an", "s1"); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+		if again, err := s.Submit(t.Context(), erase); err != nil || len(again) != 1 || again[0] != first[0] {
+			t.Errorf("%s: %+v, %v", name, again, err)
+		}
+		if got, err := s.Notes(t.Context(), "an", "m1"); err != nil || len(got.LayerIDs()) != 0 {
+			t.Errorf("%s: %v is back, %v", name, got.LayerIDs(), err)
+		}
+	}
+}
+
+func TestUnsubscribe(t *testing.T) {
+	s := newService(privatenotes.NewMemoryStore())
+	left, off, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
+	for _, r := range []*fakeSubscriber{left, off, stays} {
+		subscribe(t, s, r, protocol.Position{})
+	}
+	s.UnsubscribeAll(left)
+	s.Unsubscribe(off, "m1")
+	s.Unsubscribe(off, "never")
+	if err := addStroke(t, s, "an", "s1"); err != nil {
+		t.Fatal(err)
+	}
+	if len(left.take())+len(off.take()) != 0 || len(stays.take()) != 1 {
+		t.Error("told the wrong devices")
+	}
+	for _, stream := range []string{"person/none", "meeting/m1", "nonsense"} {
+		r := &fakeSubscriber{person: "an"}
+		if err := s.Subscribe(t.Context(), r, protocol.Position{Stream: stream}); err != nil {
+			t.Fatal(err)
+		}
+		if got := r.take(); len(got) != 1 || got[0].Code != protocol.CodeNotFound {
+			t.Errorf("%s: %+v", stream, got)
+		}
+	}
+}
+
+// loadCountingStore counts the calls to Load.
+type loadCountingStore struct {
+	*privatenotes.MemoryStore
+	loads *int
+}
+
+func (c loadCountingStore) Load(ctx context.Context, book privatenotes.BookID, reducer int) (privatenotes.Saved, error) {
+	*c.loads++
+	return c.MemoryStore.Load(ctx, book, reducer)
+}
+
+func TestBooksWithoutSubscribersAreEvicted(t *testing.T) {
+	const hall = 1000
+	loads := 0
+	s := newService(loadCountingStore{privatenotes.NewMemoryStore(), &loads})
+	come := func(name string) (all []*fakeSubscriber) {
+		for i := range hall {
+			all = append(all, &fakeSubscriber{person: fmt.Sprint(name, i)})
+			subscribe(t, s, all[i], protocol.Position{})
+		}
+		return all
+	}
+	all := append(come("a"), come("a")...)
+	if loads != hall {
+		t.Fatalf("%d books were read for %d people who stay", loads, hall)
+	}
+	for _, r := range all {
+		s.UnsubscribeAll(r)
+	}
+	come("b")
+	loads = 0
+	if come("a"); loads < hall*3/4 {
+		t.Errorf("%d books of those who had left were still held", hall-loads)
+	}
+}
+
+func TestManyBooks(t *testing.T) {
+	store := privatenotes.NewMemoryStore()
+	s := newService(store)
+	var wait sync.WaitGroup
+	for w := range 8 {
+		wait.Go(func() {
+			for n := range 120 {
+				if err := addStroke(t, s, fmt.Sprintf("p%d", n*8+w), fmt.Sprint("s", w)); err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	wait.Wait()
+	s.Close()
+	for n := range 960 {
+		got, err := newService(store).Notes(t.Context(), fmt.Sprintf("p%d", n), "m1")
+		if err != nil || got.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
+			t.Fatalf("p%d: %v, %v", n, got.LayerIDs(), err)
+		}
+	}
+}

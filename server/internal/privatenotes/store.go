@@ -1,0 +1,63 @@
+// Package privatenotes stores each person's private notes: one event log (a book) per person and meeting, separate
+// from the meeting's log. Callers always pass the signed-in person, so nobody can address another person's book.
+package privatenotes
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// ErrConflict means that an entry's sequence number is taken or leaves a gap, because another server writes to the
+// same store.
+var ErrConflict = errors.New("privatenotes: sequence conflict")
+
+// BookID identifies the notes of one person in one meeting.
+type BookID struct{ Person, Meeting string }
+
+// Entry is a stored event. Client and Command together are the idempotency key of the command that caused it.
+type Entry struct {
+	Seq             uint64 // from 1, per book; gaps come only from compaction
+	Client, Command string
+	At              time.Time // UTC, milliseconds
+	Body            []byte
+}
+
+// Result is the outcome of a command. Seq is 0 if it changed nothing, and Code is set if it was refused.
+type Result struct {
+	Client, Command string
+	Seq             uint64
+	Code, What      string
+}
+
+// Snapshot is the state of a book after Seq.
+type Snapshot struct {
+	Seq   uint64
+	State []byte
+}
+
+// Saved is the stored content of a book, as returned by Load.
+type Saved struct {
+	Snapshot *Snapshot // nil if there is none for this reducer version
+	Entries  []Entry   // after the snapshot, in order
+}
+
+// Store persists books. Implementations must be safe for concurrent use.
+type Store interface {
+	// Load returns a book. An unknown book is empty.
+	Load(ctx context.Context, b BookID, reducer int) (Saved, error)
+	// Append durably stores an entry, together with the results of commands that changed nothing. If it returns an
+	// error, the entry is not stored. It returns ErrConflict if the sequence number is not the next one or the command
+	// is already stored, and engine.ErrFull if the disk is full.
+	Append(ctx context.Context, b BookID, e Entry, noOps ...Result) error
+	// SaveResults stores the results of commands that changed nothing, without an entry.
+	SaveResults(ctx context.Context, b BookID, noOps ...Result) error
+	// Find returns the stored result of a command.
+	Find(ctx context.Context, b BookID, client, command string) (a Result, ok bool, err error)
+	// SaveSnapshot replaces a book's snapshot. Snapshots are only a cache.
+	SaveSnapshot(ctx context.Context, b BookID, reducer int, s Snapshot) error
+	// Compact permanently deletes entries that later ones have made obsolete, ignoring missing ones. It always keeps
+	// the newest entry, which holds the last sequence number. It also keeps the commands' results, so that a repeated
+	// command cannot overwrite later changes.
+	Compact(ctx context.Context, b BookID, seqs []uint64) error
+}

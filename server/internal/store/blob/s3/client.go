@@ -1,0 +1,134 @@
+package s3
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"net/url"
+	"os"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"phonghop/server/internal/store/blob"
+)
+
+const (
+	maxTries        = 4
+	responseTimeout = 30 * time.Second // after the last byte was sent
+	maxOwnerBytes   = 100
+)
+
+// client accesses one bucket. Object names match the file layout of package blob (ab/abcd…), so the two can be copied
+// to each other.
+type client struct {
+	minio.Core
+	bucket, prefix string
+}
+
+// newClient parses an address of the form s3://BUCKET/FOLDER?endpoint=URL&region=NAME.
+func newClient(address string, env func(string) string) (*client, error) {
+	u, err := url.Parse(address)
+	if err != nil || u.Scheme != "s3" || u.Host == "" || u.User != nil {
+		return nil, ErrAddress
+	}
+	q := u.Query()
+	at, err := url.Parse(q.Get("endpoint"))
+	switch {
+	case err != nil:
+		return nil, ErrAddress
+	case *at == url.URL{}:
+		at = &url.URL{Scheme: "https", Host: "s3.amazonaws.com"}
+	case at.Scheme != "https" && at.Scheme != "http" || at.Host == "" || path.Clean("/"+at.Path) != "/":
+		return nil, ErrAddress
+	}
+	creds := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
+	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
+		return nil, ErrNoKeys
+	}
+	secure := at.Scheme == "https"
+	transport, err := minio.DefaultTransport(secure)
+	if err != nil {
+		return nil, err
+	}
+	transport.ResponseHeaderTimeout = responseTimeout
+	core, err := minio.NewCore(at.Host, &minio.Options{
+		Creds: credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: maxTries,
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrAddress, err)
+	}
+	return &client{*core, u.Host, path.Clean("/" + u.Path)[1:]}, nil
+}
+
+func (c *client) objectName(hash string) string { return path.Join(c.prefix, hash[:2], hash) }
+
+// Put implements blob.Remote. The store verifies the content against its hash.
+func (c *client) Put(ctx context.Context, f *os.File, info blob.Info) error {
+	_, err := c.PutObject(ctx, c.bucket, c.objectName(info.Hash), f, info.Bytes, "", info.Hash,
+		minio.PutObjectOptions{ContentType: "application/octet-stream", DisableContentSha256: true}) // disables only per-chunk signing
+	return mapError(err)
+}
+
+// Get implements blob.Remote.
+func (c *client) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
+	body, _, _, err := c.GetObject(ctx, c.bucket, c.objectName(hash), minio.GetObjectOptions{})
+	return body, mapError(err)
+}
+
+// Delete implements blob.Remote.
+func (c *client) Delete(ctx context.Context, hash string) error {
+	err := mapError(c.RemoveObject(ctx, c.bucket, c.objectName(hash), minio.RemoveObjectOptions{}))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// ownerObject is the object that contains the ID of the owning room.
+const ownerObject = "room"
+
+// claim checks that the bucket is accessible and belongs to this room, and marks it as such if it has no owner.
+func (c *client) claim(ctx context.Context, room string) error {
+	name := path.Join(c.prefix, ownerObject)
+	body, _, _, err := c.GetObject(ctx, c.bucket, name, minio.GetObjectOptions{})
+	if err = mapError(err); errors.Is(err, fs.ErrNotExist) {
+		sum := sha256.Sum256([]byte(room))
+		_, err = c.PutObject(ctx, c.bucket, name, strings.NewReader(room), int64(len(room)), "", hex.EncodeToString(sum[:]), minio.PutObjectOptions{DisableContentSha256: true})
+		return mapError(err)
+	}
+	if err != nil {
+		return err
+	}
+	defer func() { _ = body.Close() }() // only read
+	was, err := io.ReadAll(io.LimitReader(body, maxOwnerBytes))
+	if err == nil && string(was) != room {
+		err = fmt.Errorf("%w: the owner is %s", ErrOtherRoom, was)
+	}
+	return err
+}
+
+// mapError converts an S3 error to fs.ErrNotExist, blob.ErrNoSpace or ErrRefused.
+func mapError(err error) error {
+	var resp minio.ErrorResponse
+	if !errors.As(err, &resp) {
+		return err
+	}
+	switch {
+	case resp.Code == minio.NoSuchKey:
+		return fmt.Errorf("%w: %w", fs.ErrNotExist, err)
+	case resp.StatusCode == http.StatusInsufficientStorage, resp.Code == "QuotaExceeded":
+		return fmt.Errorf("%w: %w", blob.ErrNoSpace, err)
+	case resp.StatusCode >= 400 && resp.StatusCode < 500:
+		return fmt.Errorf("%w: %w", ErrRefused, err)
+	}
+	return err
+}

@@ -1,0 +1,166 @@
+package s3
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/minio/minio-go/v7"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/blob/s3/s3test"
+	"phonghop/server/internal/store/storetest"
+)
+
+func open(t testing.TB, address, folder string) *blob.Cache {
+	t.Helper()
+	s, err := Open(t.Context(), address, folder, "ours", func(err error) error { return err })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// withEmptyCache returns a function that reopens the store with an empty cache, like another server.
+func withEmptyCache(t *testing.T, address string) func() document.Blobs {
+	near := t.TempDir()
+	return func() document.Blobs {
+		if err := os.RemoveAll(filepath.Join(near, "aa")); err != nil {
+			t.Fatal(err)
+		}
+		found, err := filepath.Glob(filepath.Join(near, "??"))
+		for _, folder := range found {
+			err = errors.Join(err, os.RemoveAll(folder))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		return open(t, address, near)
+	}
+}
+
+func TestStore(t *testing.T) {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+		return withEmptyCache(t, s3test.New(t).Address)
+	})
+}
+
+// storeEnv is the address of a real store, http://HOST, in which the keys of the
+// environment may make buckets.
+const storeEnv = "PHONGHOP_TEST_S3"
+
+func TestRealStore(t *testing.T) {
+	endpoint := os.Getenv(storeEnv)
+	if endpoint == "" {
+		t.Skipf("no real store is named: %s=http://HOST, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", storeEnv)
+	}
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+		address := fmt.Sprintf("s3://phonghop-%s/of/ours?endpoint=%s", strings.ToLower(rand.Text()), endpoint)
+		remote, err := newClient(address, os.Getenv)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := remote.MakeBucket(t.Context(), remote.bucket, minio.MakeBucketOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		return withEmptyCache(t, address)
+	})
+}
+
+func put(t *testing.T, s *blob.Cache, content string) string {
+	t.Helper()
+	info, err := s.Put(t.Context(), strings.NewReader(content), 100)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return info.Hash
+}
+
+// During an outage cached files stay readable, and uploads fail without leaving a file.
+func TestStoreUnavailable(t *testing.T) {
+	remote := s3test.New(t)
+	s := open(t, remote.Address, t.TempDir())
+	read, unread := put(t, s, "tờ trình"), put(t, open(t, remote.Address, t.TempDir()), "báo cáo")
+	remote.SetUnavailable(true)
+	if _, err := s.Path(read); err != nil {
+		t.Errorf("what was read: %v", err)
+	}
+	if _, err := s.Path(unread); err == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, blob.ErrDamaged) {
+		t.Errorf("what was not read is taken for lost: %v", err)
+	}
+	for _, content := range []string{"mới", "tờ trình"} {
+		if info, err := s.Put(t.Context(), strings.NewReader(content), 100); err == nil {
+			t.Errorf("%q is kept by nobody, and acknowledged: %v", content, info)
+		}
+	}
+	remote.SetUnavailable(false)
+	sum := sha256.Sum256([]byte("mới"))
+	if _, err := s.Path(hex.EncodeToString(sum[:])); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("what was refused is there: %v", err)
+	}
+	for _, hash := range []string{read, unread} {
+		if _, err := s.Path(hash); err != nil {
+			t.Errorf("when the store is back: %v", err)
+		}
+	}
+}
+
+// A corrupt remote file is never served; a corrupt cached file is downloaded again.
+func TestDamaged(t *testing.T) {
+	remote := s3test.New(t)
+	s := open(t, remote.Address, t.TempDir())
+	hash := put(t, s, "tờ trình")
+	path, err := s.Path(hash)
+	if err != nil {
+		t.Fatal(err)
+	}
+	spoil := func() {
+		t.Helper()
+		if err := os.WriteFile(path, []byte("tờ"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	spoil()
+	if again, err := s.Path(hash); err != nil || again != path {
+		t.Errorf("%q, %v", again, err)
+	}
+	if data, err := os.ReadFile(path); string(data) != "tờ trình" || err != nil {
+		t.Errorf("it is %q, %v", data, err)
+	}
+	remote.Corrupt(hash[:2]+"/"+hash, "tờ trìnH")
+	spoil()
+	if _, err := s.Path(hash); !errors.Is(err, blob.ErrDamaged) {
+		t.Errorf("damaged in both places: %v", err)
+	}
+	put(t, s, "tờ trình") // the same file, uploaded again
+	if _, err := open(t, remote.Address, t.TempDir()).Path(hash); err != nil {
+		t.Errorf("uploaded again: %v", err)
+	}
+}
+
+func TestRefused(t *testing.T) {
+	address := s3test.New(t).Address
+	open(t, address, t.TempDir())
+	for _, c := range []struct {
+		address, key, room string
+		want               error
+	}{
+		{"", "key", "ours", ErrAddress}, {"http://room", "key", "ours", ErrAddress}, {"s3://", "key", "ours", ErrAddress},
+		{"s3://room?endpoint=ftp://x", "key", "ours", ErrAddress}, {"s3://room?endpoint=http://x/path", "key", "ours", ErrAddress},
+		{address, "", "ours", ErrNoKeys}, {address, "other", "ours", ErrRefused}, {strings.Replace(address, "room", "hall", 1), "key", "ours", ErrRefused},
+		{address, "key", "theirs", ErrOtherRoom},
+	} {
+		t.Setenv("AWS_ACCESS_KEY_ID", c.key)
+		if s, err := Open(t.Context(), c.address, t.TempDir(), c.room, func(error) error { return nil }); !errors.Is(err, c.want) {
+			t.Errorf("%s as %q: %v, %v, want %v", c.address, c.key, s, err, c.want)
+		}
+	}
+}

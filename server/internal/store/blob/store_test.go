@@ -1,0 +1,22 @@
+package blob_test
+
+import (
+	"testing"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/storetest"
+)
+
+func TestStore(t *testing.T) {
+	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
+		dir := t.TempDir()
+		return func() document.Blobs {
+			s, err := blob.Open(dir)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return s
+		}
+	})
+}

@@ -1,0 +1,36 @@
+package codec
+
+import (
+	"time"
+
+	"phonghop/server/internal/auth/account"
+)
+
+// SessionRow is the database row of a session.
+type SessionRow struct {
+	token            []byte
+	started, expires int64 // Unix milliseconds
+	record           account.Record
+}
+
+// Fields returns the scan destinations: token hash, ID, person, device ID, device name, shared, started, expires and
+// wipe.
+func (s *SessionRow) Fields() []any {
+	r := &s.record
+	return []any{&s.token, &r.ID, &r.Person, &r.Device.ID, &r.Device.Name, &r.Device.Shared, &s.started, &s.expires, &r.Wipe}
+}
+
+// Record converts the row to an account.Record.
+func (s *SessionRow) Record() account.Record {
+	copy(s.record.Hash[:], s.token)
+	s.record.Started, s.record.Expires = time.UnixMilli(s.started).UTC(), time.UnixMilli(s.expires).UTC()
+	return s.record
+}
+
+// SessionRecords converts session rows to records.
+func SessionRecords(found []SessionRow) (out []account.Record) {
+	for i := range found {
+		out = append(out, found[i].Record())
+	}
+	return out
+}

@@ -1,0 +1,99 @@
+package codec
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/json"
+	"time"
+
+	"phonghop/shared/protocol"
+)
+
+// ChainHash is the hash of an entry in a hash-chained log: the SHA-256 of the previous hash and the entry's fields.
+// Strings are prefixed with their length as an unsigned varint; integers are varints. Changing, removing or inserting
+// an entry breaks the chain at that position.
+type ChainHash [sha256.Size]byte
+
+// ChainHasher computes chain hashes, reusing one buffer.
+type ChainHasher struct{ buf []byte }
+
+func (c *ChainHasher) begin(before ChainHash) { c.buf = append(c.buf[:0], before[:]...) }
+
+func (c *ChainHasher) writeString(s string) {
+	c.buf = binary.AppendUvarint(c.buf, uint64(len(s)))
+	c.buf = append(c.buf, s...)
+}
+
+func (c *ChainHasher) writeInt(n int64) { c.buf = binary.AppendVarint(c.buf, n) }
+
+func (c *ChainHasher) sum(body []byte) ChainHash {
+	c.buf = binary.AppendUvarint(c.buf, uint64(len(body)))
+	c.buf = append(c.buf, body...)
+	return sha256.Sum256(c.buf)
+}
+
+// EventRow is the database row of an event log entry.
+type EventRow struct {
+	ID               int64 // in insertion order
+	Owner, Stream    string
+	Seq, At          int64 // At is in Unix milliseconds
+	Command, By, For string
+	Body, Hash       []byte // Hash is nil if the entry predates hash chains
+}
+
+// Fields returns the scan destinations: id, owner, stream, seq, command, at, by, for, body, hash.
+func (e *EventRow) Fields() []any {
+	return []any{&e.ID, &e.Owner, &e.Stream, &e.Seq, &e.Command, &e.At, &e.By, &e.For, &e.Body, &e.Hash}
+}
+
+// ComputeHash returns the chain hash of the event, given the previous hash.
+func (e *EventRow) ComputeHash(before ChainHash, c *ChainHasher) ChainHash {
+	c.begin(before)
+	c.writeString(e.Owner)
+	c.writeString(e.Stream)
+	c.writeInt(e.Seq)
+	c.writeString(e.Command)
+	c.writeInt(e.At)
+	c.writeString(e.By)
+	c.writeString(e.For)
+	return c.sum(e.Body)
+}
+
+// AuditRow is the database row of a sign-in audit record.
+type AuditRow struct {
+	ID, At     int64
+	Person     string
+	Refused    bool
+	Body, Hash []byte
+}
+
+// Fields returns the scan destinations: id, at, person, refused, body, hash.
+func (v *AuditRow) Fields() []any {
+	return []any{&v.ID, &v.At, &v.Person, &v.Refused, &v.Body, &v.Hash}
+}
+
+// ComputeHash returns the chain hash of the row, given the previous hash.
+func (v *AuditRow) ComputeHash(before ChainHash, c *ChainHasher) ChainHash {
+	c.begin(before)
+	c.writeInt(v.ID)
+	c.writeInt(v.At)
+	c.writeString(v.Person)
+	c.writeInt(map[bool]int64{true: 1}[v.Refused])
+	return c.sum(v.Body)
+}
+
+// NewAuditRow converts a record to a row, leaving ID and Hash unset.
+func NewAuditRow(r protocol.SignInRecord) (AuditRow, error) {
+	v := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused}
+	r.ID, r.At, r.Person = 0, time.Time{}, ""
+	var err error
+	v.Body, err = json.Marshal(r)
+	return v, err
+}
+
+// Record decodes the row.
+func (v *AuditRow) Record() (r protocol.SignInRecord, err error) {
+	err = json.Unmarshal(v.Body, &r)
+	r.ID, r.At, r.Person = v.ID, time.UnixMilli(v.At).UTC(), v.Person
+	return r, err
+}

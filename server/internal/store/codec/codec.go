@@ -1,0 +1,37 @@
+// Package codec defines the storage formats shared by the SQLite and PostgreSQL stores: row types, hash chains,
+// command receipts, ballot blocks and page text.
+package codec
+
+import (
+	"encoding/json"
+	"strings"
+
+	"phonghop/server/internal/engine"
+)
+
+// refusal is stored instead of the positions when a command was refused.
+type refusal struct {
+	Code string `json:"code"`
+	What string `json:"what,omitempty"`
+}
+
+// EncodeReceipt returns the result of a command (positions or refusal) as JSON.
+func EncodeReceipt(r engine.Receipt) (string, error) {
+	var v any = r.Positions
+	if r.Code != "" {
+		v = refusal{r.Code, r.What}
+	}
+	b, err := json.Marshal(v)
+	return string(b), err
+}
+
+// DecodeReceipt decodes the output of EncodeReceipt into r.
+func DecodeReceipt(stored string, r *engine.Receipt) error {
+	if !strings.HasPrefix(stored, "{") {
+		return json.Unmarshal([]byte(stored), &r.Positions)
+	}
+	var no refusal
+	err := json.Unmarshal([]byte(stored), &no)
+	r.Code, r.What = no.Code, no.What
+	return err
+}

@@ -1,0 +1,204 @@
+package codec
+
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"io"
+	"math"
+
+	"phonghop/server/internal/document"
+)
+
+// Page text is stored deflated: a format byte, a truncation flag, then the lines, words and boxes, each list prefixed
+// with its length. This decodes ten times faster than the legacy JSON format (which starts with "{"), and a search
+// reads many pages. Version 2 adds a flags byte after each line and the page's links at the end.
+const (
+	textFormatV1 = 1
+	textFormatV2 = 2
+)
+
+// Flags of a text line.
+const (
+	flagBold = 1 << iota
+	flagCoded
+)
+
+// errCorruptText means that stored page text is corrupt.
+var errCorruptText = errors.New("stored page text is corrupt")
+
+// EncodePageText returns the storage encoding of a page's text.
+func EncodePageText(text document.Text) ([]byte, error) {
+	raw := []byte{textFormatV2, 0}
+	if text.Truncated {
+		raw[1] = 1
+	}
+	raw = binary.AppendUvarint(raw, uint64(len(text.Lines)))
+	for _, line := range text.Lines {
+		raw = binary.AppendUvarint(raw, uint64(len(line.Words)))
+		for _, w := range line.Words {
+			raw = binary.AppendUvarint(raw, uint64(len(w.Text)))
+			raw = append(raw, w.Text...)
+			raw = appendBox(raw, w.Box)
+		}
+		raw = append(raw, lineFlags(line))
+	}
+	raw = binary.AppendUvarint(raw, uint64(len(text.Links)))
+	for _, l := range text.Links {
+		raw = binary.AppendUvarint(raw, uint64(max(l.Page, 0)))
+		raw = binary.AppendUvarint(raw, uint64(len(l.URI)))
+		raw = append(raw, l.URI...)
+		raw = appendBox(raw, l.Box)
+	}
+	var out bytes.Buffer
+	z, err := flate.NewWriter(&out, flate.BestSpeed)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := z.Write(raw); err != nil {
+		return nil, err
+	}
+	if err := z.Close(); err != nil {
+		return nil, err
+	}
+	return out.Bytes(), nil
+}
+
+func appendBox(raw []byte, b document.Box) []byte {
+	for _, v := range [4]float32{b.X, b.Y, b.W, b.H} {
+		raw = binary.LittleEndian.AppendUint32(raw, math.Float32bits(v))
+	}
+	return raw
+}
+
+func lineFlags(l document.Line) (out byte) {
+	if l.Bold {
+		out |= flagBold
+	}
+	if l.LegacyEncoded {
+		out |= flagCoded
+	}
+	return out
+}
+
+// DecodePageText decodes page text in any stored format. It returns an error for corrupt data.
+func DecodePageText(packed []byte) (text document.Text, err error) {
+	raw, err := io.ReadAll(flate.NewReader(bytes.NewReader(packed)))
+	if err != nil {
+		return document.Text{}, err
+	}
+	if len(raw) > 0 && raw[0] == '{' {
+		err := json.Unmarshal(raw, &text)
+		return text, err
+	}
+	if len(raw) < 2 || raw[0] != textFormatV1 && raw[0] != textFormatV2 {
+		return document.Text{}, errCorruptText
+	}
+	r := textDecoder{rest: raw[2:]}
+	text.Truncated = raw[1] == 1
+	for range r.count() {
+		line := document.Line{Words: r.words()}
+		if raw[0] == textFormatV2 {
+			s := r.flags()
+			line.Bold, line.LegacyEncoded = s&flagBold != 0, s&flagCoded != 0
+		}
+		text.Lines = append(text.Lines, line)
+	}
+	if raw[0] == textFormatV2 {
+		text.Links = r.links()
+	}
+	if r.failed || len(r.rest) > 0 {
+		return document.Text{}, errCorruptText
+	}
+	return text, nil
+}
+
+// textDecoder reads encoded page text. After an error it returns zero values.
+type textDecoder struct {
+	rest   []byte
+	failed bool
+}
+
+// count reads the length of a list whose elements take at least one byte each.
+func (r *textDecoder) count() int {
+	n, size := binary.Uvarint(r.rest)
+	if size <= 0 || n > uint64(len(r.rest)-size) {
+		r.rest, r.failed = nil, true
+		return 0
+	}
+	r.rest = r.rest[size:]
+	return int(n) //nolint:gosec // at most the length of what is left
+}
+
+func (r *textDecoder) words() []document.Word {
+	n := r.count()
+	if n == 0 {
+		return nil
+	}
+	out := make([]document.Word, 0, n)
+	for range n {
+		w := document.Word{Text: r.text()}
+		w.Box = r.box()
+		if r.failed {
+			return nil
+		}
+		out = append(out, w)
+	}
+	return out
+}
+
+func (r *textDecoder) links() (out []document.Link) {
+	for range r.count() {
+		l := document.Link{Page: r.pageNumber(), URI: r.text()}
+		l.Box = r.box()
+		if r.failed {
+			return nil
+		}
+		out = append(out, l)
+	}
+	return out
+}
+
+// take consumes the next n bytes.
+func (r *textDecoder) take(n int) []byte {
+	if r.failed || len(r.rest) < n {
+		r.rest, r.failed = nil, true
+		return nil
+	}
+	out := r.rest[:n]
+	r.rest = r.rest[n:]
+	return out
+}
+
+func (r *textDecoder) text() string { return string(r.take(r.count())) }
+
+func (r *textDecoder) flags() byte {
+	if b := r.take(1); b != nil {
+		return b[0]
+	}
+	return 0
+}
+
+func (r *textDecoder) pageNumber() int {
+	n, size := binary.Uvarint(r.rest)
+	if size <= 0 || n > math.MaxInt32 {
+		r.rest, r.failed = nil, true
+		return 0
+	}
+	r.rest = r.rest[size:]
+	return int(n)
+}
+
+func (r *textDecoder) box() (out document.Box) {
+	const boxBytes = 16
+	raw := r.take(boxBytes)
+	if raw == nil {
+		return out
+	}
+	for i, v := range []*float32{&out.X, &out.Y, &out.W, &out.H} {
+		*v = math.Float32frombits(binary.LittleEndian.Uint32(raw[4*i:]))
+	}
+	return out
+}

@@ -1,0 +1,23 @@
+package codec
+
+import (
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+// View is a read-only snapshot of a room's database, for integrity verification. It is valid only during the call that
+// provides it.
+type View struct {
+	Chains ChainReports
+	Query  Query
+	// LoadSnapshots returns the snapshots of an owner exactly as engine.Log.Load does.
+	LoadSnapshots func(owner string, reducer int) ([]engine.Snapshot, error)
+	// Tasks returns every row of the task list.
+	Tasks func() ([]engine.TaskRow, error)
+	// BadIndexes describes the rows of store-specific lookup tables and columns that
+	// disagree with the data they index.
+	BadIndexes func() ([]string, error)
+	// Ballots returns the ballots of a closed secret vote, or ballotbox.ErrNoVote
+	// if they are not in this database.
+	Ballots func(vote string) ([]ballotbox.Ballot, error)
+}

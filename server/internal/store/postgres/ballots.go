@@ -1,0 +1,393 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/vote/keyring"
+)
+
+// BallotStore implements ballotbox.Store for a room that can move between cluster nodes.
+//
+// The data of an open vote is encrypted with a key that is not in the database, its WAL or its replicas. Each batch of
+// ballots rewrites the whole box at the same size, so without the key the order of casting cannot be recovered, even
+// after the sorted list is published.
+type BallotStore struct {
+	db   *DB
+	keys *keyring.Ring
+
+	addMu     sync.Mutex
+	nextWrite time.Time // earliest time of the next ballot write
+}
+
+// BallotStore returns the store for secret ballots.
+func (db *DB) BallotStore(keys *keyring.Ring) *BallotStore { return &BallotStore{db: db, keys: keys} }
+
+// Purposes for which a vote's key encrypts data.
+const (
+	purposePrivateKey = "private key"
+	purposeBallots    = "ballots"
+	purposeClaim      = "claim"
+)
+
+// maxBoxBytesPerSecond limits the write rate of ballot boxes. In a vote of 1,000 people, ballots are therefore batched
+// over about 0.3 s.
+const maxBoxBytesPerSecond = 1 << 20
+
+// boxRow is the database row of a ballot box.
+type boxRow struct {
+	ballotbox.Box
+	keyName  string // "" once the vote is closed
+	private  []byte
+	layout   codec.BallotBlock
+	capacity int
+	ballots  []byte
+}
+
+const boxColumns = `key, private, public, poll, size, room`
+
+// rowQuerier is a transaction or the read pool.
+type rowQuerier interface {
+	QueryRow(ctx context.Context, text string, args ...any) pgx.Row
+}
+
+// keyWaitTimeout is how long a newly started node waits for keys from the other nodes.
+const keyWaitTimeout = 3 * time.Second
+
+// WaitForKeys waits up to keyWaitTimeout for the keys of all open votes.
+func (s *BallotStore) WaitForKeys(ctx context.Context) error {
+	rows, _ := s.db.read.Query(ctx, `SELECT key FROM ballot_box WHERE key <> ''`) // rows carries the error
+	names, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	ctx, cancel := context.WithTimeout(ctx, keyWaitTimeout)
+	defer cancel()
+	for _, name := range names {
+		s.keys.Await(ctx, name)
+	}
+	return s.db.mapError(err)
+}
+
+// find reads a box. It includes the ballots only if ballots is set.
+func (s *BallotStore) find(ctx context.Context, q rowQuerier, vote string, ballots bool) (boxRow, error) {
+	b, err := findBox(ctx, q, vote, ballots)
+	return b, s.db.mapError(err)
+}
+
+func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, err error) {
+	b.Vote = vote
+	err = q.QueryRow(ctx, `SELECT `+boxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`, vote, ballots).
+		Scan(&b.keyName, &b.private, &b.Public, &b.Poll, &b.layout, &b.capacity, &b.ballots)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
+	}
+	if err != nil {
+		return b, err
+	}
+	b.Sealed = b.keyName == ""
+	return b, nil
+}
+
+// findAndDecrypt reads a box and decrypts it if the vote is still open.
+func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, k keyring.Key, err error) {
+	if b, err = s.find(ctx, q, vote, ballots); err != nil || b.Sealed {
+		return b, k, err
+	}
+	if k, err = s.keys.Key(b.keyName); err == nil {
+		b.Private, err = k.Decrypt(purposePrivateKey, b.private)
+	}
+	if err == nil && len(b.ballots) > 0 {
+		b.ballots, err = k.Decrypt(purposeBallots, b.ballots)
+	}
+	if err != nil {
+		err = fmt.Errorf("%s: %w", vote, err)
+	}
+	return b, k, err
+}
+
+// Create implements ballotbox.Store.
+func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Box, error) {
+	name, k, err := s.keys.NewKey(ctx, s.db.room.Schema)
+	if err != nil {
+		return b, err
+	}
+	private, err := k.Encrypt(purposePrivateKey, b.Private)
+	if err != nil {
+		return b, errors.Join(err, s.keys.Destroy(name))
+	}
+	var out boxRow
+	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
+		_, err = tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, $2, $3, $4, '', 0, 0, '') ON CONFLICT (vote) DO NOTHING`,
+			b.Vote, name, private, b.Public)
+		if err == nil {
+			out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
+		}
+		return err
+	})
+	// After an error the box may still have been stored, so keep the key. The keyring destroys keys that no box
+	// references for a while.
+	if err == nil && out.keyName != name {
+		err = s.keys.Destroy(name)
+	}
+	return out.Box, err
+}
+
+// Find implements ballotbox.Store.
+func (s *BallotStore) Find(ctx context.Context, vote string) (ballotbox.Box, error) {
+	b, _, err := s.findAndDecrypt(ctx, s.db.read, vote, false)
+	return b.Box, err
+}
+
+// Allocate implements ballotbox.Store.
+func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
+	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		b, k, err := s.findAndDecrypt(ctx, tx, vote, false)
+		if err != nil || len(b.Poll) > 0 || b.Sealed {
+			return err
+		}
+		layout := codec.BallotBlockFor(marks)
+		empty, err := k.Encrypt(purposeBallots, make([]byte, int(layout)*voters))
+		if err != nil {
+			return err
+		}
+		_, err = tx.Exec(ctx, `UPDATE ballot_box SET poll = $2, size = $3, room = $4, ballots = $5 WHERE vote = $1`, vote, poll, int(layout), voters, empty)
+		return err
+	})
+}
+
+// Claim implements ballotbox.Store.
+func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error) {
+	b, k, err := s.findAndDecrypt(ctx, s.db.read, vote, false)
+	if err != nil {
+		return nil, err
+	}
+	if b.Sealed {
+		return nil, fmt.Errorf("%s: %w", vote, ballotbox.ErrSealed)
+	}
+	alias, err := k.Pseudonym(person)
+	if err != nil {
+		return nil, err
+	}
+	closed, err := k.Encrypt(purposeClaim, blinded)
+	if err != nil {
+		return nil, err
+	}
+	const first = `SELECT blinded FROM ballot_claim WHERE vote = $1 AND person = $2`
+	var found []byte
+	err = s.db.read.QueryRow(ctx, first, vote, alias).Scan(&found)
+	if errors.Is(err, pgx.ErrNoRows) {
+		err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+			// The vote may have been closed meanwhile.
+			done, err := tx.Exec(ctx, `INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key = $4
+				ON CONFLICT DO NOTHING`, vote, alias, closed, b.keyName)
+			if err != nil {
+				return err
+			}
+			err = tx.QueryRow(ctx, first, vote, alias).Scan(&found)
+			if done.RowsAffected() == 0 && errors.Is(err, pgx.ErrNoRows) {
+				return fmt.Errorf("%s: %w", vote, ballotbox.ErrSealed)
+			}
+			return err
+		})
+	}
+	if err != nil {
+		return nil, s.db.mapError(err)
+	}
+	return k.Decrypt(purposeClaim, found)
+}
+
+// Add implements ballotbox.Store.
+func (s *BallotStore) Add(ctx context.Context, all []ballotbox.Ballot) ([]error, error) {
+	s.addMu.Lock()
+	defer s.addMu.Unlock()
+	select {
+	case <-time.After(time.Until(s.nextWrite)):
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	answers := make([]error, len(all))
+	written := 0
+	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		w := batchWriter{s: s, tx: tx, boxes: map[string]*loadedBox{}}
+		for i, b := range all {
+			var err error
+			if answers[i], err = w.add(ctx, b); err != nil {
+				return err
+			}
+		}
+		var err error
+		written, err = w.flush(ctx)
+		return err
+	})
+	s.nextWrite = time.Now().Add(time.Duration(written) * time.Second / maxBoxBytesPerSecond)
+	return answers, err
+}
+
+// loadedBox is a decrypted and possibly modified box.
+type loadedBox struct {
+	boxRow
+	key     keyring.Key
+	changed bool
+}
+
+// batchWriter adds one batch of ballots within a transaction.
+type batchWriter struct {
+	s     *BallotStore
+	tx    pgx.Tx
+	boxes map[string]*loadedBox // nil if the box does not exist or has no poll yet
+}
+
+func (w *batchWriter) box(ctx context.Context, vote string) (*loadedBox, error) {
+	if b, ok := w.boxes[vote]; ok {
+		return b, nil
+	}
+	found, k, err := w.s.findAndDecrypt(ctx, w.tx, vote, true)
+	if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
+		return nil, err
+	}
+	if err != nil || len(found.Poll) == 0 {
+		w.boxes[vote] = nil
+	} else {
+		w.boxes[vote] = &loadedBox{boxRow: found, key: k}
+	}
+	return w.boxes[vote], nil
+}
+
+func (w *batchWriter) add(ctx context.Context, x ballotbox.Ballot) (answer, err error) {
+	b, err := w.box(ctx, x.Vote)
+	if err != nil {
+		return nil, err
+	}
+	if b == nil {
+		return ballotbox.ErrNoVote, nil
+	}
+	record, err := b.layout.Pack(x)
+	if err != nil {
+		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
+	}
+	if answer, err := b.layout.CheckDuplicate(b.ballots, x); answer != nil || err != nil {
+		return answer, err
+	}
+	if b.Sealed {
+		return ballotbox.ErrSealed, nil
+	}
+	b.ballots, b.changed = b.layout.Insert(b.ballots, record, b.capacity), true
+	return nil, nil
+}
+
+func (w *batchWriter) flush(ctx context.Context) (written int, err error) {
+	for vote, b := range w.boxes {
+		if b == nil || !b.changed {
+			continue
+		}
+		closed, err := b.key.Encrypt(purposeBallots, b.ballots)
+		if err == nil {
+			_, err = w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, closed)
+		}
+		if err != nil {
+			return written, err
+		}
+		written += len(closed)
+	}
+	return written, nil
+}
+
+// Count implements ballotbox.Store.
+func (s *BallotStore) Count(ctx context.Context, vote string) (int, error) {
+	b, _, err := s.findAndDecrypt(ctx, s.db.read, vote, true)
+	if err != nil || len(b.Poll) == 0 {
+		return 0, err
+	}
+	return b.layout.Len(b.ballots), nil
+}
+
+// Seal implements ballotbox.Store.
+func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ballot, err error) {
+	var b boxRow
+	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
+		if b, _, err = s.findAndDecrypt(ctx, tx, vote, true); err != nil || b.Sealed {
+			return err
+		}
+		if len(b.Poll) > 0 {
+			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
+		}
+		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, nonNilBytes(b.ballots)); err != nil {
+			return err
+		}
+		_, err = tx.Exec(ctx, `DELETE FROM ballot_claim WHERE vote = $1`, vote)
+		return err
+	})
+	if err == nil && !b.Sealed {
+		err = s.keys.Destroy(b.keyName)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return b.list()
+}
+
+func (b *boxRow) list() ([]ballotbox.Ballot, error) {
+	if len(b.Poll) == 0 {
+		return nil, nil
+	}
+	return b.layout.Ballots(b.Vote, b.ballots)
+}
+
+// Ballots implements ballotbox.Store.
+func (s *BallotStore) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
+	all, err := closedBallots(ctx, s.db.read, vote)
+	return all, s.db.mapError(err)
+}
+
+func closedBallots(ctx context.Context, q rowQuerier, vote string) ([]ballotbox.Ballot, error) {
+	b, err := findBox(ctx, q, vote, true)
+	if err != nil {
+		return nil, err
+	}
+	if !b.Sealed {
+		return nil, fmt.Errorf("%s is open: %w", vote, ballotbox.ErrNoVote)
+	}
+	return b.list()
+}
+
+// Discard implements ballotbox.Store. It needs no key.
+func (s *BallotStore) Discard(ctx context.Context, vote string) error {
+	var name string
+	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		err := tx.QueryRow(ctx, `DELETE FROM ballot_box WHERE vote = $1 RETURNING key`, vote).Scan(&name)
+		if errors.Is(err, pgx.ErrNoRows) {
+			return nil
+		}
+		return err
+	})
+	if err != nil || name == "" {
+		return err
+	}
+	return s.keys.Destroy(name)
+}
+
+// ImportClosed stores a vote that was closed in another store, with its ballots.
+func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, all []ballotbox.Ballot) error {
+	marks := 0
+	for _, x := range all {
+		marks = max(marks, len(x.Marks))
+	}
+	layout, list := codec.BallotBlockFor(marks), []byte{}
+	for _, x := range all {
+		record, err := layout.Pack(x)
+		if err != nil {
+			return fmt.Errorf("a ballot of %s: %w", b.Vote, err)
+		}
+		list = layout.Insert(list, record, 1)
+	}
+	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
+			b.Vote, b.Public, nonNilBytes(b.Poll), int(layout), len(all), list)
+		return err
+	})
+}

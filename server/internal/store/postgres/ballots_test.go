@@ -1,0 +1,238 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/vote/keyring"
+)
+
+const vote = "m/i/v"
+
+// startKeyring runs a node's keyring until the test ends or end is called.
+func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, end func()) {
+	t.Helper()
+	registry, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err = keyring.Open(dir, registry.KeyExchange(), slog.New(slog.DiscardHandler)); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan struct{})
+	go func() { r.Run(ctx); registry.Close(); close(ended) }()
+	end = func() { cancel(); <-ended }
+	t.Cleanup(end)
+	return r, end
+}
+
+// openInCluster opens a cluster room, taking it from its current owner.
+func openInCluster(t *testing.T, url, name string) *postgres.DB {
+	t.Helper()
+	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Claim: pgtest.AcquireRoom(t, url, name)}.Open(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = db.Close() })
+	return db
+}
+
+func TestBallots(t *testing.T) {
+	url := pgtest.Database(t)
+	keys, _ := startKeyring(t, url, t.TempDir())
+	rooms := 0
+	storetest.RunBallotStoreTests(t, func(t *testing.T) func() ballotbox.Store {
+		rooms++
+		name := fmt.Sprint("r", rooms)
+		return func() ballotbox.Store { return openInCluster(t, url, name).BallotStore(keys) }
+	})
+}
+
+// A node fails during a secret vote. The new owner has all acknowledged ballots and gives the same answers, and the
+// old node's writes are rejected. After the vote no node has the key.
+func TestBallotsSurviveNodeFailure(t *testing.T) {
+	server := pgtest.Start(t)
+	url, here, there := server.Database(t), t.TempDir(), t.TempDir()
+	keys, end := startKeyring(t, url, here)
+	others, endOthers := startKeyring(t, url, there)
+	first := openInCluster(t, url, "a").BallotStore(keys)
+	storetest.CreateBox(t, first, vote, 1, 20)
+	if _, err := first.Claim(t.Context(), vote, "anh", []byte("blinded")); err != nil {
+		t.Fatal(err)
+	}
+	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
+	storetest.AddBallots(t, first, ballots[:2]...)
+
+	second := openInCluster(t, url, "a").BallotStore(others)
+	if _, err := first.Add(t.Context(), ballots[2:]); !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("the first server: %v", err)
+	}
+	if _, err := first.Seal(t.Context(), vote); !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("the first server closes the vote: %v", err)
+	}
+	if got, err := second.Claim(t.Context(), vote, "anh", []byte("other")); string(got) != "blinded" || err != nil {
+		t.Errorf("a second wish of one person: %s, %v", got, err)
+	}
+	for i, err := range storetest.AddBallots(t, second, ballots...) {
+		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
+			t.Errorf("ballot %d again: %v", i, err)
+		}
+	}
+
+	// Then all machines lose their power, and only the second comes back.
+	end()
+	endOthers()
+	server.Kill()
+	if err := server.Run(); err != nil {
+		t.Fatal(err)
+	}
+	others, endOthers = startKeyring(t, url, there)
+	third := openInCluster(t, url, "a").BallotStore(others)
+	if n, err := third.Count(t.Context(), vote); n != len(ballots) || err != nil {
+		t.Errorf("%d ballots, %v", n, err)
+	}
+	conflicts, _ := startKeyring(t, url, t.TempDir())
+	if _, _, err := conflicts.NewKey(t.Context(), "room_b"); err != nil { // by then it has the others, too
+		t.Fatal(err)
+	}
+	list, err := third.Seal(t.Context(), vote)
+	if err != nil || len(list) != len(ballots) {
+		t.Fatalf("%d ballots, %v", len(list), err)
+	}
+	endOthers()
+	left, err := os.ReadDir(there)
+	if err != nil || slices.ContainsFunc(left, func(e os.DirEntry) bool { return e.Name()[:6] == "room_a" }) {
+		t.Errorf("the key is still there: %v, %v", left, err)
+	}
+}
+
+// readBoxRow returns the stored columns of a room's ballot box.
+func readBoxRow(t *testing.T, url, room string) (key string, ballots []byte) {
+	t.Helper()
+	conn, err := pgx.Connect(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = conn.Close(context.Background()) }()
+	if err := conn.QueryRow(t.Context(), `SELECT key, ballots FROM room_`+room+`.ballot_box`).Scan(&key, &ballots); err != nil {
+		t.Fatal(err)
+	}
+	return key, ballots
+}
+
+// An open box has a constant length and shares no bytes with its previous version. Its plaintext, like a closed box,
+// is independent of the casting order.
+func TestDatabaseHidesCastingOrder(t *testing.T) {
+	url := pgtest.Database(t)
+	keys, _ := startKeyring(t, url, t.TempDir())
+	order := make([]int, 20)
+	for i := range order {
+		order[i] = i
+	}
+	var opened, sealed []byte
+	for run := range 4 {
+		name := fmt.Sprint("order", run)
+		s := openInCluster(t, url, name).BallotStore(keys)
+		storetest.CreateBox(t, s, vote, 1, len(order))
+		key, before := readBoxRow(t, url, name)
+		for _, n := range order {
+			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
+			_, now := readBoxRow(t, url, name)
+			if len(now) != len(before) || countEqualBytes(now, before) > len(now)/50 {
+				t.Fatalf("%d bytes have become %d, of which %d are the same", len(before), len(now), countEqualBytes(now, before))
+			}
+			before = now
+		}
+		k, err := keys.Key(key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		content, err := k.Decrypt("ballots", before)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := s.Seal(t.Context(), vote); err != nil {
+			t.Fatal(err)
+		}
+		_, list := readBoxRow(t, url, name)
+		if run > 0 && (!bytes.Equal(content, opened) || !bytes.Equal(list, sealed)) {
+			t.Fatalf("the box is another one after the order %v", order)
+		}
+		opened, sealed = content, list
+		rand.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
+	}
+}
+
+// countEqualBytes counts the positions at which a and b have the same byte.
+func countEqualBytes(a, b []byte) (n int) {
+	for i := range min(len(a), len(b)) {
+		if a[i] == b[i] {
+			n++
+		}
+	}
+	return n
+}
+
+// Nothing of ballots, claims and keys is in what the database keeps of an open vote,
+// its journal included. Of a closed one there is the list.
+func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
+	server := pgtest.Start(t)
+	url := server.Database(t)
+	keys, _ := startKeyring(t, url, t.TempDir())
+	_, _ = startKeyring(t, url, t.TempDir()) // for whom the key was there as well
+	s := openInCluster(t, url, "a").BallotStore(keys)
+	storetest.CreateBox(t, s, vote, 1, 20)
+	if _, err := s.Claim(t.Context(), vote, "person-anh", []byte("blinded-by-anh")); err != nil {
+		t.Fatal(err)
+	}
+	b := storetest.NewBallot(vote, 1, 1)
+	storetest.AddBallots(t, s, b)
+	name, _ := readBoxRow(t, url, "a")
+	key, err := keys.Key(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	secrets := map[string][]byte{
+		"token": b.Token[:16], "signature": b.Signature[:16], "private key": []byte("private-key-"),
+		"person": []byte("person-anh"), "claim": []byte("blinded-by"), "vote's key": key[:16],
+	}
+	look := func() map[string]string {
+		found := map[string]string{}
+		server.WalkDataFiles(t, func(file string, content []byte) {
+			for what, secret := range secrets {
+				if bytes.Contains(content, secret) {
+					found[what] = file
+				}
+			}
+			if bytes.Contains(content, []byte(name)) {
+				found["name"] = file
+			}
+		})
+		return found
+	}
+	if found := look(); len(found) != 1 || found["name"] == "" {
+		t.Errorf("while the vote is open there are %v", found)
+	}
+	if _, err := s.Seal(t.Context(), vote); err != nil {
+		t.Fatal(err)
+	}
+	if found := look(); len(found) != 3 || found["token"] == "" || found["signature"] == "" {
+		t.Errorf("after the vote there are %v", found)
+	}
+}

@@ -1,0 +1,171 @@
+package postgres
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"slices"
+	"sync"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob"
+)
+
+// chunkBytes is the size of a row of blob_chunk. Each is one job of the writer, so a
+// meeting's commands wait for at most one chunk of each running upload. It must not
+// change: a repeated upload replaces the chunks by their offsets.
+const chunkBytes = 256 << 10
+
+var errDeletedMeanwhile = errors.New("the document was deleted during its upload; upload it again")
+
+// Blobs implements blob.Remote in the room's tables. It holds one chunk in memory for
+// each transfer. Writes go through the room's writer, so they are fenced and replicated
+// like all others. A DB must have only one Blobs at a time.
+type Blobs struct {
+	db *DB
+
+	mu        sync.Mutex
+	uploading []string // hashes, once for each running Put
+}
+
+// Blobs returns the store of the documents' contents, after removing the chunks of
+// uploads that an earlier server did not finish.
+func (db *DB) Blobs(ctx context.Context) (*Blobs, error) {
+	b := &Blobs{db: db}
+	if err := db.update(ctx, b.sweep); err != nil {
+		return nil, fmt.Errorf("remove unfinished uploads: %w", err)
+	}
+	return b, nil
+}
+
+// sweep deletes incomplete blobs that no Put is writing.
+func (b *Blobs) sweep(ctx context.Context, tx pgx.Tx) error {
+	b.mu.Lock()
+	running := append([]string{}, b.uploading...) // nil would be NULL
+	b.mu.Unlock()
+	_, err := tx.Exec(ctx, `DELETE FROM blob WHERE NOT complete AND hash <> ALL($1)`, running)
+	return err
+}
+
+// Put implements blob.Remote. The chunks of a failed upload are removed at once or, if
+// the database is unreachable, by the next Put or the next call of DB.Blobs.
+func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
+	b.mu.Lock()
+	b.uploading = append(b.uploading, info.Hash)
+	b.mu.Unlock()
+	err := b.write(ctx, f, info)
+	b.mu.Lock()
+	i := slices.Index(b.uploading, info.Hash)
+	b.uploading = slices.Delete(b.uploading, i, i+1)
+	b.mu.Unlock()
+	if err != nil && !errors.Is(err, ErrAway) {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
+		defer cancel()
+		if err := b.db.update(ctx, b.sweep); err != nil {
+			slog.Warn("cannot remove an unfinished upload yet", "err", err)
+		}
+	}
+	if errors.Is(err, engine.ErrFull) {
+		return fmt.Errorf("%w: %w", blob.ErrNoSpace, err)
+	}
+	return err
+}
+
+// write stores all chunks even if the blob exists. That repairs damaged chunks, and
+// does not rewrite intact ones.
+func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
+	err := b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		if err := b.sweep(ctx, tx); err != nil {
+			return err
+		}
+		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.Bytes)
+		return err
+	})
+	buffer := make([]byte, min(chunkBytes, info.Bytes))
+	for start := int64(0); err == nil && start < info.Bytes; start += chunkBytes {
+		chunk := buffer[:min(chunkBytes, info.Bytes-start)]
+		if _, err := io.ReadFull(r, chunk); err != nil {
+			return err
+		}
+		err = b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+			_, err := tx.Exec(ctx, `INSERT INTO blob_chunk AS c (hash, start, data) SELECT hash, $2, $3 FROM blob WHERE hash = $1
+				ON CONFLICT (hash, start) DO UPDATE SET data = excluded.data WHERE c.data <> excluded.data`, info.Hash, start, chunk)
+			return err
+		})
+	}
+	if err != nil {
+		return err
+	}
+	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		tag, err := tx.Exec(ctx, `UPDATE blob SET complete = true, bytes = $2
+			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`, info.Hash, info.Bytes)
+		if err == nil && tag.RowsAffected() == 0 {
+			return errDeletedMeanwhile
+		}
+		return err
+	})
+}
+
+// Get implements blob.Remote. A missing chunk is blob.ErrDamaged. No connection is
+// held between two chunks.
+func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
+	r := &chunkReader{ctx: ctx, db: b.db, hash: hash}
+	err := b.db.read.QueryRow(ctx, `SELECT bytes FROM blob WHERE hash = $1 AND complete`, hash).Scan(&r.size)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return nil, fs.ErrNotExist
+	}
+	if err != nil {
+		return nil, b.db.mapError(err)
+	}
+	return io.NopCloser(r), nil
+}
+
+type chunkReader struct {
+	ctx        context.Context
+	db         *DB
+	hash       string
+	size, next int64 // next is the offset of the first chunk not yet fetched
+	chunk      bytes.Reader
+}
+
+// Read implements io.Reader.
+func (r *chunkReader) Read(p []byte) (int, error) {
+	if r.chunk.Len() == 0 && r.next < r.size {
+		var data []byte
+		err := r.db.read.QueryRow(r.ctx, `SELECT data FROM blob_chunk WHERE hash = $1 AND start = $2 AND length(data) > 0`, r.hash, r.next).Scan(&data)
+		if errors.Is(err, pgx.ErrNoRows) {
+			return 0, blob.ErrDamaged
+		}
+		if err != nil {
+			return 0, r.db.mapError(err)
+		}
+		r.chunk.Reset(data)
+		r.next += int64(len(data))
+	}
+	return r.chunk.Read(p)
+}
+
+// Delete implements blob.Remote.
+func (b *Blobs) Delete(ctx context.Context, hash string) error {
+	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		_, err := tx.Exec(ctx, `DELETE FROM blob WHERE hash = $1`, hash)
+		return err
+	})
+}
+
+// Newest returns the hashes of at most limit documents, the newest first.
+func (d *Documents) Newest(ctx context.Context, limit int) ([]string, error) {
+	rows, _ := d.db.read.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // the rows have its error
+	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	if err != nil {
+		return nil, fmt.Errorf("list the newest documents: %w", d.db.mapError(err))
+	}
+	return hashes, nil
+}

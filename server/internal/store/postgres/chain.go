@@ -1,0 +1,138 @@
+package postgres
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/codec"
+)
+
+// VerifyChains verifies the hash chains of a room's event log and audit log. It can run while a server uses the
+// database. In a cluster, room is the name given to AddRoom. seen lists previously recorded chain heads to look for.
+// Each inspect function then gets a view of the same snapshot.
+func VerifyChains(ctx context.Context, url, room string, seen []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
+	conn, err := connectToRoom(ctx, url, room)
+	if err != nil {
+		return out, err
+	}
+	defer func() { err = errors.Join(err, conn.Close(context.WithoutCancel(ctx))) }()
+	// Use one snapshot for both logs.
+	err = pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}, func(tx pgx.Tx) (err error) {
+		if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
+			return fmt.Errorf("read the log: %w", err)
+		}
+		if out.SignIns, err = verifyAuditLog(ctx, tx, seen); err != nil {
+			return fmt.Errorf("read audit log: %w", err)
+		}
+		for _, f := range inspect {
+			if err := f(newView(ctx, tx, room, out)); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return out, err
+}
+
+// connectToRoom opens a connection that reads a room's tables without owning the room.
+func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
+	config, err := configure(url)
+	if err != nil {
+		return nil, err
+	}
+	// Replaying a large meeting leaves the transaction idle for a while.
+	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "0"
+	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
+	if err != nil {
+		return nil, fmt.Errorf("open the database: %w", err)
+	}
+	if err := selectRoom(ctx, conn, room); err != nil {
+		return nil, errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
+	}
+	return conn, nil
+}
+
+// VerifyBlobs calls use with a function that checks a stored file against its hash,
+// also while a server uses the database. That function returns fs.ErrNotExist or
+// blob.ErrDamaged if the file is missing or wrong.
+func VerifyBlobs(ctx context.Context, url, room string, use func(check func(hash string) error) error) error {
+	conn, err := connectToRoom(ctx, url, room)
+	if err != nil {
+		return err
+	}
+	err = use(func(hash string) error { return verifyBlob(ctx, conn, hash) })
+	return errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
+}
+
+func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
+	var size, start, read int64
+	var data []byte
+	sum := sha256.New()
+	rows, _ := conn.Query(ctx, `SELECT b.bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`, hash)
+	_, err := pgx.ForEachRow(rows, []any{&size, &start, &data}, func() error {
+		if start != read {
+			return blob.ErrDamaged
+		}
+		read += int64(len(data))
+		_, err := sum.Write(data)
+		return err
+	})
+	switch {
+	case err != nil:
+		return err
+	case read == 0:
+		return fs.ErrNotExist
+	case read != size || hex.EncodeToString(sum.Sum(nil)) != hash:
+		return blob.ErrDamaged
+	}
+	return nil
+}
+
+// selectRoom points the connection at a room's schema and checks that the room exists.
+func selectRoom(ctx context.Context, conn *pgx.Conn, room string) error {
+	var many bool
+	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&many)
+	if err == nil && room != "" {
+		_, err = conn.Exec(ctx, `SET search_path = `+pgx.Identifier{SchemaOf(room)}.Sanitize())
+	} else if many {
+		err = errors.New("this database has several rooms; choose one with --room and the name given to add-room")
+	}
+	if err != nil {
+		return err
+	}
+	known, err := roomMigrations.appliedMigrations(ctx, conn)
+	if err == nil && len(known) == 0 {
+		err = errors.New("there is no such room in this database")
+	}
+	return err
+}
+
+func verifyEvents(ctx context.Context, tx pgx.Tx, seen []string) (codec.ChainReport, error) {
+	v := codec.NewVerifier(seen)
+	rows, _ := tx.Query(ctx, `SELECT e.id, coalesce(o.name, ''), coalesce(s.name, ''), e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
+		FROM entry e LEFT JOIN stream s ON s.id = e.stream LEFT JOIN owner o ON o.id = s.owner ORDER BY e.id`)
+	return v.Finish(forEachRow(rows, (*codec.EventRow).Fields, v.AddEvent))
+}
+
+func verifyAuditLog(ctx context.Context, tx pgx.Tx, seen []string) (codec.ChainReport, error) {
+	v := codec.NewVerifier(seen)
+	var before string
+	err := tx.QueryRow(ctx, `SELECT coalesce((SELECT value FROM setting WHERE name = $1), '')`, settingAuditChainStart).Scan(&before)
+	if err != nil {
+		return codec.ChainReport{}, err
+	}
+	hash, err := hex.DecodeString(before)
+	if err != nil {
+		return codec.ChainReport{}, err
+	}
+	v.StartAfter(hash)
+	rows, _ := tx.Query(ctx, `SELECT id, at, person, refused, body, hash FROM sign_in ORDER BY id`)
+	return v.Finish(forEachRow(rows, (*codec.AuditRow).Fields, v.AddAuditRow))
+}

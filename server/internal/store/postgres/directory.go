@@ -1,0 +1,100 @@
+package postgres
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// HomeRoom returns the display name of the room that a person belongs to, and whether that is another room.
+func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) (title string, others bool, err error) {
+	err = c.pool.QueryRow(ctx, `SELECT coalesce(r.title, ''), p.room <> $2 FROM person p LEFT JOIN room r ON r.name = p.room WHERE p.id = $1`, person, c.room).Scan(&title, &others)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return "", false, nil
+	}
+	if err != nil {
+		return "", false, fmt.Errorf("look up home room: %w", mapPgError(err))
+	}
+	return title, others, nil
+}
+
+// noIDConflictSQL is true if room $2 has never used the ID of person p for someone else.
+const noIDConflictSQL = `NOT EXISTS (SELECT FROM meant m WHERE m.room = $2 AND m.id = p.id AND m.number <> p.number)`
+
+// AdmitGuest admits a person of another room to this room and returns their directory entry. It returns false if there
+// is no such person, or if this room has used the ID for someone else.
+func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID) (p roster.Person, ok bool, err error) {
+	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
+		var known string
+		err := tx.QueryRow(ctx, `SELECT body FROM person p WHERE id = $1 AND body <> '' AND `+noIDConflictSQL+` FOR UPDATE`, person, c.room).Scan(&known)
+		if errors.Is(err, pgx.ErrNoRows) {
+			return nil
+		}
+		if err == nil {
+			err = json.Unmarshal([]byte(known), &p)
+		}
+		if err != nil || p.Kind == roster.KindProjector {
+			return err
+		}
+		ok = true
+		_, err = tx.Exec(ctx, `INSERT INTO member (person, room) VALUES ($1, $2) ON CONFLICT DO NOTHING`, person, c.room)
+		return err
+	})
+	if err != nil {
+		return roster.Person{}, false, fmt.Errorf("admit guest: %w", err)
+	}
+	return p, ok, nil
+}
+
+// Find returns the people for whom each of words is the prefix of a word in their name, position or unit.
+func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
+	type row struct{ known, room string }
+	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room
+		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
+		AND `+noIDConflictSQL+` ORDER BY p.words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
+	var out []protocol.DirectoryPerson
+	err := forEachRow(rows, func(r *row) []any { return []any{&r.known, &r.room} }, func(r row) error {
+		found := protocol.DirectoryPerson{Room: r.room}
+		err := json.Unmarshal([]byte(r.known), &found.Person)
+		found.Person.Admin = false // the admin role is per room
+		out = append(out, found)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("search the directory: %w", mapPgError(err))
+	}
+	text.SortPeople(out, func(p protocol.DirectoryPerson) (int, string, string) { return 0, p.Person.Name, string(p.Person.ID) })
+	return out, nil
+}
+
+// Guests returns the current directory entries of this room's members from other rooms.
+func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
+	rows, _ := c.pool.Query(ctx, `SELECT p.body FROM member m JOIN person p ON p.id = m.person WHERE m.room = $1 AND p.room <> $1 AND p.body <> ''`, c.room)
+	var out []roster.Person
+	err := forEachRow(rows, func(s *string) []any { return []any{s} }, func(s string) error {
+		var p roster.Person
+		err := json.Unmarshal([]byte(s), &p)
+		out = append(out, p)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("list guests: %w", mapPgError(err))
+	}
+	return out, nil
+}
+
+// PublishRoom publishes the room's ID, title and key fingerprint to the other rooms.
+func (c *SharedDirectory) PublishRoom(ctx context.Context, id, title, fingerprint string) error {
+	_, err := c.pool.Exec(ctx, `UPDATE room SET id = $2, title = $3, fingerprint = $4 WHERE name = $1 AND (id, title, fingerprint) <> ($2, $3, $4)`, c.room, id, title, fingerprint)
+	if err != nil {
+		return fmt.Errorf("tell how the room is found: %w", mapPgError(err))
+	}
+	return nil
+}

@@ -1,0 +1,325 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net"
+	"net/url"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+)
+
+// pair is a primary with a synchronous standby.
+type pair struct {
+	primary, standby *pgtest.Server
+	single           string // URL of the primary alone
+	both             string // URL of both hosts, the primary first
+}
+
+func startPair(t *testing.T) pair {
+	t.Helper()
+	p := pair{primary: pgtest.Start(t)}
+	p.single = p.primary.Database(t)
+	p.standby = p.primary.Standby(t)
+	p.both = pgtest.Hosts(t, p.single, p.primary, p.standby)
+	return p
+}
+
+const waitingCommits = ` FROM pg_stat_activity WHERE wait_event = 'SyncRep'`
+
+// interrupt waits for a commit that hangs, and ends its wait with pg_cancel_backend
+// or pg_terminate_backend. The commit is then visible on the primary only.
+func (p pair) interrupt(t *testing.T, function string) {
+	t.Helper()
+	p.primary.Await(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommits+`)`)
+}
+
+func (p pair) failover(t *testing.T) {
+	t.Helper()
+	p.primary.Kill()
+	p.standby.Promote(t)
+}
+
+func background(f func() error) <-chan error {
+	done := make(chan error, 1)
+	go func() { done <- f() }()
+	return done
+}
+
+func result(t *testing.T, done <-chan error) error {
+	t.Helper()
+	select {
+	case err := <-done:
+		return err
+	case <-time.After(30 * time.Second):
+		t.Fatal("no answer")
+		return nil
+	}
+}
+
+// shortContext returns a context for a call that must not succeed, however long it waits.
+func shortContext(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+func mustAppend(t *testing.T, l engine.Log, seq uint64) {
+	t.Helper()
+	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", seq)); err != nil {
+		t.Fatalf("append %d: %v", seq, err)
+	}
+}
+
+// A commit that only the primary has is neither acknowledged nor readable, however
+// its wait for the standby ended. After a failover it is reported as not written.
+func TestLocalCommitIsNotAcknowledged(t *testing.T) {
+	for name, endWait := range map[string]func(*testing.T, pair){
+		"cancelled":  func(t *testing.T, p pair) { p.interrupt(t, "pg_cancel_backend") },
+		"terminated": func(t *testing.T, p pair) { p.interrupt(t, "pg_terminate_backend") },
+		"primary restarted": func(t *testing.T, p pair) {
+			p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
+			p.primary.Kill()
+			if err := p.primary.Run(); err != nil {
+				t.Fatal(err)
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := startPair(t)
+			p.primary.Exec(t, "postgres", `ALTER ROLE phonghop SET client_min_messages = error`) // hides the warning
+			l := openAt(t, p.both).Log()
+			mustAppend(t, l, 1)
+			p.standby.Disconnect(t)
+			done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
+			endWait(t, p)
+			if _, found, _ := l.Receipt(shortContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey); found {
+				t.Error("a repeated command would be answered from the local commit")
+			}
+			if saved, _ := l.Load(shortContext(t), "meeting/m", 1); len(saved.Entries) > 1 {
+				t.Error("the local commit was loaded")
+			}
+			p.failover(t)
+			if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+				t.Fatalf("a write that the standby never had: %v, want ErrAway", err)
+			}
+			mustAppend(t, l, 2)
+			if n := countEntries(t, l, "meeting/m"); n != 2 {
+				t.Errorf("%d entries, want 2", n)
+			}
+		})
+	}
+}
+
+// The writer's own commit timeout does not turn a local commit into a success. The
+// write is acknowledged once the standby is back.
+func TestTimedOutCommitWaitsForStandby(t *testing.T) {
+	p := startPair(t)
+	l := openAt(t, p.single).Log()
+	p.standby.Disconnect(t)
+	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
+	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+` AND query <> 'commit')`) // it gave up, and checks
+	select {
+	case err := <-done:
+		t.Fatalf("answered without the standby: %v", err)
+	default:
+	}
+	p.standby.Follow(t, p.primary)
+	if err := result(t, done); err != nil {
+		t.Fatal(err)
+	}
+	p.failover(t)
+	if n := countEntries(t, openAt(t, p.both).Log(), "meeting/m"); n != 1 {
+		t.Errorf("%d entries, want 1", n)
+	}
+}
+
+// While a commit waits for the standby, everything confirmed earlier stays readable.
+func TestReadsContinueWithoutStandby(t *testing.T) {
+	p := startPair(t)
+	l := openAt(t, p.both).Log()
+	mustAppend(t, l, 1)
+	p.standby.Disconnect(t)
+	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
+	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
+	if n := countEntries(t, l, "meeting/m"); n != 1 {
+		t.Errorf("%d entries, want 1", n)
+	}
+	p.standby.Follow(t, p.primary)
+	if err := result(t, done); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// A server that starts, or takes a room over, could load local commits of its
+// predecessor. It does not open the room until its own commit is replicated.
+func TestOpenWaitsForStandby(t *testing.T) {
+	p := startPair(t)
+	if err := openAt(t, p.single).Close(); err != nil {
+		t.Fatal(err)
+	}
+	p.standby.Disconnect(t)
+	done := background(func() error {
+		db, err := postgres.Open(t.Context(), p.single)
+		if err == nil {
+			err = db.Close()
+		}
+		return err
+	})
+	for len(done) == 0 {
+		p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
+	}
+	if err := <-done; !errors.Is(err, postgres.ErrAway) {
+		t.Errorf("Open: %v, want ErrAway", err)
+	}
+}
+
+// PINs and sessions of a cluster do not go through the writer. Neither a cancelled
+// commit nor its repetition, which finds nothing left to do, is acknowledged.
+func TestSharedWritesWaitForStandby(t *testing.T) {
+	p := startPair(t)
+	registry, err := postgres.OpenRegistry(t.Context(), p.single)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer registry.Close()
+	ctx, common := t.Context(), registry.SharedDirectory("a")
+	added := cluster.Room{Name: "b", Port: 2}
+	accounts, token := common.Accounts(), account.Hash{1}
+	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
+		t.Fatal(err)
+	}
+	session := account.Record{Hash: token}
+	session.ID, session.Person, session.Started, session.Expires = "s", "p1", time.Now(), time.Now().Add(time.Hour)
+	if _, err := accounts.AddSession(ctx, session, "old", 5); err != nil {
+		t.Fatal(err)
+	}
+	p.standby.Disconnect(t)
+	for _, c := range []struct {
+		name string
+		call func() error
+	}{
+		{"claim an id", func() error { _, err := common.Claim(ctx, "p2"); return err }},
+		{"add a room", func() error { return registry.AddRoom(ctx, added) }},
+		{"prepare it again", func() error { return registry.Prepare(ctx, added) }},
+		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
+		{"look up the ended session", func() error { _, err := accounts.Session(ctx, token); return err }},
+		{"change the PIN", func() error { _, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token); return err }},
+		{"read the changed PIN", func() error { _, err := accounts.Secret(ctx, "p1"); return err }},
+	} {
+		for attempt := range 2 {
+			done := background(c.call)
+			for len(done) == 0 {
+				p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
+			}
+			if err := <-done; !errors.Is(err, postgres.ErrAway) {
+				t.Errorf("%s, attempt %d: %v, want ErrAway", c.name, attempt+1, err)
+			}
+		}
+	}
+}
+
+// No setting of the server, the role or the URL makes a commit asynchronous.
+func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
+	p := startPair(t)
+	registry, err := postgres.OpenRegistry(t.Context(), p.primary.Database(t)+"&synchronous_commit=off")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer registry.Close()
+	l := openAt(t, p.single).Log()
+	p.primary.Set(t, "synchronous_commit", "local") // after the writer has connected
+	p.standby.Disconnect(t)
+	writes := []<-chan error{
+		background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) }),
+		background(func() error { return registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
+	}
+	for !p.primary.IsTrue(t, `(SELECT count(*) = 2`+waitingCommits+`)`) {
+		if len(writes[0])+len(writes[1]) > 0 {
+			t.Fatal("a write returned without the standby")
+		}
+	}
+	p.standby.Follow(t, p.primary)
+	for _, done := range writes {
+		if err := result(t, done); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+// The old primary still runs and comes first in the URL, but its standby was
+// promoted. The hanging write ends, and writes and reads move to the new primary.
+func TestWritesLeaveIsolatedPrimary(t *testing.T) {
+	p := startPair(t)
+	db := openAt(t, p.both)
+	l := db.Log()
+	mustAppend(t, l, 1)
+	p.standby.Disconnect(t)
+	done := background(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
+	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
+	p.standby.Promote(t)
+	promoted := time.Now()
+	if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+		t.Fatalf("the hanging write: %v, want ErrAway", err)
+	}
+	mustAppend(t, l, 2)
+	t.Logf("writes resumed %v after the promotion", time.Since(promoted))
+	mustAppend(t, l, 3)
+	if n := countEntries(t, l, "meeting/m"); n != 3 {
+		t.Errorf("%d entries, want 3", n)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	mustAppend(t, openAt(t, p.both+"&application_name=restarted").Log(), 4)
+}
+
+// A silent first host delays no connection. The log shows how long all took.
+func TestSilentFirstHost(t *testing.T) {
+	u, err := url.Parse(pgtest.Database(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir, err := os.MkdirTemp("", "silent") // a socket path must be short
+	if err != nil {
+		t.Fatal(err)
+	}
+	silent, err := net.Listen("unix", filepath.Join(dir, ".s.PGSQL.5432"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = errors.Join(silent.Close(), os.RemoveAll(dir)) })
+	attempts := make(chan net.Conn, 1000)
+	go func() {
+		for c, err := silent.Accept(); err == nil; c, err = silent.Accept() {
+			attempts <- c
+		}
+	}()
+	q := u.Query()
+	q.Set("host", dir+","+q.Get("host"))
+	u.RawQuery = q.Encode()
+	began := time.Now()
+	l := openAt(t, u.String()).Log()
+	mustAppend(t, l, 1)
+	countEntries(t, l, "meeting/m")
+	t.Logf("opened, written and read in %v", time.Since(began))
+	for len(attempts) > 0 {
+		c, startup := <-attempts, make([]byte, 1024)
+		n, _ := c.Read(startup)
+		if !bytes.Contains(startup[:n], []byte("phonghop probe")) {
+			t.Errorf("a working connection waited for the silent host: %q", startup[:n])
+		}
+		_ = c.Close()
+	}
+}

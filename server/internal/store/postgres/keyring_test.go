@@ -1,0 +1,107 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/vote/keyring"
+)
+
+// One host runs the primary and the node that owns the room, and fails during a secret
+// vote. The other node continues with every acknowledged ballot. The key was never
+// replicated by PostgreSQL.
+func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
+	p := startPair(t)
+	keys, stopOwner := startKeyring(t, p.both, t.TempDir())
+	others, _ := startKeyring(t, p.both, t.TempDir())
+	db := openInCluster(t, p.both, "a")
+	first := db.BallotStore(keys)
+	storetest.CreateBox(t, first, vote, 1, 20)
+	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
+	storetest.AddBallots(t, first, ballots[:2]...)
+	name, _ := readBoxRow(t, p.single, "a")
+	key, err := keys.Key(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	p.primary.Kill()
+	stopOwner()
+	_ = db.Close() // always nil
+	p.standby.Promote(t)
+	replicated := false
+	p.standby.WalkDataFiles(t, func(file string, content []byte) {
+		replicated = replicated || bytes.Contains(content, []byte(name))
+		if bytes.Contains(content, key[:16]) {
+			t.Errorf("the key is in the standby's %s", file)
+		}
+	})
+	if !replicated {
+		t.Error("the standby's files do not contain the vote")
+	}
+
+	url := p.both + "&application_name=second" // waits for fresh probes
+	second := openInCluster(t, url, "a").BallotStore(others)
+	for i, err := range storetest.AddBallots(t, second, ballots...) {
+		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
+			t.Errorf("ballot %d: %v, want %v", i, err, want)
+		}
+	}
+	newcomer, _ := startKeyring(t, url, t.TempDir())
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	newcomer.Await(ctx, name)
+	if got, err := newcomer.Key(name); got != key || err != nil {
+		t.Errorf("a node that joins after the failover has no key: %v", err)
+	}
+	if list, err := second.Seal(t.Context(), vote); len(list) != len(ballots) || err != nil {
+		t.Errorf("%d ballots, %v", len(list), err)
+	}
+}
+
+// The end of a vote is committed on the primary only. No node may destroy the key:
+// after the failover the vote is open again.
+func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
+	p := startPair(t)
+	keys, _ := startKeyring(t, p.both, t.TempDir())
+	_, _ = startKeyring(t, p.both, t.TempDir())
+	boxes := openInCluster(t, p.both, "a").BallotStore(keys)
+	storetest.CreateBox(t, boxes, vote, 1, 20)
+	storetest.AddBallots(t, boxes, storetest.NewBallot(vote, 0, 0))
+	const rounds = 3 * time.Second // the nodes look every second; less only weakens the test
+	time.Sleep(rounds)
+	p.standby.Disconnect(t)
+	done := background(func() error { _, err := boxes.Seal(t.Context(), vote); return err })
+	p.interrupt(t, "pg_cancel_backend")
+	time.Sleep(rounds)
+	p.failover(t)
+	if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+		t.Fatalf("Seal without the standby: %v, want ErrAway", err)
+	}
+	if list, err := boxes.Seal(t.Context(), vote); len(list) != 1 || err != nil {
+		t.Errorf("Seal after the failover: %d ballots, %v", len(list), err)
+	}
+}
+
+// With a synchronous standby, a vote does not begin while only one node has its key.
+func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
+	p := startPair(t)
+	keys, _ := startKeyring(t, p.both, t.TempDir())
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+	defer cancel()
+	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrAlone) {
+		t.Errorf("New: %v, want ErrAlone", err)
+	}
+	p.primary.Set(t, "synchronous_standby_names", "") // the operator accepts running on one host
+	if _, _, err := keys.NewKey(t.Context(), "room_a"); err != nil {
+		t.Errorf("New without replication: %v", err)
+	}
+}

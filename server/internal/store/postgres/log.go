@@ -1,0 +1,305 @@
+package postgres
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+)
+
+// Log implements engine.Log. In addition to that contract, it rejects a second receipt for the same command with
+// engine.ErrConflict, and rejects snapshots that are ahead of their stream. Entries are never deleted.
+type Log struct{ db *DB }
+
+// Log returns the event log of the room and its meetings.
+func (db *DB) Log() *Log { return &Log{db} }
+
+// Append implements engine.Log.
+func (l *Log) Append(ctx context.Context, b engine.Batch) error {
+	err := l.db.submit(ctx, func(c *txn) error {
+		var out pgx.Batch // sent in one round trip
+		if err := c.queueBatch(&out, b); err != nil {
+			return err
+		}
+		for _, extra := range b.With {
+			if err := c.queueBatch(&out, extra); err != nil {
+				return err
+			}
+		}
+		return c.send(&out)
+	})
+	if err != nil {
+		return fmt.Errorf("append to %s: %w", b.Owner, err)
+	}
+	return nil
+}
+
+func (c *txn) queueBatch(out *pgx.Batch, b engine.Batch) error {
+	for _, e := range b.Entries {
+		if err := c.queueEntry(out, b.Owner, e); err != nil {
+			return err
+		}
+		if err := c.queueDirectoryUpdate(out, e); err != nil {
+			return err
+		}
+	}
+	if err := c.queueReceipts(out, b.Owner, b.Receipts); err != nil {
+		return err
+	}
+	for _, t := range b.Tasks {
+		queueTask(out, t)
+	}
+	if s := b.Summary; s != nil {
+		out.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
+			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), nonNilBytes(s.Body))
+		if shared := c.w.db.room.Shared; shared != nil {
+			return shared.queueIndexUpdate(out, *s)
+		}
+	}
+	return nil
+}
+
+// send executes the queued statements. A duplicate key becomes engine.ErrConflict.
+func (c *txn) send(out *pgx.Batch) error {
+	if out.Len() == 0 {
+		return nil
+	}
+	err := c.tx.SendBatch(c.ctx, out).Close()
+	if isDuplicateKey(err) {
+		return fmt.Errorf("%w: %w", engine.ErrConflict, err)
+	}
+	return err
+}
+
+// queueReceipts queues the inserts for command receipts.
+func (c *txn) queueReceipts(out *pgx.Batch, owner string, all []engine.Receipt) error {
+	if len(all) == 0 {
+		return nil
+	}
+	id, err := c.ownerID(owner)
+	if err != nil {
+		return err
+	}
+	for _, r := range all {
+		answer, err := codec.EncodeReceipt(r)
+		if err != nil {
+			return err
+		}
+		out.Queue(`INSERT INTO receipt (owner, person, client, command, positions) VALUES ($1, $2, $3, $4, $5)`, id, r.Person, r.Client, r.Command, answer)
+	}
+	return nil
+}
+
+func (c *txn) queueEntry(out *pgx.Batch, owner string, e engine.Entry) error {
+	s, err := c.stream(owner, e.Stream)
+	if err != nil {
+		return err
+	}
+	if e.Seq != s.seq+1 {
+		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
+	}
+	last := &c.w.tail
+	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: nonNilBytes(e.Body)}
+	last.hash = line.ComputeHash(last.hash, &last.hasher)
+	last.id++
+	s.seq++
+	hash := last.hash // copy, because the batch is sent later
+	out.Queue(`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
+		last.id, s.id, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:], attachedHash(line.Body))
+	return nil
+}
+
+// documentEventPrefix is the start of the JSON of every document event.
+var documentEventPrefix = []byte(`{"kind":"document.`)
+
+// attachedHash returns the hash of the document that an event attaches, or nil.
+func attachedHash(body []byte) *string {
+	if !bytes.HasPrefix(body, documentEventPrefix) {
+		return nil
+	}
+	var event struct {
+		Data struct {
+			Hash *string `json:"hash"`
+		} `json:"data"`
+	}
+	if json.Unmarshal(body, &event) != nil {
+		return nil // malformed, so nothing to index
+	}
+	return event.Data.Hash
+}
+
+// ownerID returns the row ID of an owner, inserting it if needed.
+func (c *txn) ownerID(name string) (id int64, err error) {
+	if id, ok := c.w.owners[name]; ok {
+		return id, nil
+	}
+	err = c.tx.QueryRow(c.ctx, `SELECT id FROM owner WHERE name = $1`, name).Scan(&id)
+	if errors.Is(err, pgx.ErrNoRows) {
+		err = c.tx.QueryRow(c.ctx, `INSERT INTO owner (name) VALUES ($1) RETURNING id`, name).Scan(&id)
+	}
+	if err == nil {
+		c.w.owners[name] = id
+	}
+	return id, err
+}
+
+// stream returns the head of a stream, inserting the stream if needed.
+func (c *txn) stream(owner, name string) (*streamHead, error) {
+	key := streamKey{owner, name}
+	if s, ok := c.w.streams[key]; ok {
+		return s, nil
+	}
+	o, err := c.ownerID(owner)
+	if err != nil {
+		return nil, err
+	}
+	s := &streamHead{}
+	err = c.tx.QueryRow(c.ctx, `SELECT id, coalesce((SELECT max(seq) FROM entry WHERE stream = stream.id), 0) FROM stream WHERE owner = $1 AND name = $2`, o, name).Scan(&s.id, &s.seq)
+	if errors.Is(err, pgx.ErrNoRows) {
+		err = c.tx.QueryRow(c.ctx, `INSERT INTO stream (owner, name) VALUES ($1, $2) RETURNING id`, o, name).Scan(&s.id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.w.streams[key] = s
+	return s, nil
+}
+
+// Load implements engine.Log. Snapshots are ordered by the creation of their streams.
+func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadResult, error) {
+	var saved engine.LoadResult
+	var batch pgx.Batch // one round trip, one snapshot
+	batch.Queue(loadSnapshotsSQL, owner, reducer)
+	batch.Queue(loadEntriesSQL, owner, reducer)
+	batch.Queue(lastTimeSQL, owner)
+	err := l.db.read.do(ctx, func(conn *pgxpool.Conn) (err error) {
+		saved, err = readSaved(conn.SendBatch(ctx, &batch))
+		return err
+	})
+	if err != nil {
+		return engine.LoadResult{}, fmt.Errorf("load %s: %w", owner, l.db.mapError(err))
+	}
+	return saved, nil
+}
+
+// readSaved reads and closes the results of the queries of Load.
+func readSaved(answers pgx.BatchResults) (saved engine.LoadResult, err error) {
+	rows, _ := answers.Query() // rows carries the error
+	saved.Snapshots, err = collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+	if err == nil {
+		rows, _ = answers.Query()
+		saved.Entries, err = collect(rows, func(e *engine.Entry) []any {
+			return []any{&e.Stream, &e.Seq, &e.Command, (*millis)(&e.At), &e.By, &e.For, &e.Body}
+		})
+	}
+	if err == nil {
+		var last *int64
+		if err = answers.QueryRow().Scan(&last); last != nil {
+			saved.Last = time.UnixMilli(*last).UTC()
+		}
+	}
+	return saved, errors.Join(err, answers.Close())
+}
+
+const loadSnapshotsSQL = `
+	SELECT s.name, p.seq, p.state
+	FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id
+	WHERE o.name = $1 AND p.reducer = $2 ORDER BY s.id`
+
+// loadEntriesSQL reads each stream separately, so that its cost does not depend on other owners' history.
+const loadEntriesSQL = `
+	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
+	FROM owner o JOIN stream s ON s.owner = o.id
+	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer = $2
+	CROSS JOIN LATERAL (SELECT * FROM entry WHERE stream = s.id AND seq > coalesce(p.seq, 0) OFFSET 0) e
+	WHERE o.name = $1 ORDER BY e.id`
+
+// lastTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
+const lastTimeSQL = `
+	SELECT max(e.at) FROM owner o JOIN stream s ON s.owner = o.id
+	CROSS JOIN LATERAL (SELECT at FROM entry WHERE stream = s.id ORDER BY seq DESC LIMIT 1) e
+	WHERE o.name = $1`
+
+// Receipt implements engine.Log.
+func (l *Log) Receipt(ctx context.Context, owner string, k engine.CommandKey) (engine.Receipt, bool, error) {
+	var answer string
+	err := l.db.read.QueryRow(ctx, `
+		SELECT positions FROM receipt
+		WHERE owner = (SELECT id FROM owner WHERE name = $1) AND person = $2 AND client = $3 AND command = $4`,
+		owner, k.Person, k.Client, k.Command).Scan(&answer)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return engine.Receipt{}, false, nil
+	}
+	r := engine.Receipt{CommandKey: k}
+	if err == nil {
+		err = codec.DecodeReceipt(answer, &r)
+	}
+	if err != nil {
+		return engine.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.mapError(err))
+	}
+	return r, true, nil
+}
+
+// StreamsWithFile implements engine.Log.
+func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
+	rows, _ := l.db.read.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
+		WHERE e.file = $1 GROUP BY s.id ORDER BY max(e.id) DESC`, hash)
+	out, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	if err != nil {
+		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
+	}
+	return out, nil
+}
+
+// SaveSnapshots implements engine.Log.
+func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all []engine.Snapshot) error {
+	if len(all) == 0 {
+		return ctx.Err()
+	}
+	err := l.db.submit(ctx, func(c *txn) error {
+		var out pgx.Batch
+		for _, s := range all {
+			of, err := c.stream(owner, s.Stream)
+			if err != nil {
+				return err
+			}
+			if s.Seq > of.seq {
+				return fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, of.seq, s.Seq)
+			}
+			out.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
+				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
+				of.id, int64(s.Seq), reducer, nonNilBytes(s.State))
+		}
+		return c.tx.SendBatch(c.ctx, &out).Close()
+	})
+	if err != nil {
+		return fmt.Errorf("save snapshots of %s: %w", owner, err)
+	}
+	return nil
+}
+
+// Summaries implements engine.Log. They are ordered by the meetings' ids.
+func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
+	rows, _ := l.db.read.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
+	out, err := collect(rows, func(s *engine.Summary) []any { return []any{&s.Meeting, (*millis)(&s.Changed), &s.Body} })
+	if err != nil {
+		return nil, fmt.Errorf("list the meetings: %w", l.db.mapError(err))
+	}
+	return out, nil
+}
+
+// Epoch implements engine.Log.
+func (l *Log) Epoch(ctx context.Context) (string, error) {
+	return l.db.requiredSetting(ctx, settingEpoch)
+}
+
+// RenewEpoch implements engine.Log.
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.startNewEpoch(ctx) }

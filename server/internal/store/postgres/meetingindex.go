@@ -1,0 +1,85 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/protocol"
+)
+
+// queueIndexUpdate adds a meeting to the cross-room meeting index, or removes it once it has ended.
+func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) error {
+	l, err := engine.ParseListing(s)
+	if err != nil {
+		return err
+	}
+	if l.IsFinished() {
+		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1 AND meeting = $2`, c.room, s.Meeting)
+		return nil
+	}
+	out.Queue(`INSERT INTO phonghop.listed (room, meeting, changed, people, body) VALUES ($1, $2, $3, $4, $5)
+		ON CONFLICT (room, meeting) DO UPDATE SET changed = excluded.changed, people = excluded.people, body = excluded.body`,
+		c.room, s.Meeting, s.Changed.UnixMilli(), append([]string{}, l.People()...), s.Body)
+	return nil
+}
+
+// rebuildMeetingIndex rewrites this room's part of the cross-room meeting index, because the room may have been
+// imported.
+func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
+	all, err := db.Log().Summaries(ctx)
+	if err != nil {
+		return err
+	}
+	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		var out pgx.Batch
+		out.Queue(`DELETE FROM phonghop.listed WHERE room = $1`, db.room.Shared.room)
+		for _, s := range all {
+			if err := db.room.Shared.queueIndexUpdate(&out, s); err != nil {
+				return err
+			}
+		}
+		return tx.SendBatch(ctx, &out).Close()
+	})
+	if err != nil {
+		return fmt.Errorf("list the meetings for other rooms: %w", err)
+	}
+	return nil
+}
+
+// RemoteMeeting is a meeting in another room that people of this room take part in.
+type RemoteMeeting struct {
+	Room    protocol.OtherRoom
+	Meeting engine.Listing
+	People  []string // participants who are members of both rooms
+}
+
+// RemoteMeetings returns, in a stable order, the unfinished meetings of other rooms that people of this room take part
+// in.
+func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, error) {
+	type row struct {
+		RemoteMeeting
+		engine.Summary
+	}
+	rows, _ := c.pool.Query(ctx, `
+		WITH met AS (SELECT there.room, there.person FROM member here JOIN member there ON there.person = here.person WHERE here.room = $1 AND there.room <> $1)
+		SELECT r.id, r.title, coalesce(r.port, 0), coalesce(r.host, ''), r.fingerprint, l.meeting, l.changed, l.body, ARRAY(SELECT person FROM met WHERE room = l.room AND person = ANY(l.people) ORDER BY person)
+		FROM listed l JOIN room r ON r.name = l.room
+		WHERE r.id <> '' AND l.people && ARRAY(SELECT person FROM met) AND EXISTS (SELECT FROM met WHERE room = l.room AND person = ANY(l.people))
+		ORDER BY l.room, l.meeting`, c.room)
+	var out []RemoteMeeting
+	err := forEachRow(rows, func(r *row) []any {
+		at := &r.Room
+		return []any{&at.ID, &at.Name, &at.Port, &at.Host, &at.Fingerprint, &r.Summary.Meeting, (*millis)(&r.Changed), &r.Body, &r.People}
+	}, func(r row) (err error) {
+		r.RemoteMeeting.Meeting, err = engine.ParseListing(r.Summary)
+		out = append(out, r.RemoteMeeting)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the meetings of other rooms: %w", mapPgError(err))
+	}
+	return out, nil
+}

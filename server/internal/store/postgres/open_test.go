@@ -1,0 +1,167 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"errors"
+	"net/url"
+	"testing"
+
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/shared/protocol"
+)
+
+func TestIdentity(t *testing.T) {
+	open := newReopener(t)
+	db := open()
+	id, err := db.RoomID(t.Context())
+	if len(id) != 36 || err != nil {
+		t.Fatalf("RoomID: %q, %v", id, err)
+	}
+	if other, err := newReopener(t)().RoomID(t.Context()); other == id || err != nil {
+		t.Errorf("two rooms have the id %q, %v", other, err)
+	}
+	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
+		t.Errorf("Setting before it is set: %t, %v", ok, err)
+	}
+	for _, want := range []string{"Phòng họp", "Phòng họp số 1", ""} {
+		if err := db.SetSetting(t.Context(), "name", want); err != nil {
+			t.Fatal(err)
+		}
+		db = open()
+		if got, ok, err := db.Setting(t.Context(), "name"); got != want || !ok || err != nil {
+			t.Errorf("Setting: %q, %t, %v, want %q", got, ok, err, want)
+		}
+	}
+	for _, name := range []string{"room", "epoch"} {
+		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
+			t.Errorf("%s was changed", name)
+		}
+	}
+	if again, err := db.RoomID(t.Context()); again != id || err != nil {
+		t.Errorf("RoomID: %q, %v, want %q", again, err, id)
+	}
+}
+
+func TestMultiHostURL(t *testing.T) {
+	u, err := url.Parse(pgtest.Database(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	q := u.Query()
+	q.Set("host", "/nobody/there,"+q.Get("host"))
+	q.Set("target_session_attrs", "read-write")
+	u.RawQuery = q.Encode()
+	db := openAt(t, u.String())
+	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
+		t.Fatal(err)
+	}
+	if n := countEntries(t, db.Log(), "meeting/m"); n != 1 {
+		t.Errorf("%d are kept", n)
+	}
+}
+
+// A restored database is the same room in a new epoch, and knows how much of the previous epoch is still valid.
+func TestRestoreStartsNewEpoch(t *testing.T) {
+	server := pgtest.Start(t)
+	address := server.Database(t)
+	db := openAt(t, address)
+	for seq := range uint64(3) {
+		if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", seq+1)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	id, err := db.RoomID(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	epoch, err := db.Log().Epoch(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	copied := server.DumpAndRestore(t, address) // while the room is in use
+	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
+		t.Fatal(err)
+	}
+	db = openAt(t, copied)
+	if again, err := db.RoomID(t.Context()); again != id || err != nil {
+		t.Errorf("the room was %s and is %s, %v", id, again, err)
+	}
+	now, err := db.Log().Epoch(t.Context())
+	if now == epoch || err != nil {
+		t.Errorf("the epoch is still %s, %v", now, err)
+	}
+	if before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m"); before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
+		t.Errorf("of the epoch before: %+v, %v", before, err)
+	}
+	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
+		t.Error(err)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if again, err := openAt(t, copied).Log().Epoch(t.Context()); again != now || err != nil {
+		t.Errorf("after another start the epoch is %s, %v, want %s", again, err, now)
+	}
+}
+
+func TestOpenRejectsUnusableDatabases(t *testing.T) {
+	server := pgtest.Start(t)
+	for name, c := range map[string]struct {
+		spoil string
+		want  error
+	}{
+		"another program's": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeign},
+		"newer":             {`INSERT INTO migration VALUES ('9999_later.sql')`, postgres.ErrNewer},
+	} {
+		address := server.Database(t)
+		if err := openAt(t, address).Close(); err != nil {
+			t.Fatal(err)
+		}
+		server.ExecAt(t, address, c.spoil)
+		for range 2 {
+			db, err := postgres.Open(t.Context(), address)
+			if !errors.Is(err, c.want) {
+				t.Errorf("%s: %v, %v, want %v", name, db, err, c.want)
+			}
+		}
+	}
+}
+
+func TestChainReportsTamperedEntry(t *testing.T) {
+	server := pgtest.Start(t)
+	for statement, line := range map[string]int{
+		`SELECT`: 0,
+		`UPDATE entry SET body = '[]' WHERE id = 3`:   3,
+		`UPDATE entry SET at = at + 1 WHERE id = 5`:   5,
+		`DELETE FROM entry WHERE id = 2`:              2, // the one that took its place
+		`UPDATE stream SET name = 'meeting/other'`:    1,
+		`DELETE FROM snapshot; DELETE FROM stream`:    1,
+		`UPDATE entry SET hash = '\x00' WHERE id = 4`: 4,
+	} {
+		address := server.Database(t)
+		for half := range uint64(2) { // the chain goes on after a start
+			db := openAt(t, address)
+			for seq := range uint64(3) {
+				if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3*half+seq+1)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 99)); err == nil {
+				t.Fatal("a gap was taken")
+			}
+			if err := db.Close(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		server.ExecAt(t, address, statement)
+		found, err := postgres.VerifyChains(t.Context(), address, "", nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if b := found.Events.Broken; line == 0 && (b != nil || found.Events.Entries != 6) || line != 0 && (b == nil || b.Line != line) {
+			t.Errorf("%s: %+v, want line %d", statement, found.Events, line)
+		}
+	}
+}

@@ -1,0 +1,267 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/url"
+	"os"
+	"path/filepath"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+)
+
+func singleEntryBatch(owner string, seq uint64) engine.Batch {
+	return engine.Batch{
+		Owner:    owner,
+		Entries:  []engine.Entry{{Stream: owner, Seq: seq, Command: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
+		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{Person: "p", Client: "c", Command: fmt.Sprint(seq)}}},
+	}
+}
+
+// countEntries returns the number of an owner's entries and checks that they have no gaps.
+func countEntries(t *testing.T, l engine.Log, owner string) uint64 {
+	t.Helper()
+	saved, err := l.Load(t.Context(), owner, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, e := range saved.Entries {
+		if e.Seq != uint64(i+1) {
+			t.Fatalf("%s: number %d stands at %d", owner, e.Seq, i+1)
+		}
+	}
+	return uint64(len(saved.Entries))
+}
+
+// The database is killed repeatedly during writes. Acknowledged writes survive, failed ones are absent, and writing
+// resumes.
+func TestDatabaseKilled(t *testing.T) {
+	server := pgtest.Start(t)
+	address := server.Database(t)
+	db := openAt(t, address)
+	l := db.Log()
+	const meetings, rounds, between = 6, 5, 200
+	var done atomic.Bool
+	var refused atomic.Int64
+	var written [meetings]uint64
+	var writing sync.WaitGroup
+	acknowledged := make(chan struct{}, 1<<20)
+	for i := range meetings {
+		owner := fmt.Sprintf("meeting/%d", i)
+		writing.Go(func() {
+			for !done.Load() {
+				if err := l.Append(t.Context(), singleEntryBatch(owner, written[i]+1)); err == nil {
+					written[i]++
+					acknowledged <- struct{}{}
+				} else if refused.Add(1); !errors.Is(err, postgres.ErrAway) {
+					t.Errorf("%s: %v", owner, err)
+					return
+				}
+			}
+		})
+	}
+	for range rounds {
+		for range between {
+			<-acknowledged
+		}
+		server.Kill()
+		if err := server.Run(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	done.Store(true)
+	writing.Wait()
+	total := uint64(0)
+	for i := range meetings {
+		owner := fmt.Sprintf("meeting/%d", i)
+		if n := countEntries(t, l, owner); n != written[i] {
+			t.Errorf("%s: %d acknowledged, %d kept", owner, written[i], n)
+		}
+		total += written[i]
+	}
+	found, err := postgres.VerifyChains(t.Context(), address, "", nil)
+	if err != nil || found.Events.Broken != nil || found.Events.Entries != int(total) {
+		t.Errorf("the chain: %+v, %v, want %d lines", found.Events, err, total)
+	}
+	t.Logf("%d kills, %d acknowledged and kept, %d refused", rounds, total, refused.Load())
+}
+
+// faultProxy is a proxy between server and database that can drop the connection around a commit.
+type faultProxy struct {
+	url   string
+	fault atomic.Int32 // cutBefore or cutAfter; applied once
+}
+
+const (
+	cutBefore = iota + 1 // the commit is dropped
+	cutAfter             // the commit succeeds, but its response is dropped
+)
+
+func isConnectionError(t *testing.T, address string) *faultProxy {
+	t.Helper()
+	u, err := url.Parse(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	q := u.Query()
+	to := filepath.Join(q.Get("host"), ".s.PGSQL.5432")
+	dir, err := os.MkdirTemp("", "cut") // the path of a socket is to be short
+	if err != nil {
+		t.Fatal(err)
+	}
+	listener, err := net.Listen("unix", filepath.Join(dir, ".s.PGSQL.5432"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	q.Set("host", dir)
+	u.RawQuery = q.Encode()
+	c := &faultProxy{url: u.String()}
+	t.Cleanup(func() { _ = errors.Join(listener.Close(), os.RemoveAll(dir)) })
+	go func() {
+		for {
+			in, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			go c.forward(in, to)
+		}
+	}()
+	return c
+}
+
+func (c *faultProxy) forward(in net.Conn, to string) {
+	out, err := net.Dial("unix", to)
+	if err != nil {
+		_ = in.Close()
+		return
+	}
+	defer func() { _ = errors.Join(in.Close(), out.Close()) }()
+	var swallow atomic.Bool
+	go func() {
+		defer func() { _ = errors.Join(in.Close(), out.Close()) }()
+		b := make([]byte, 64<<10)
+		for {
+			n, err := out.Read(b)
+			if err != nil || swallow.Load() {
+				return
+			}
+			if _, err := in.Write(b[:n]); err != nil {
+				return
+			}
+		}
+	}()
+	b := make([]byte, 64<<10)
+	for {
+		n, err := in.Read(b)
+		if err != nil {
+			return
+		}
+		if bytes.Contains(b[:n], []byte("commit\x00")) {
+			switch c.fault.Swap(0) {
+			case cutBefore:
+				return
+			case cutAfter:
+				swallow.Store(true)
+			}
+		}
+		if _, err := io.Copy(out, bytes.NewReader(b[:n])); err != nil {
+			return
+		}
+	}
+}
+
+// The outcome of a commit whose response was lost is looked up.
+func TestLostCommitResponse(t *testing.T) {
+	line := isConnectionError(t, pgtest.Database(t))
+	l := openAt(t, line.url).Log()
+	next := uint64(1)
+	for range 3 {
+		line.fault.Store(cutAfter)
+		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil {
+			t.Fatalf("a commit that was done: %v", err)
+		}
+		next++
+		line.fault.Store(cutBefore)
+		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); !errors.Is(err, postgres.ErrAway) {
+			t.Fatalf("a commit that never arrived: %v", err)
+		}
+		if n := countEntries(t, l, "meeting/m"); n != next-1 {
+			t.Fatalf("%d are kept, want %d", n, next-1)
+		}
+		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil { // again
+			t.Fatal(err)
+		}
+		next++
+	}
+}
+
+// Writes fail after a timeout during an outage, and work again afterwards.
+func TestWritesFailDuringOutage(t *testing.T) {
+	server := pgtest.Start(t)
+	db := openAt(t, server.Database(t))
+	db.SetOutageTimeout(0)
+	l := db.Log()
+	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
+		t.Fatal(err)
+	}
+	server.Kill()
+	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrAway) {
+		t.Errorf("Append: %v", err)
+	}
+	if _, err := l.Load(t.Context(), "meeting/m", 1); !errors.Is(err, postgres.ErrAway) {
+		t.Errorf("Load: %v", err)
+	}
+	if err := server.Run(); err != nil {
+		t.Fatal(err)
+	}
+	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
+		t.Errorf("Append when it is back: %v", err)
+	}
+	if n := countEntries(t, l, "meeting/m"); n != 2 {
+		t.Errorf("%d are kept", n)
+	}
+}
+
+func TestFencedServerCannotWrite(t *testing.T) {
+	server := pgtest.Start(t)
+	address := server.Database(t)
+	first := openAt(t, address)
+	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
+		t.Fatal(err)
+	}
+	if second, err := postgres.Open(t.Context(), address); !errors.Is(err, postgres.ErrLocked) {
+		t.Fatalf("a second server: %v, %v", second, err)
+	}
+	const cutOff = `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'`
+	server.Exec(t, "postgres", cutOff)
+	second := openAt(t, address)
+	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
+		t.Fatal(err)
+	}
+	for range 2 {
+		if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrOwnershipLost) {
+			t.Errorf("the first server: %v", err)
+		}
+	}
+	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); err != nil {
+		t.Fatal(err)
+	}
+	// An idle server detects the takeover too.
+	server.Exec(t, "postgres", cutOff)
+	openAt(t, address)
+	second.SetCheckInterval(time.Millisecond)
+	if err := second.Monitor(t.Context()); !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("Sound: %v", err)
+	}
+}

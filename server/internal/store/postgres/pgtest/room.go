@@ -1,0 +1,45 @@
+package pgtest
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/store/postgres"
+)
+
+// AcquireRoom registers a room if needed and acquires it from its current owner, as another node would.
+func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
+	t.Helper()
+	registry, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer registry.Close()
+	me := cluster.Member{Address: "test", Run: "test", Heartbeats: 1}
+	find := func() (r cluster.Room, rooms int) {
+		v, err := registry.Heartbeat(t.Context(), me)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if i := slices.IndexFunc(v.Rooms, func(r cluster.Room) bool { return r.Name == name }); i >= 0 {
+			r = v.Rooms[i]
+		}
+		return r, len(v.Rooms)
+	}
+	r, rooms := find()
+	if r.Name == "" {
+		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
+			t.Fatal(err)
+		}
+		if err := registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
+			t.Fatal(err)
+		}
+		r, _ = find()
+	}
+	if ours, err := registry.Acquire(t.Context(), r, me, me); err != nil || !ours {
+		t.Fatalf("the room was not taken: %v", err)
+	}
+	r.Owner, r.Term = me.ID(), r.Term+1
+	return &r
+}

@@ -1,0 +1,145 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/codec"
+	"phonghop/shared/text"
+)
+
+// maxIndexedRunes is the length to which indexed words are truncated, because PostgreSQL limits the size of index
+// keys.
+const maxIndexedRunes = 60
+
+// indexTokens returns the distinct, truncated words of a text for the search index.
+func indexTokens(folded string) []string {
+	out := text.Tokens(folded)
+	for i, w := range out {
+		if r := []rune(w); len(r) > maxIndexedRunes {
+			out[i] = string(r[:maxIndexedRunes])
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// indexPage replaces the search index entry of a page.
+func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, words string) error {
+	if words == "" {
+		_, err := tx.Exec(ctx, `DELETE FROM page_text WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
+		return err
+	}
+	exact, folded := text.Index(words)
+	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, words) SELECT id, $2, $3, $4, $5 FROM document WHERE hash = $1
+		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, words = excluded.words`,
+		hash, page, exact, folded, indexTokens(folded))
+	return err
+}
+
+// matchCondition returns the SQL condition for pages f that contain the phrase $1, whose index tokens are $2.
+func matchCondition(q text.Query) (condition string, args []any) {
+	column := "folded"
+	if q.Exact() {
+		column = "exact"
+	}
+	return `f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0`, []any{q.Phrase(), indexTokens(text.Fold(q.Phrase()))}
+}
+
+// searchBatchSize is the number of matching pages read per query.
+const searchBatchSize = 20
+
+// Search implements document.Store. It finds all matching pages first, then reads them in batches until found returns
+// false.
+func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
+	type place struct {
+		document int64
+		number   int
+	}
+	condition, args := matchCondition(q)
+	err := d.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
+		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
+			FROM unnest($3::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
+			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $4`, append(args, hashes, skip)...)
+		places, err := collect(rows, func(p *place) []any { return []any{&p.document, &p.number} })
+		if err != nil {
+			return err
+		}
+		for some := range slices.Chunk(places, searchBatchSize) {
+			documents, numbers := make([]int64, len(some)), make([]int, len(some))
+			for i, p := range some {
+				documents[i], numbers[i] = p.document, p.number
+			}
+			rows, _ := tx.Query(ctx, `SELECT d.hash, p.number, p.words
+				FROM unnest($1::bigint[], $2::integer[]) WITH ORDINALITY wanted (document, number, place)
+				JOIN page p ON p.document = wanted.document AND p.number = wanted.number JOIN document d ON d.id = p.document
+				ORDER BY wanted.place`, documents, numbers)
+			more, err := eachMatch(rows, found)
+			if err != nil || !more {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("search: %w", err)
+	}
+	return nil
+}
+
+// eachMatch calls found for each row and reports whether found wants more.
+func eachMatch(rows pgx.Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
+	defer rows.Close()
+	for rows.Next() {
+		var hash string
+		var page int
+		var words []byte
+		if err := rows.Scan(&hash, &page, &words); err != nil {
+			return false, err
+		}
+		read, err := codec.DecodePageText(words)
+		if err != nil {
+			return false, err
+		}
+		if !found(hash, page, read) {
+			return false, nil
+		}
+	}
+	return true, rows.Err()
+}
+
+// SearchAll implements document.Store. No page is read.
+func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
+	condition, args := matchCondition(q)
+	type row struct {
+		hash  string
+		pages int
+	}
+	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, count(*) FROM page_text f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
+	out := map[string]int{}
+	err := forEachRow(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error { out[r.hash] = r.pages; return nil })
+	if err != nil {
+		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
+	}
+	return out, nil
+}
+
+// Coverage implements document.Store.
+func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]document.Coverage, error) {
+	type row struct {
+		hash string
+		document.Coverage
+	}
+	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank)
+		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
+	out := make(map[string]document.Coverage, len(hashes))
+	err := forEachRow(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} }, func(r row) error { out[r.hash] = r.Coverage; return nil })
+	if err != nil {
+		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
+	}
+	return out, nil
+}

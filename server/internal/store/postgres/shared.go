@@ -1,0 +1,202 @@
+package postgres
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// SharedDirectory is one room's access to the data that all rooms of a cluster share: people, PINs and sessions. All
+// nodes write to it concurrently; each change holds a per-person lock.
+type SharedDirectory struct {
+	pool *pgxpool.Pool
+	room string
+}
+
+// maxSharedConns is the size of a node's connection pool for the shared directory.
+const maxSharedConns = 4
+
+// SharedDirectory returns a room's access to the shared directory.
+func (r *Registry) SharedDirectory(room string) *SharedDirectory {
+	return &SharedDirectory{r.sharedPool, room}
+}
+
+// openSharedPool creates a separate pool for the shared directory, so that sign-ins never delay registry calls.
+func openSharedPool(ctx context.Context, config *pgxpool.Config) (*pgxpool.Pool, error) {
+	config = config.Copy()
+	config.MaxConns, config.MaxConnIdleTime = maxSharedConns, time.Minute
+	return pgxpool.NewWithConfig(ctx, config)
+}
+
+// sharedWriteTimeout bounds a change, so that commits that wait for a standby do not
+// occupy the pool for long.
+const sharedWriteTimeout = 10 * time.Second
+
+// withPersonLock runs f in a transaction that holds the person's lock. Cancelling ctx does not interrupt it once it
+// has begun.
+//
+// f may find that an earlier attempt has already done its work, and that attempt may not be replicated. So every
+// outcome, including a refusal, waits for a barrier.
+func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.PersonID, f func(ctx context.Context, tx pgx.Tx) error) error {
+	conn, err := c.pool.Acquire(ctx)
+	if err != nil {
+		return mapPgError(err)
+	}
+	defer conn.Release()
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), sharedWriteTimeout)
+	defer cancel()
+	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, barrier+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
+			return err
+		}
+		return f(ctx, tx)
+	})
+	if err != nil && !conn.Conn().IsClosed() {
+		if _, unconfirmed := conn.Exec(ctx, barrier); unconfirmed != nil {
+			err = unconfirmed
+		}
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return fmt.Errorf("%w: %w", ErrAway, err)
+	}
+	return mapPgError(err)
+}
+
+// Claim reserves a person ID for this room before the person is added. It returns false if a person of another room
+// has or had the ID.
+func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (ours bool, err error) {
+	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
+		var retired bool // the room's own former ids are refused by its roster
+		err = tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM meant WHERE id = $1 AND room <> $2)
+			AND NOT EXISTS (SELECT FROM person WHERE id = $1)`, person, c.room).Scan(&retired)
+		if err != nil || retired {
+			return err
+		}
+		ours, err = c.claimLocked(ctx, tx, person)
+		return err
+	})
+	if err != nil {
+		return false, fmt.Errorf("claim a person's id: %w", err)
+	}
+	return ours, nil
+}
+
+// claimLocked is Claim for a caller that holds the person's lock. A new person inherits nothing from a previous owner
+// of the ID.
+func (c *SharedDirectory) claimLocked(ctx context.Context, tx pgx.Tx, person roster.PersonID) (ours bool, err error) {
+	var owner string
+	err = tx.QueryRow(ctx, `SELECT room FROM person WHERE id = $1`, person).Scan(&owner)
+	if !errors.Is(err, pgx.ErrNoRows) {
+		return owner == c.room, err
+	}
+	var all pgx.Batch
+	all.Queue(`SELECT have_person($1, $2, '', '')`, c.room, person)
+	all.Queue(`DELETE FROM secret WHERE person = $1`, person)
+	all.Queue(`DELETE FROM contact WHERE person = $1`, person)
+	all.Queue(`UPDATE session SET wipe = 'sent' WHERE person = $1 AND wipe = ''`, person)
+	return true, tx.SendBatch(ctx, &all).Close()
+}
+
+// SyncRoster makes the directory match the room's roster, importing new people with their PINs and sessions. It
+// returns the IDs that belong to people of other rooms, which happens only for an imported room.
+func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (conflicts []roster.PersonID, err error) {
+	ids := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.People)) // nil would be NULL
+	rows, _ := c.pool.Query(ctx, `SELECT here FROM unnest($1::text[]) here WHERE NOT EXISTS (SELECT FROM member WHERE person = here AND room = $2)`, ids, c.room)
+	missing, err := pgx.CollectRows(rows, pgx.RowTo[roster.PersonID])
+	if err != nil {
+		return nil, fmt.Errorf("compare the room's people with the directory: %w", mapPgError(err))
+	}
+	for _, id := range missing {
+		ours, err := c.importPerson(ctx, state.People[id])
+		if err != nil {
+			return nil, fmt.Errorf("take a person into the directory: %w", err)
+		}
+		if !ours {
+			conflicts = append(conflicts, id)
+		}
+	}
+	// People removed before the room joined the cluster: no namesake may get their data.
+	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.Removed))
+	_, err = c.pool.Exec(ctx, `INSERT INTO meant SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
+	if err != nil {
+		return nil, fmt.Errorf("record the ids of removed people: %w", mapPgError(err))
+	}
+	_, err = c.pool.Exec(ctx, `SELECT drop_person(room, person) FROM member WHERE room = $1 AND person <> ALL($2)`, c.room, ids)
+	if err != nil {
+		return nil, fmt.Errorf("remove former members from the directory: %w", mapPgError(err))
+	}
+	return conflicts, nil
+}
+
+// importPerson claims a person's ID and copies their PIN, contact details and sessions from the room's own tables.
+func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (ours bool, err error) {
+	known, found, err := directoryEntry(p)
+	if err != nil {
+		return false, err
+	}
+	from := SchemaOf(c.room)
+	err = c.withPersonLock(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) (err error) {
+		if ours, err = c.claimLocked(ctx, tx, p.ID); err != nil {
+			return err
+		}
+		if !ours {
+			_, err = tx.Exec(ctx, `INSERT INTO meant VALUES ($1, $2, 0) ON CONFLICT DO NOTHING`, c.room, p.ID)
+			return err
+		}
+		var all pgx.Batch
+		all.Queue(`SELECT have_person($1, $2, $3, $4)`, c.room, p.ID, known, found)
+		all.Queue(`INSERT INTO secret SELECT * FROM `+from+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
+		all.Queue(`INSERT INTO contact SELECT * FROM `+from+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
+		all.Queue(`INSERT INTO session (`+sessionColumns+`, rooms) SELECT `+sessionColumns+`, ARRAY[$2] FROM `+from+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
+		return tx.SendBatch(ctx, &all).Close()
+	})
+	return ours, err
+}
+
+// directoryEntry returns a person's directory entry as JSON, and the normalized words for searching it.
+func directoryEntry(p roster.Person) (known, found string, err error) {
+	body, err := json.Marshal(p)
+	return string(body), " " + strings.Join(text.Tokens(text.Fold(p.Name+" "+p.Position+" "+p.Unit)), " "), err
+}
+
+// queueDirectoryUpdate queues the directory update for a roster event, in the same transaction.
+func (c *txn) queueDirectoryUpdate(out *pgx.Batch, e engine.Entry) error {
+	shared := c.w.db.room.Shared
+	if shared == nil || e.Stream != protocol.RoomStream {
+		return nil
+	}
+	of := shared.room
+	event, err := roster.DecodeEvent(e.Body)
+	if err != nil {
+		return err
+	}
+	switch e := event.(type) {
+	case roster.PersonSet:
+		known, found, err := directoryEntry(e.Person)
+		if err != nil {
+			return err
+		}
+		out.Queue(`SELECT phonghop.have_person($1, $2, $3, $4)`, of, e.Person.ID, known, found)
+	case roster.PersonRemoved:
+		out.Queue(`SELECT phonghop.drop_person($1, $2)`, of, e.Person)
+	case roster.RoomNamed:
+		out.Queue(`UPDATE phonghop.room SET title = $2 WHERE name = $1`, of, e.Name)
+	}
+	return nil
+}

@@ -1,0 +1,218 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/store/codec"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// ErrOtherRoom means that the person belongs to another room, and only that room may change them.
+var ErrOtherRoom = errors.New("the person belongs to another room")
+
+// SharedAccounts implements account.Store for one room on the secrets and sessions shared by all rooms.
+type SharedAccounts struct{ *SharedDirectory }
+
+// Accounts returns the store for password hashes and sessions.
+func (c *SharedDirectory) Accounts() SharedAccounts { return SharedAccounts{c} }
+
+// inOtherRoomSQL tests whether person $1 belongs to a room other than $2.
+const inOtherRoomSQL = `EXISTS (SELECT FROM person WHERE id = $1 AND room <> $2)`
+
+// ownSecretSQL selects the secret of person $1 if room $2 may use it.
+const ownSecretSQL = ` FROM secret WHERE person = $1 AND (NOT ` + inOtherRoomSQL + ` OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`
+
+// Secret implements account.Store. A person who is not in this room has none here.
+// It waits for a barrier, because it decides the answer to a repeated PIN change.
+func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (string, error) {
+	var secret string
+	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
+		return tx.QueryRow(ctx, `SELECT hash`+ownSecretSQL, person, a.room).Scan(&secret)
+	})
+	if errors.Is(err, pgx.ErrNoRows) {
+		return "", account.ErrNoSecret
+	}
+	if err != nil {
+		return "", fmt.Errorf("secret: %w", mapPgError(err))
+	}
+	return secret, nil
+}
+
+// Account implements account.Store. All rooms that have the person share it.
+func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
+	err = a.pool.QueryRow(ctx, `SELECT generation, state`+ownSecretSQL, person, a.room).Scan(&out.Generation, &out.State)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return out, account.ErrNoSecret
+	}
+	if err != nil {
+		return out, fmt.Errorf("account: %w", mapPgError(err))
+	}
+	return out, nil
+}
+
+// SwapState implements account.Store.
+func (a SharedAccounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
+	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapState(ctx, tx, person, old, state) })
+	if err != nil {
+		return fmt.Errorf("save the account's state: %w", err)
+	}
+	return nil
+}
+
+// SetSecret implements account.Store. The error is ErrOtherRoom where the person belongs to another room.
+func (a SharedAccounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
+	return a.updateSessions(ctx, "set the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		if others, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || others {
+			return nil, errors.Join(err, ErrOtherRoom)
+		}
+		_, err := tx.Exec(ctx, `INSERT INTO secret (person, hash) VALUES ($1, $2)
+			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = secret.generation + 1`, person, secret)
+		if err != nil {
+			return nil, err
+		}
+		return endSessions(ctx, tx, person, account.Hash{})
+	})
+}
+
+func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, person roster.PersonID) (others bool, err error) {
+	err = tx.QueryRow(ctx, `SELECT `+inOtherRoomSQL, person, a.room).Scan(&others)
+	return others, err
+}
+
+// ChangeSecret implements account.Store.
+func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
+	return a.updateSessions(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		if err := swapSecret(ctx, tx, person, old, secret, 1); err != nil {
+			return nil, err
+		}
+		return endSessions(ctx, tx, person, keep)
+	})
+}
+
+// RehashSecret implements account.Store.
+func (a SharedAccounts) RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
+	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapSecret(ctx, tx, person, old, secret, 0) })
+	if err != nil {
+		return fmt.Errorf("renew the secret: %w", err)
+	}
+	return nil
+}
+
+// RemoveSecret implements account.Store. It does nothing for a person of another room.
+func (a SharedAccounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
+	return a.updateSessions(ctx, "remove the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		if others, err := a.belongsToOtherRoom(ctx, tx, person); err != nil || others {
+			return nil, err
+		}
+		if _, err := tx.Exec(ctx, `DELETE FROM secret WHERE person = $1`, person); err != nil {
+			return nil, err
+		}
+		return endSessions(ctx, tx, person, account.Hash{})
+	})
+}
+
+// AddSession implements account.Store. Expired sessions that another transaction has locked are deleted later.
+func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
+	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
+			WHERE expires <= $1 AND (wipe = '' OR expires <= $2) FOR UPDATE SKIP LOCKED)`,
+			r.Started.UnixMilli(), r.Started.Add(-account.WipeRetention).UnixMilli())
+		if err != nil {
+			return nil, err
+		}
+		err = requireAffected(tx.Exec(ctx, `INSERT INTO session (`+sessionColumns+`, rooms)
+			SELECT $1, $2, person, $3, $4, $5, $6, $7, '', ARRAY[$10] FROM secret WHERE person = $8 AND hash = $9`,
+			r.Hash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.Started.UnixMilli(), r.Expires.UnixMilli(), r.Person, secret, a.room))
+		if err != nil {
+			return nil, err
+		}
+		return modifySessions(ctx, tx, `DELETE FROM session WHERE id IN
+			(SELECT id FROM session WHERE person = $1 AND wipe = '' ORDER BY id DESC OFFSET $2)`, r.Person, limit)
+	})
+}
+
+// Session implements account.Store. It records that the device has used this room, so that a wipe covers this room
+// too.
+//
+// An ended session is reported only once that is replicated, because the device takes it as confirmation of its
+// sign-out and wipes its data.
+func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
+	var s codec.SessionRow
+	var here bool
+	const find = `SELECT ` + sessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
+	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &here)...)
+	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!here || s.Record().Wipe != "") {
+		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
+			s = codec.SessionRow{}
+			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token = $1 AND wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
+			if err != nil {
+				return err
+			}
+			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.Fields(), &here)...)
+		})
+	}
+	if errors.Is(err, pgx.ErrNoRows) {
+		return account.Record{}, account.ErrNoSession
+	}
+	if err != nil {
+		return account.Record{}, fmt.Errorf("session: %w", mapPgError(err))
+	}
+	return s.Record(), nil
+}
+
+// Sessions implements account.Store.
+func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
+	rows, _ := a.pool.Query(ctx, `SELECT `+sessionColumns+` FROM session WHERE person = $1 AND (wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
+	found, err := collect(rows, (*codec.SessionRow).Fields)
+	if err != nil {
+		return nil, fmt.Errorf("list the sessions: %w", mapPgError(err))
+	}
+	return codec.SessionRecords(found), nil
+}
+
+// EndSession implements account.Store. A session with a pending wipe is removed for this room only; other rooms that
+// the device used still have it.
+func (a SharedAccounts) EndSession(ctx context.Context, token account.Hash) (account.Record, error) {
+	return singleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token = $1 AND (wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
+		if err == nil {
+			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token = $1 AND (wipe = '' OR rooms = '{}')`, token[:])
+		}
+		return ended, err
+	}))
+}
+
+// WipeSession implements account.Store.
+func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
+	return singleSession(a.updateSessions(ctx, "lose a session", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, sanitizeText(id))
+	}))
+}
+
+// EndedSessions implements account.SharedStore.
+func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]string, error) {
+	rows, _ := a.pool.Query(ctx, `SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE name = asked AND wipe = '')`, ids)
+	over, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	if err != nil {
+		return nil, fmt.Errorf("find ended sessions: %w", mapPgError(err))
+	}
+	return over, nil
+}
+
+// updateSessions runs a transaction that ends sessions. Its errors contain no personal data.
+func (a SharedAccounts) updateSessions(ctx context.Context, op string, person roster.PersonID, f func(context.Context, pgx.Tx) ([]account.Record, error)) (ended []account.Record, err error) {
+	err = a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
+		ended, err = f(ctx, tx)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", op, err)
+	}
+	return ended, nil
+}

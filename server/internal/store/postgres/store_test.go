@@ -1,0 +1,102 @@
+//go:build unix
+
+package postgres_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+	"phonghop/server/internal/store/storetest"
+	"phonghop/shared/protocol"
+)
+
+func TestAccounts(t *testing.T) {
+	storetest.RunAccountStoreTests(t, func(t *testing.T) func() account.Store {
+		open := newReopener(t)
+		return func() account.Store { return open().Accounts() }
+	})
+}
+
+func TestAuditLog(t *testing.T) {
+	storetest.SignIns(t, func(t *testing.T) func() audit.Store {
+		open := newReopener(t)
+		return func() audit.Store { return open().AuditLog() }
+	})
+}
+
+func TestNotes(t *testing.T) {
+	storetest.RunNotesStoreTests(t, func(t *testing.T) func() privatenotes.Store {
+		open := newReopener(t)
+		return func() privatenotes.Store { return open().Notes() }
+	})
+}
+
+func TestMailQueue(t *testing.T) {
+	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() mailqueue.Store {
+		open := newReopener(t)
+		return func() mailqueue.Store { return open().MailQueue() }
+	})
+}
+
+func TestKVStore(t *testing.T) {
+	storetest.RunKVStoreTests(t, func(t *testing.T) func() kvstore.Store {
+		open := newReopener(t)
+		return func() kvstore.Store { return open().KVStore() }
+	})
+}
+
+func TestDocuments(t *testing.T) {
+	storetest.RunDocumentStoreTests(t, func(t *testing.T) func() document.Store {
+		open := newReopener(t)
+		return func() document.Store { return open().Documents() }
+	})
+}
+
+// Pruning expired rows does not break the chain; modifying a row does.
+func TestAuditLogChain(t *testing.T) {
+	server := pgtest.Start(t)
+	address := server.Database(t)
+	db := openAt(t, address)
+	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
+	for i := range 6 {
+		line := protocol.SignInRecord{At: noon.Add(audit.Retention / 4 * time.Duration(i)), What: protocol.SignedIn, Person: "p1"}
+		if err := db.AuditLog().Add(t.Context(), line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	head, err := db.AuditLog().Head(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
+	if got := found.SignIns; err != nil || got.Broken != nil || got.Entries != 5 || got.Head != head || got.Seen[head] != 5 {
+		t.Errorf("%+v, %v", got, err)
+	}
+	server.ExecAt(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
+	if got := found.SignIns.Broken; err != nil || got == nil || got.Line != 3 {
+		t.Errorf("%+v, %v", got, err)
+	}
+}
+
+// Looking up text that PostgreSQL cannot store returns "not found", not an error.
+func TestLookupOfInvalidTextFindsNothing(t *testing.T) {
+	db := openAt(t, pgtest.Database(t))
+	for _, odd := range []string{"a\x00b", "\xff"} {
+		if _, err := db.Accounts().WipeSession(t.Context(), "p1", odd); !errors.Is(err, account.ErrNoSession) {
+			t.Errorf("a session %q: %v", odd, err)
+		}
+		if found, err := db.AuditLog().Find(t.Context(), audit.Query{Person: odd, Limit: 9}); len(found) > 0 || err != nil {
+			t.Errorf("sign-ins of %q: %v, %v", odd, found, err)
+		}
+	}
+}

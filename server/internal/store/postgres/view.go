@@ -1,0 +1,66 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+// newView reads a room inside tx. name is the room's name in a cluster, otherwise "".
+func newView(ctx context.Context, tx pgx.Tx, name string, chains codec.ChainReports) codec.View {
+	return codec.View{
+		Chains: chains, Query: newQuery(ctx, tx),
+		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
+			rows, _ := tx.Query(ctx, loadSnapshotsSQL, owner, reducer)
+			return collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+		},
+		Tasks: func() ([]engine.TaskRow, error) { return queryTasks(ctx, tx, engine.TaskFilter{}) },
+		BadIndexes: func() ([]string, error) {
+			bad, err := badFileColumns(ctx, tx)
+			if err != nil || name == "" {
+				return bad, err
+			}
+			listings, err := badListings(ctx, tx, name)
+			return append(bad, listings...), err
+		},
+		Ballots: func(vote string) ([]ballotbox.Ballot, error) { return closedBallots(ctx, tx, vote) },
+	}
+}
+
+// badFileColumns checks entry.file, which decides who may reuse a document.
+func badFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
+	var id int64
+	var body []byte
+	var file *string
+	rows, _ := tx.Query(ctx, `SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`, len(documentEventPrefix), documentEventPrefix)
+	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
+		if want := attachedHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
+			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))
+		}
+		return nil
+	})
+	return bad, err
+}
+
+// badListings compares what other rooms list of this room's meetings with its own list.
+// A missing row is not reported: the rows appear only when a node opens the room.
+func badListings(ctx context.Context, tx pgx.Tx, name string) (bad []string, err error) {
+	var s engine.Summary
+	var people []string
+	var same bool
+	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed = l.changed, false)
+		FROM phonghop.listed l LEFT JOIN summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
+	_, err = pgx.ForEachRow(rows, []any{&s.Meeting, &s.Body, &people, &same}, func() error {
+		if l, err := engine.ParseListing(s); err != nil || !same || !slices.Equal(people, l.People()) {
+			bad = append(bad, fmt.Sprintf("meeting list of the cluster: %q differs from the room's own list", s.Meeting))
+		}
+		return nil
+	})
+	return bad, err
+}

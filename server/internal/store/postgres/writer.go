@@ -1,0 +1,346 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"phonghop/server/internal/store/codec"
+)
+
+const (
+	maxBatch     = 64               // jobs per transaction
+	writeTimeout = 30 * time.Second // for the statements of one transaction
+	// commitTimeout bounds a commit, see commitContext.
+	commitTimeout = 5 * time.Second
+	// outageTimeout is how long a call waits for an unreachable database before it fails. A restart after a crash
+	// takes less.
+	outageTimeout = 8 * time.Second
+	retryInterval = 100 * time.Millisecond
+)
+
+// job is a queued write.
+type job struct {
+	f    func(*txn) error
+	done chan error
+}
+
+// writer owns the connection that writes. Only its goroutine uses it.
+type writer struct {
+	db               *DB
+	config           *pgx.ConnConfig
+	conn             *pgx.Conn // nil or closed: lost
+	pid              uint32    // the backend that last asked for the room's lock
+	writes           int64     // the number of the last confirmed write
+	unreachableSince time.Time // since when the database has been unreachable
+	stopErr          error     // why the writer has stopped for good
+	instance         string    // see instanceFingerprint
+
+	tail    logTail
+	owners  map[string]int64
+	streams map[streamKey]*streamHead
+}
+
+// logTail is the last entry of the log.
+type logTail struct {
+	id     int64
+	hash   codec.ChainHash
+	hasher codec.ChainHasher
+}
+
+type streamKey struct{ owner, name string }
+
+// streamHead is the cached id and last sequence number of a stream.
+type streamHead struct {
+	id  int64
+	seq uint64
+}
+
+// maxCachedStreams bounds writer.streams.
+const maxCachedStreams = 10_000
+
+// txn is an open transaction.
+type txn struct {
+	ctx context.Context
+	tx  pgx.Tx
+	w   *writer
+}
+
+// newWriter takes the room and migrates its tables.
+func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, error) {
+	defer warnIfSlow().Stop()
+	w := &writer{db: db, config: config}
+	w.clearCache()
+	if err := w.connect(ctx); err != nil {
+		return nil, err
+	}
+	if err := w.begin(ctx); err != nil {
+		return nil, errors.Join(err, w.close())
+	}
+	return w, nil
+}
+
+func (w *writer) begin(ctx context.Context) error {
+	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
+		return err
+	}
+	// This commit is also a barrier: it confirms what the previous holder left behind.
+	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.writes)
+	if err != nil {
+		return fmt.Errorf("take the room: %w", err)
+	}
+	if w.instance, err = instanceFingerprint(ctx, w.conn); err != nil {
+		return err
+	}
+	return w.readTail(ctx)
+}
+
+func (w *writer) readTail(ctx context.Context) error {
+	var hash []byte
+	err := w.conn.QueryRow(ctx, `SELECT id, hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&w.tail.id, &hash)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return nil
+	}
+	copy(w.tail.hash[:], hash)
+	return err
+}
+
+func (w *writer) clearCache() {
+	w.owners, w.streams = map[string]int64{}, map[streamKey]*streamHead{}
+}
+
+// run processes jobs until the database is closed.
+func (w *writer) run() {
+	defer close(w.db.writerDone)
+	for {
+		select {
+		case first := <-w.db.jobs:
+			w.write(w.gather(first))
+		case <-w.db.quit:
+			if err := w.close(); err != nil {
+				slog.Warn("cannot close the database connection", "err", err) // no write is pending
+			}
+			return
+		}
+	}
+}
+
+// gather adds the jobs that are already waiting.
+func (w *writer) gather(first *job) []*job {
+	all := []*job{first}
+	for len(all) < maxBatch {
+		select {
+		case j := <-w.db.jobs:
+			all = append(all, j)
+		default:
+			return all
+		}
+	}
+	return all
+}
+
+// write commits jobs as one transaction, in which each may fail separately, and
+// answers them.
+func (w *writer) write(jobs []*job) {
+	if len(w.streams) > maxCachedStreams {
+		w.clearCache()
+	}
+	before := w.tail
+	errs := make([]error, len(jobs))
+	err := w.transact(jobs, errs)
+	if err != nil {
+		w.tail = before
+		w.clearCache()
+	}
+	for i, j := range jobs {
+		if err != nil { // a job's own refusal may rest on another job that is now lost
+			errs[i] = err
+		}
+		j.done <- errs[i]
+	}
+}
+
+func (w *writer) transact(jobs []*job, errs []error) error {
+	tx, err := w.open()
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
+	defer cancel()
+	good := 0
+	for i, j := range jobs {
+		if errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
+			good++
+		} else if w.conn.IsClosed() {
+			return fmt.Errorf("%w: %w", ErrAway, errs[i]) // the other jobs are rolled back too
+		}
+	}
+	if good > 0 {
+		return w.commit(tx)
+	}
+	if err := tx.Rollback(ctx); err != nil {
+		slog.Warn("rollback failed; the database connection is closed instead", "err", err)
+	}
+	return nil
+}
+
+func (w *writer) commit(tx pgx.Tx) error {
+	defer warnIfSlow().Stop()
+	ctx, cancel := w.commitContext()
+	defer cancel()
+	err := tx.Commit(ctx)
+	if err != nil && w.conn.IsClosed() {
+		return w.resolve(err)
+	}
+	if err == nil {
+		w.writes++
+		w.db.read.confirm(w.writes, false)
+	}
+	return err
+}
+
+// commitContext bounds the wait for a commit.
+//
+// Behind a single address, only a new connection can find a new primary, so the wait
+// is short. With several hosts the tracker closes the connection after a failover, and
+// until shutdown it is better to wait: cancelling would make the unreplicated commit
+// visible, and so block the room's reads.
+func (w *writer) commitContext() (context.Context, context.CancelFunc) {
+	if !multiHost(&w.config.Config) {
+		return context.WithTimeout(context.Background(), commitTimeout)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	stop := context.AfterFunc(w.db.shutdownCtx, func() { time.AfterFunc(commitTimeout, cancel) })
+	return ctx, func() { stop(); cancel() }
+}
+
+func warnIfSlow() *time.Timer {
+	return time.AfterFunc(commitTimeout, func() {
+		slog.Warn("a database commit is still waiting; check that the synchronous standby is connected")
+	})
+}
+
+// open begins a transaction, and reconnects if the connection was lost while idle.
+func (w *writer) open() (pgx.Tx, error) {
+	if w.stopErr != nil {
+		return nil, w.stopErr
+	}
+	for {
+		tx, err := w.tryOpen()
+		if err == nil {
+			w.unreachableSince = time.Time{}
+			return tx, nil
+		}
+		if w.stopErr != nil || sqlState(err) == diskFull {
+			return nil, err
+		}
+		if w.unreachableSince.IsZero() {
+			w.unreachableSince = time.Now()
+			slog.Warn("the database is unreachable; writes are waiting", "err", err)
+		}
+		if time.Since(w.unreachableSince) > w.db.outageTimeout || !w.db.waitRetry() {
+			return nil, fmt.Errorf("%w: %w", ErrAway, err)
+		}
+	}
+}
+
+// tryOpen is one attempt of open, with its own deadlines.
+func (w *writer) tryOpen() (pgx.Tx, error) {
+	if w.conn == nil || w.conn.IsClosed() {
+		writes, err := w.reconnect()
+		if err != nil {
+			return nil, err
+		}
+		if writes != w.writes {
+			return nil, w.diverged(writes)
+		}
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), silenceTimeout)
+	defer cancel()
+	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.writes+1, w.db.fencingToken)})
+	if err != nil {
+		_ = w.close() // it may be inside a failed transaction, or on a standby
+	}
+	return tx, err
+}
+
+// runJob runs one job. With other jobs in the transaction it uses a savepoint.
+func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, others bool) (err error) {
+	before := w.tail
+	defer func() {
+		if err != nil {
+			w.tail = before
+			w.clearCache()
+		}
+	}()
+	if !others {
+		return j.f(&txn{ctx, tx, w})
+	}
+	part, err := tx.Begin(ctx)
+	if err != nil {
+		return err
+	}
+	if err := j.f(&txn{ctx, part, w}); err != nil {
+		if back := part.Rollback(ctx); back != nil && !w.conn.IsClosed() {
+			err = errors.Join(err, back, w.close()) // its changes cannot be separated from the others
+		}
+		return err
+	}
+	return part.Commit(ctx)
+}
+
+// resolve determines the outcome of a commit that got no confirmation. It retries
+// until the outcome is certain or the server shuts down.
+func (w *writer) resolve(cause error) error {
+	slog.Warn("a database commit was not confirmed; its outcome is checked when the database accepts writes again", "err", cause)
+	for {
+		writes, err := w.replicatedWrites()
+		switch {
+		case w.stopErr != nil:
+			return w.stopErr
+		case err == nil && writes == w.writes+1:
+			w.writes = writes
+			w.db.read.confirm(writes, false)
+			return nil
+		case err == nil && writes == w.writes:
+			w.db.read.confirm(writes, true)
+			return fmt.Errorf("%w: %w", ErrAway, cause)
+		case err == nil:
+			return w.diverged(writes)
+		case !w.db.waitRetry():
+			return w.stop(fmt.Errorf("%w: %w", ErrOutcomeUnknown, err))
+		}
+	}
+}
+
+// replicatedWrites reconnects and returns the number of the last write. Finding a
+// write proves only that this host has it; the barrier proves that the standby does,
+// and that this host is still the primary.
+func (w *writer) replicatedWrites() (int64, error) {
+	writes, err := w.reconnect()
+	if err != nil {
+		return 0, err
+	}
+	ctx, cancel := w.commitContext()
+	defer cancel()
+	_, err = w.conn.Exec(ctx, barrier)
+	return writes, err
+}
+
+func (w *writer) diverged(writes int64) error {
+	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.writes))
+}
+
+// stop stops all further writes.
+func (w *writer) stop(why error) error {
+	w.stopErr = why
+	select {
+	case w.db.lost <- why:
+	default:
+	}
+	return why
+}

@@ -1,0 +1,431 @@
+// Package ballots stores secret votes in a separate SQLite file. The file shows who took part and which ballots were
+// cast, but neither links the two nor reveals the order of casting.
+//
+// SQLite pages and the WAL preserve insertion order, so ballots are not stored as rows. Each vote preallocates equal
+// slots that hold several ballots each. A ballot's token determines its slot; the slot is kept sorted and overwritten
+// in place. Two boxes with the same ballots therefore have the same bytes, unless a slot overflows and moves (about 1
+// in 10,000). The rollback journal is deleted on every commit, and deleted data is overwritten with zeros.
+package ballots
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+// FileName is the name of the database file in the data directory.
+const FileName = "ballots.db"
+
+// applicationID identifies the file format ("PhgB").
+const applicationID = 0x50686742
+
+const schemaVersion = 1
+
+// schema is schema version 1. The tables have no row IDs. Column size is the bytes per ballot, room the initial
+// ballots per slot, and slots the number of slots.
+const schema = `
+CREATE TABLE box (
+    vote    TEXT PRIMARY KEY,
+    private BLOB NOT NULL, -- empty when the vote is closed
+    public  BLOB NOT NULL,
+    poll    BLOB NOT NULL, -- empty before the first claim
+    size    INTEGER NOT NULL,
+    room    INTEGER NOT NULL,
+    slots   INTEGER NOT NULL,
+    sealed  INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE claim (
+    vote    TEXT NOT NULL,
+    person  TEXT NOT NULL,
+    blinded BLOB NOT NULL,
+    PRIMARY KEY (vote, person)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE slot (
+    vote    TEXT NOT NULL,
+    number  INTEGER NOT NULL,
+    ballots BLOB NOT NULL,
+    PRIMARY KEY (vote, number)
+) STRICT, WITHOUT ROWID;
+`
+
+// ErrDamaged means that the file is corrupt; see Quarantine.
+var ErrDamaged = errors.New("the ballot boxes are damaged")
+
+// Store implements ballotbox.Store. It is safe for concurrent use.
+type Store struct{ db *sql.DB }
+
+// Open opens or creates the ballot database. The data directory must exist and be locked by this process. The error
+// wraps ErrDamaged if the file is corrupt.
+func Open(ctx context.Context, dir string) (*Store, error) {
+	path, err := filepath.Abs(filepath.Join(dir, FileName))
+	if err != nil {
+		return nil, fmt.Errorf("open ballot database: %w", err)
+	}
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600) //nolint:gosec // the operator's own folder
+	if err != nil {
+		return nil, fmt.Errorf("create ballot database: %w", err)
+	}
+	if err := f.Close(); err != nil {
+		return nil, fmt.Errorf("create ballot database: %w", err)
+	}
+	db, err := sql.Open("sqlite", dsn(path))
+	if err != nil {
+		return nil, fmt.Errorf("open %s: %w", path, err)
+	}
+	db.SetMaxOpenConns(1)
+	s := &Store{db}
+	if err := s.prepare(ctx); err != nil {
+		return nil, errors.Join(fmt.Errorf("open %s: %w", path, wrapDiskFull(err)), db.Close())
+	}
+	return s, nil
+}
+
+// dsn returns the data source name. synchronous=EXTRA also syncs the deletion of the journal; without that, a power
+// cut could roll back an acknowledged commit.
+func dsn(path string) string {
+	slashed := filepath.ToSlash(path)
+	if !strings.HasPrefix(slashed, "/") { // C:/…
+		slashed = "/" + slashed
+	}
+	q := url.Values{"_txlock": {"immediate"}, "_dqs": {"0"}, "_error_rc": {"1"}, "_busy_timeout": {"5000"}}
+	q["_pragma"] = []string{"page_size(16384)", "auto_vacuum(0)", "journal_mode(DELETE)", "synchronous(EXTRA)", "secure_delete(ON)",
+		"temp_store(MEMORY)", "mmap_size(0)"}
+	if runtime.GOOS == "darwin" {
+		q.Add("_pragma", "fullfsync(1)")
+	}
+	u := url.URL{Scheme: "file", Path: slashed, RawQuery: q.Encode()}
+	return u.String()
+}
+
+func (s *Store) prepare(ctx context.Context) error {
+	var id, at, tables int
+	err := s.db.QueryRowContext(ctx, `SELECT
+		(SELECT application_id FROM pragma_application_id),
+		(SELECT user_version FROM pragma_user_version),
+		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &at, &tables)
+	if err != nil {
+		return wrapCorrupt(err)
+	}
+	switch {
+	case id == 0 && at == 0 && tables == 0:
+		return s.update(ctx, func(c *txn) error {
+			c.exec(schema)
+			c.exec(fmt.Sprintf("PRAGMA application_id = %d", applicationID))
+			c.exec(fmt.Sprintf("PRAGMA user_version = %d", schemaVersion))
+			return c.err
+		})
+	case id != applicationID:
+		return errors.New("not a phonghop ballot database")
+	case at > schemaVersion:
+		return errors.New("written by a newer version of the program: install that version")
+	}
+	var found string
+	if err := s.db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&found); err != nil {
+		return wrapCorrupt(err)
+	}
+	if found != "ok" {
+		return fmt.Errorf("%w: %s", ErrDamaged, found)
+	}
+	return nil
+}
+
+// Close waits for a write in progress and closes the file.
+func (s *Store) Close() error { return s.db.Close() }
+
+// txn is a transaction in progress. After the first error, exec does nothing.
+type txn struct {
+	ctx context.Context
+	tx  *sql.Tx
+	err error
+}
+
+func (c *txn) exec(text string, args ...any) {
+	if c.err == nil {
+		_, c.err = c.tx.ExecContext(c.ctx, text, args...)
+	}
+}
+
+// update runs f in a transaction. On error nothing is saved.
+func (s *Store) update(ctx context.Context, f func(*txn) error) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	tx, err := s.db.BeginTx(ctx, nil)
+	if err != nil {
+		return wrapDiskFull(err)
+	}
+	c := &txn{ctx: context.WithoutCancel(ctx), tx: tx}
+	if err := f(c); err != nil {
+		_ = tx.Rollback() // SQLite may have rolled back already
+		return wrapDiskFull(err)
+	}
+	return wrapDiskFull(tx.Commit())
+}
+
+// wrapDiskFull wraps a failed disk write in engine.ErrFull.
+func wrapDiskFull(err error) error {
+	var e *sqlite.Error
+	if errors.As(err, &e) && (e.Code()&0xff == sqlite3.SQLITE_FULL || e.Code() == sqlite3.SQLITE_IOERR_WRITE) {
+		return fmt.Errorf("%w: %w", engine.ErrFull, err)
+	}
+	return err
+}
+
+// Create implements ballotbox.Store.
+func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
+	err = s.update(ctx, func(c *txn) error {
+		c.exec(`INSERT INTO box (vote, private, public, poll, size, room, slots, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
+			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.Private, b.Public)
+		if c.err != nil {
+			return c.err
+		}
+		var stored box
+		stored, err = findBox(c.ctx, c.tx, b.Vote)
+		out = stored.Box
+		return err
+	})
+	return out, err
+}
+
+// Find implements ballotbox.Store.
+func (s *Store) Find(ctx context.Context, vote string) (ballotbox.Box, error) {
+	b, err := findBox(ctx, s.db, vote)
+	return b.Box, err
+}
+
+// box is a ballot box with its slot layout.
+type box struct {
+	ballotbox.Box
+	layout
+}
+
+type querier interface {
+	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
+}
+
+func findBox(ctx context.Context, q querier, vote string) (b box, err error) {
+	b.Vote = vote
+	err = q.QueryRowContext(ctx, `SELECT private, public, poll, size, room, slots, sealed FROM box WHERE vote = ?`, vote).
+		Scan(&b.Private, &b.Public, &b.Poll, &b.BallotBlock, &b.capacity, &b.slots, &b.Sealed)
+	if errors.Is(err, sql.ErrNoRows) {
+		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
+	}
+	return b, err
+}
+
+// Allocate implements ballotbox.Store.
+func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error {
+	return s.update(ctx, func(c *txn) error {
+		b, err := findBox(c.ctx, c.tx, vote)
+		if err != nil || len(b.Poll) > 0 || b.Sealed {
+			return err
+		}
+		l := layoutFor(marks, voters)
+		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlock), l.capacity, l.slots, vote)
+		empty := make([]byte, int(l.BallotBlock)*l.capacity)
+		for n := range l.slots {
+			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
+		}
+		return c.err
+	})
+}
+
+// Claim implements ballotbox.Store.
+func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) (stored []byte, err error) {
+	err = s.db.QueryRowContext(ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&stored)
+	if err == nil || !errors.Is(err, sql.ErrNoRows) {
+		return stored, err
+	}
+	err = s.update(ctx, func(c *txn) error {
+		b, err := findBox(c.ctx, c.tx, vote)
+		if err != nil {
+			return err
+		}
+		if b.Sealed {
+			return ballotbox.ErrSealed
+		}
+		c.exec(`INSERT INTO claim (vote, person, blinded) VALUES (?, ?, ?) ON CONFLICT DO NOTHING`, vote, person, blinded)
+		if c.err != nil {
+			return c.err
+		}
+		return c.tx.QueryRowContext(c.ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&stored)
+	})
+	return stored, err
+}
+
+// Add implements ballotbox.Store.
+func (s *Store) Add(ctx context.Context, all []ballotbox.Ballot) ([]error, error) {
+	answers := make([]error, len(all))
+	err := s.update(ctx, func(c *txn) error {
+		w := batchWriter{c: c, boxes: map[string]*box{}, slots: map[slotKey]*slot{}}
+		for i, b := range all {
+			var err error
+			if answers[i], err = w.add(b); err != nil {
+				return err
+			}
+		}
+		return w.flush()
+	})
+	return answers, err
+}
+
+// Count implements ballotbox.Store.
+func (s *Store) Count(ctx context.Context, vote string) (int, error) {
+	all, err := s.readBallots(ctx, vote)
+	return len(all), err
+}
+
+// Seal implements ballotbox.Store.
+func (s *Store) Seal(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
+	err := s.update(ctx, func(c *txn) error {
+		b, err := findBox(c.ctx, c.tx, vote)
+		if err != nil || b.Sealed {
+			return err
+		}
+		c.exec(`UPDATE box SET sealed = 1, private = x'' WHERE vote = ?`, vote)
+		c.exec(`DELETE FROM claim WHERE vote = ?`, vote)
+		return c.err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s.readBallots(ctx, vote)
+}
+
+// Ballots implements ballotbox.Store.
+func (s *Store) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
+	b, err := s.Find(ctx, vote)
+	if err != nil {
+		return nil, err
+	}
+	if !b.Sealed {
+		return nil, fmt.Errorf("%s is open: %w", vote, ballotbox.ErrNoVote)
+	}
+	return s.readBallots(ctx, vote)
+}
+
+func (s *Store) readBallots(ctx context.Context, vote string) (out []ballotbox.Ballot, err error) {
+	b, err := findBox(ctx, s.db, vote)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := s.db.QueryContext(ctx, `SELECT ballots FROM slot WHERE vote = ? ORDER BY number`, vote)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, rows.Close()) }()
+	for rows.Next() {
+		var data []byte
+		if err := rows.Scan(&data); err != nil {
+			return nil, err
+		}
+		here, err := b.Ballots(vote, data)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, here...)
+	}
+	sortByToken(out)
+	return out, rows.Err()
+}
+
+// Discard implements ballotbox.Store.
+func (s *Store) Discard(ctx context.Context, vote string) error {
+	return s.update(ctx, func(c *txn) error {
+		for _, table := range []string{"slot", "claim", "box"} {
+			c.exec(`DELETE FROM `+table+` WHERE vote = ?`, vote)
+		}
+		return c.err
+	})
+}
+
+// slotKey identifies a slot.
+type slotKey struct {
+	vote   string
+	number int
+}
+
+// slot is a loaded and possibly modified slot.
+type slot struct {
+	data    []byte
+	changed bool
+}
+
+// batchWriter adds one batch of ballots within a transaction.
+type batchWriter struct {
+	c     *txn
+	boxes map[string]*box
+	slots map[slotKey]*slot
+	order []slotKey
+}
+
+func (w *batchWriter) box(vote string) (*box, error) {
+	b, ok := w.boxes[vote]
+	if !ok {
+		found, err := findBox(w.c.ctx, w.c.tx, vote)
+		if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
+			return nil, err
+		}
+		if err == nil && found.slots > 0 {
+			b = &found
+		}
+		w.boxes[vote] = b
+	}
+	return b, nil
+}
+
+func (w *batchWriter) add(x ballotbox.Ballot) (answer, err error) {
+	b, err := w.box(x.Vote)
+	if err != nil {
+		return nil, err
+	}
+	if b == nil {
+		return ballotbox.ErrNoVote, nil
+	}
+	record, err := b.Pack(x)
+	if err != nil {
+		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
+	}
+	at := slotKey{x.Vote, b.slotOf(x.Token)}
+	s, ok := w.slots[at]
+	if !ok {
+		s = &slot{}
+		err := w.c.tx.QueryRowContext(w.c.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, at.vote, at.number).Scan(&s.data)
+		if err != nil {
+			return nil, fmt.Errorf("slot %d of %s: %w", at.number, at.vote, err)
+		}
+		w.slots[at] = s
+		w.order = append(w.order, at)
+	}
+	if answer, err := b.CheckDuplicate(s.data, x); answer != nil || err != nil {
+		return answer, err
+	}
+	if b.Sealed {
+		return ballotbox.ErrSealed, nil
+	}
+	s.data, s.changed = b.Insert(s.data, record, b.capacity), true
+	return nil, nil
+}
+
+func (w *batchWriter) flush() error {
+	for _, at := range w.order {
+		if s := w.slots[at]; s.changed {
+			w.c.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, at.vote, at.number)
+		}
+	}
+	return w.c.err
+}

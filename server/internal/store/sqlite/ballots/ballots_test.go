@@ -1,0 +1,181 @@
+package ballots_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+const vote = "m/i/v"
+
+func openAt(t testing.TB, dir string) *ballots.Store {
+	t.Helper()
+	s, err := ballots.Open(context.Background(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = s.Close() })
+	return s
+}
+
+func TestBallots(t *testing.T) {
+	storetest.RunBallotStoreTests(t, func(t *testing.T) func() ballotbox.Store {
+		dir := t.TempDir()
+		var s *ballots.Store
+		return func() ballotbox.Store {
+			if s != nil {
+				if err := s.Close(); err != nil {
+					t.Fatal(err)
+				}
+			}
+			s = openAt(t, dir)
+			return s
+		}
+	})
+}
+
+// A copy made during a vote has the closed votes, and not one byte of the open one.
+func TestCopyLeavesOutOpenVotes(t *testing.T) {
+	const closed = "meeting/item/closed-vote"
+	dir, to := t.TempDir(), t.TempDir()
+	s := openAt(t, dir)
+	storetest.CreateBox(t, s, closed, 1, 20)
+	if _, err := s.Seal(t.Context(), closed); err != nil {
+		t.Fatal(err)
+	}
+	storetest.CreateBox(t, s, vote, 1, 20)
+	if open, err := ballots.Copy(t.Context(), dir, to); err != nil || !open {
+		t.Fatalf("Copy = %t, %v", open, err)
+	}
+	copied, err := os.ReadFile(filepath.Join(to, ballots.FileName))
+	if err != nil || bytes.Contains(copied, []byte(vote)) {
+		t.Errorf("the copy mentions the open vote (%v)", err)
+	}
+	if votes, err := openAt(t, to).ClosedVotes(t.Context()); err != nil || len(votes) != 1 || votes[0] != closed {
+		t.Errorf("closed votes in the copy: %q, %v", votes, err)
+	}
+}
+
+// The order of casting is not in the file: two boxes with the same ballots
+// are the same bytes. Twenty people vote one after the other, in every run in
+// another order, some of them twice.
+func TestFileHidesCastingOrder(t *testing.T) {
+	file := func(order []int) []byte {
+		dir := t.TempDir()
+		s := openAt(t, dir)
+		storetest.CreateBox(t, s, vote, 1, len(order))
+		for _, n := range order {
+			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
+		}
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
+		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // of the test
+		if err != nil {
+			t.Fatal(err)
+		}
+		if left, _ := filepath.Glob(filepath.Join(dir, "*")); len(left) != 1 {
+			t.Errorf("files are left: %v", left)
+		}
+		return data
+	}
+	order := make([]int, 40)
+	for i := range order {
+		order[i] = i
+	}
+	want := file(order)
+	for range 5 {
+		rand.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
+		got := file(order)
+		for i := range want {
+			if len(got) != len(want) || got[i] != want[i] {
+				t.Fatalf("the file of the order %v differs at byte %d of %d", order, i, len(want))
+			}
+		}
+	}
+}
+
+// Nothing of a key or a claim is left in the file once the vote is closed, and
+// nothing at all of a vote that was cancelled.
+func TestDeletedDataIsErased(t *testing.T) {
+	dir := t.TempDir()
+	s := openAt(t, dir)
+	ctx := t.Context()
+	read := func() []byte {
+		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // of the test
+		if err != nil {
+			t.Fatal(err)
+		}
+		return data
+	}
+	storetest.CreateBox(t, s, vote, 1, 20)
+	blinded := bytes.Repeat([]byte("blinded-"), 32)
+	for i := range 30 {
+		if _, err := s.Claim(ctx, vote, fmt.Sprint("person-", i), blinded); err != nil {
+			t.Fatal(err)
+		}
+	}
+	ballot := storetest.NewBallot(vote, 7, 1)
+	storetest.AddBallots(t, s, ballot)
+	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
+		if !bytes.Contains(read(), []byte(secret)) {
+			t.Fatalf("%s is not even there before", secret)
+		}
+	}
+	if _, err := s.Seal(ctx, vote); err != nil {
+		t.Fatal(err)
+	}
+	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
+		if bytes.Contains(read(), []byte(secret)) {
+			t.Errorf("%s is still in the file", secret)
+		}
+	}
+	if err := s.Discard(ctx, vote); err != nil {
+		t.Fatal(err)
+	}
+	if bytes.Contains(read(), ballot.Token[:]) || bytes.Contains(read(), []byte(vote)) {
+		t.Error("a discarded vote is still in the file")
+	}
+}
+
+func TestForeignFiles(t *testing.T) {
+	for name, data := range map[string][]byte{"text": []byte("this is no database, and long enough to be looked at"), "zeros": make([]byte, 4096)} {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, ballots.FileName), data, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if s, err := ballots.Open(t.Context(), dir); err == nil {
+			t.Errorf("%s is taken for ballot boxes", name)
+			_ = s.Close()
+		}
+	}
+}
+
+func TestNewerFileIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	if err := openAt(t, dir).Close(); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, ballots.FileName)
+	data, err := os.ReadFile(path) //nolint:gosec // of the test
+	if err != nil {
+		t.Fatal(err)
+	}
+	binary.BigEndian.PutUint32(data[60:], 99) // user_version
+	if err := os.WriteFile(path, data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if s, err := ballots.Open(t.Context(), dir); err == nil {
+		t.Error("it was opened")
+		_ = s.Close()
+	}
+}

@@ -1,0 +1,93 @@
+package ballots_test
+
+import (
+	"bytes"
+	"database/sql"
+	"fmt"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+// rawInsert returns a function that inserts n ballot-sized rows into an unindexed table in one transaction, as a
+// baseline.
+func rawInsert(b *testing.B, n int, settings string) func() {
+	db, err := sql.Open("sqlite", filepath.Join(b.TempDir(), "raw.db")+"?_txlock=immediate&"+settings)
+	if err != nil {
+		b.Fatal(err)
+	}
+	db.SetMaxOpenConns(1)
+	b.Cleanup(func() { _ = db.Close() })
+	if _, err := db.Exec("CREATE TABLE ballot (id INTEGER PRIMARY KEY, body BLOB)"); err != nil {
+		b.Fatal(err)
+	}
+	insert, err := db.Prepare("INSERT INTO ballot (body) VALUES (?)")
+	if err != nil {
+		b.Fatal(err)
+	}
+	row := bytes.Repeat([]byte("x"), 292)
+	return func() {
+		tx, err := db.Begin()
+		if err != nil {
+			b.Fatal(err)
+		}
+		for range n {
+			if _, err := tx.Stmt(insert).Exec(row); err != nil {
+				b.Fatal(err)
+			}
+		}
+		if err := tx.Commit(); err != nil {
+			b.Fatal(err)
+		}
+	}
+}
+
+// BenchmarkAdd stores batches of ballots for a vote of 1,000 people, alternating with plain inserts. x-raw and x-wal
+// are the times relative to inserts with a rollback journal and with a WAL.
+func BenchmarkAdd(b *testing.B) {
+	for _, n := range []int{1, 64, 512} {
+		b.Run(fmt.Sprint(n), func(b *testing.B) {
+			s := openAt(b, b.TempDir())
+			journal := rawInsert(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
+			wal := rawInsert(b, n, "_journal_mode=WAL&_synchronous=FULL")
+			var ours, plain, logged time.Duration
+			total, next, round := 0, 0, 0
+			storetest.CreateBox(b, s, vote, 1, 1000)
+			for b.Loop() {
+				if next+n > 1000 { // a full box: the next vote
+					round++
+					if err := s.Discard(b.Context(), vote); err != nil {
+						b.Fatal(err)
+					}
+					storetest.CreateBox(b, s, vote, 1, 1000)
+					next = 0
+				}
+				group := make([]ballotbox.Ballot, n)
+				for i := range group {
+					group[i] = storetest.NewBallot(vote, round*1000+next+i, i%3)
+				}
+				next, total = next+n, total+n
+				start := time.Now()
+				for _, err := range storetest.AddBallots(b, s, group...) {
+					if err != nil {
+						b.Fatal(err)
+					}
+				}
+				ours += time.Since(start)
+				start = time.Now()
+				journal()
+				plain += time.Since(start)
+				start = time.Now()
+				wal()
+				logged += time.Since(start)
+			}
+			b.ReportMetric(float64(total)/ours.Seconds(), "ballots/s")
+			b.ReportMetric(float64(total)/plain.Seconds(), "raw-rows/s")
+			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
+			b.ReportMetric(float64(ours)/float64(logged), "x-wal")
+		})
+	}
+}

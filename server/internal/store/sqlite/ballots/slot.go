@@ -1,0 +1,44 @@
+package ballots
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
+	"slices"
+
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/shared/domain/poll"
+)
+
+const (
+	slotBytes = 3900 // fits in a 16 KB page without overflow pages
+	maxSlots  = 4096
+)
+
+// layout describes the slots of a box: their number and their capacity in ballots.
+type layout struct {
+	codec.BallotBlock
+	capacity, slots int
+}
+
+// layoutFor sizes the slots so that they are a quarter full on average when everyone votes, which makes overflow rare.
+func layoutFor(marks, voters int) layout {
+	l := layout{BallotBlock: codec.BallotBlockFor(marks), slots: 1}
+	l.capacity = max(4, slotBytes/int(l.BallotBlock))
+	for l.slots*l.capacity < 4*voters && l.slots < maxSlots {
+		l.slots *= 2
+	}
+	return l
+}
+
+// slotOf returns the slot number for a token. Devices generate the tokens, so they are hashed in case they are not
+// uniformly random.
+func (l layout) slotOf(token [poll.TokenSize]byte) int {
+	h := sha256.Sum256(token[:])
+	return int(binary.BigEndian.Uint32(h[:4])) % l.slots
+}
+
+func sortByToken(all []ballotbox.Ballot) {
+	slices.SortFunc(all, func(a, b ballotbox.Ballot) int { return bytes.Compare(a.Token[:], b.Token[:]) })
+}

@@ -1,0 +1,36 @@
+package sqlite
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+)
+
+// BenchmarkChainHash appends single entries. The share metric is the fraction of time spent on the hash chain.
+func BenchmarkChainHash(b *testing.B) {
+	db, err := Open(b.Context(), b.TempDir())
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer func() { _ = db.Close() }()
+	e := engine.Entry{Stream: "meeting/m", Command: strings.Repeat("c", 36), At: time.UnixMilli(1_790_000_000_000), By: strings.Repeat("p", 36), Body: []byte(strings.Repeat("x", 130))}
+	var appending, linking time.Duration
+	var chain codec.ChainHasher
+	var last codec.ChainHash
+	for b.Loop() {
+		e.Seq++
+		start := time.Now()
+		if err := db.Log().Append(b.Context(), engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{e}}); err != nil {
+			b.Fatal(err)
+		}
+		appending += time.Since(start)
+		start = time.Now()
+		line := codec.EventRow{Owner: "meeting/m", Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, Body: e.Body}
+		last = line.ComputeHash(last, &chain)
+		linking += time.Since(start)
+	}
+	b.ReportMetric(100*float64(linking)/float64(appending), "%share")
+}

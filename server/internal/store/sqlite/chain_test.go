@@ -1,0 +1,141 @@
+package sqlite_test
+
+import (
+	"database/sql"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlite"
+)
+
+// tamper runs a statement on a closed database, like an attacker with disk access.
+func tamper(t *testing.T, dir, statement string) {
+	t.Helper()
+	db, err := sql.Open("sqlite", filepath.Join(dir, sqlite.FileName))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err = db.Exec(statement); err != nil {
+		t.Fatal(statement, err)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func verifyChains(t *testing.T, dir string, seen ...string) codec.ChainReports {
+	t.Helper()
+	found, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), seen)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return found
+}
+
+// newChainedLog creates a log of twelve entries in four commits, with one restart.
+func newChainedLog(t *testing.T) (dir string, heads []string) {
+	t.Helper()
+	dir = t.TempDir()
+	for part := range 2 {
+		db, err := sqlite.Open(t.Context(), dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range 2 {
+			if err := db.Log().Append(t.Context(), commandBatch(uint64(part*6+i*3+1), 3)); err != nil {
+				t.Fatal(err)
+			}
+			// It can be read while the server writes.
+			heads = append(heads, verifyChains(t, dir).Events.Head)
+		}
+		if err := db.Log().Append(t.Context(), commandBatch(99, 1)); err == nil {
+			t.Fatal("a gap was taken")
+		}
+		if err := db.Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir, heads
+}
+
+func TestEventLogChain(t *testing.T) {
+	dir, heads := newChainedLog(t)
+	got := verifyChains(t, dir, heads...).Events
+	if got.Broken != nil || got.Entries != 12 || got.LegacyEntries != 0 || got.Head != heads[3] {
+		t.Errorf("%+v", got)
+	}
+	for i, head := range heads {
+		if got.Seen[head] != 3*i+3 {
+			t.Errorf("the head after %d lines is seen after %d", 3*i+3, got.Seen[head])
+		}
+	}
+}
+
+func TestChainReportsTamperedEntry(t *testing.T) {
+	for statement, line := range map[string]int{
+		`UPDATE entry SET body = CAST(replace(CAST(body AS TEXT), '12', '13') AS BLOB) WHERE id = 5`: 5,
+		`UPDATE entry SET by = 'somebody else' WHERE id = 1`:                                         1,
+		`UPDATE entry SET at = at + 1 WHERE id = 12`:                                                 12,
+		`UPDATE entry SET hash = NULL WHERE id = 7`:                                                  7,
+		`DELETE FROM entry WHERE id = 4`:                                                             4, // the entry that replaced it
+		`UPDATE stream SET name = 'meeting/other'`:                                                   1,
+	} {
+		dir, _ := newChainedLog(t)
+		tamper(t, dir, statement)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Line != line {
+			t.Errorf("%s: %+v, want line %d", statement, got.Broken, line)
+		}
+		// A restart does not repair the chain.
+		openAt(t, dir)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || got.Broken.Line != line {
+			t.Errorf("%s, after a start: %+v, want line %d", statement, got.Broken, line)
+		}
+	}
+}
+
+// Truncation is detected through a previously recorded head.
+func TestChainDetectsTruncation(t *testing.T) {
+	dir, heads := newChainedLog(t)
+	tamper(t, dir, `DELETE FROM entry WHERE id > 10`)
+	got := verifyChains(t, dir, heads...).Events
+	if got.Broken != nil || len(got.Seen) != 3 || got.Seen[heads[3]] != 0 {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestChainCoversLegacyLog(t *testing.T) {
+	earlier := func() string {
+		dir, _ := newChainedLog(t)
+		tamper(t, dir, `UPDATE entry SET hash = NULL`)
+		db, err := sqlite.Open(t.Context(), dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := errors.Join(db.Log().Append(t.Context(), commandBatch(13, 2)), db.Close()); err != nil {
+			t.Fatal(err)
+		}
+		return dir
+	}
+	if got := verifyChains(t, earlier()).Events; got.Broken != nil || got.Entries != 14 || got.LegacyEntries != 12 {
+		t.Errorf("%+v", got)
+	}
+	for statement, want := range map[string][]int{
+		`UPDATE entry SET by = 'x' WHERE id = 3`:  {12, 12},
+		`UPDATE entry SET by = 'x' WHERE id = 13`: {13, 12},
+	} {
+		dir := earlier()
+		tamper(t, dir, statement)
+		if got := verifyChains(t, dir).Events; got.Broken == nil || !slices.Equal([]int{got.Broken.Line, got.LegacyEntries}, want) {
+			t.Errorf("%s: %+v, want %v", statement, got, want)
+		}
+	}
+	dir, _ := newChainedLog(t)
+	tamper(t, dir, fmt.Sprintf("PRAGMA user_version = %d", 6))
+	if _, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), nil); !errors.Is(err, sqlite.ErrNoChain) {
+		t.Errorf("a log without a chain: %v", err)
+	}
+}

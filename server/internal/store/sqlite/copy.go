@@ -1,0 +1,139 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Copy writes a consistent snapshot of the database of a data folder to a new
+// file, also while a server uses it. It reads every table, but does not run
+// SQLite's integrity check: see Check.
+func Copy(ctx context.Context, dir, to string) error {
+	from := filepath.Join(dir, FileName)
+	if _, err := os.Stat(from); err != nil {
+		return fmt.Errorf("no room database in %s: %w", dir, err)
+	}
+	db, err := sql.Open("sqlite", strings.Replace(dsn(from, false), "_query_only=1", "_query_only=0", 1)) // VACUUM INTO writes another file
+	if err != nil {
+		return fmt.Errorf("open %s: %w", from, err)
+	}
+	db.SetMaxOpenConns(1)
+	err = checkCompatible(ctx, db)
+	if err == nil {
+		_, err = db.ExecContext(ctx, `VACUUM INTO ?`, to)
+	}
+	if err = errors.Join(wrapDiskFull(err), db.Close()); err != nil {
+		return fmt.Errorf("copy %s: %w", from, err)
+	}
+	return nil
+}
+
+// Check runs SQLite's integrity check on a database file that no server uses.
+func Check(ctx context.Context, path string) error {
+	db, err := sql.Open("sqlite", dsn(path, false))
+	if err != nil {
+		return fmt.Errorf("open %s: %w", path, err)
+	}
+	db.SetMaxOpenConns(1)
+	err = checkCompatible(ctx, db)
+	if err == nil {
+		err = checkIntegrity(ctx, db)
+	}
+	if errors.Is(err, errIndexDamaged) {
+		err = nil // Open rebuilds the search index
+	}
+	if err = errors.Join(err, db.Close()); err != nil {
+		return fmt.Errorf("check %s: %w", path, err)
+	}
+	return nil
+}
+
+// Contents summarises a database file for a backup.
+type Contents struct {
+	Room      string    // see DB.RoomID
+	LastEvent time.Time // zero if there are no events
+	Documents []string  // hashes of all documents and of their original office files
+}
+
+// Inspect reads the Contents of a database file without migrating it.
+func Inspect(ctx context.Context, path string) (c Contents, err error) {
+	db, err := sql.Open("sqlite", dsn(path, false))
+	if err != nil {
+		return c, fmt.Errorf("open %s: %w", path, err)
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	var last int64
+	var hasOriginals bool // the table is missing in old databases
+	err = db.QueryRowContext(ctx, `SELECT value, ifnull((SELECT at FROM entry ORDER BY id DESC LIMIT 1), 0),
+		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, settingRoom).Scan(&c.Room, &last, &hasOriginals)
+	if err != nil {
+		return c, fmt.Errorf("inspect %s: %w", path, err)
+	}
+	if last != 0 {
+		c.LastEvent = time.UnixMilli(last).UTC()
+	}
+	query := `SELECT hash FROM document`
+	if hasOriginals {
+		query += ` UNION SELECT hash FROM original`
+	}
+	rows, err := db.QueryContext(ctx, query)
+	if err == nil {
+		c.Documents, err = collectStrings(rows)
+	}
+	if err != nil {
+		return c, fmt.Errorf("list the documents of %s: %w", path, err)
+	}
+	return c, nil
+}
+
+// RoomName reads the current name of the room in a data folder, also while a server
+// uses it. The name is empty if the room has not been set up.
+func RoomName(ctx context.Context, dir string) (name string, err error) {
+	path := filepath.Join(dir, FileName)
+	if _, err := os.Stat(path); err != nil {
+		return "", fmt.Errorf("no room database in %s: %w", dir, err)
+	}
+	db, err := sql.Open("sqlite", dsn(path, false))
+	if err != nil {
+		return "", fmt.Errorf("open %s: %w", path, err)
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	rows, err := db.QueryContext(ctx, `SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = ? ORDER BY e.seq`, protocol.RoomStream)
+	if err != nil {
+		return "", fmt.Errorf("read the room's name: %w", err)
+	}
+	bodies, err := collectStrings(rows)
+	for _, body := range bodies {
+		event, _ := roster.DecodeEvent([]byte(body)) // an event that cannot be decoded is not a name
+		if named, ok := event.(roster.RoomNamed); ok {
+			name = named.Name
+		}
+	}
+	return name, err
+}
+
+// RevokeAllSessions invalidates every session token and calendar-feed address. Sessions that were already ended with
+// an order to wipe the device stay, so that the device still receives the order. It must be called before the room is
+// served, because the account service caches sessions.
+func (db *DB) RevokeAllSessions(ctx context.Context) error {
+	err := db.update(ctx, func(c *txn) error {
+		if _, err := c.exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
+			return err
+		}
+		_, err := c.exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("end all sign-ins: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,242 @@
+// Package sqlite stores the durable state of one room in a SQLite database: the event log, accounts, document metadata
+// and text, and settings.
+//
+// It uses one write connection and a pool of read connections; readers never wait for the writer. A write is durable
+// when it returns, because the write-ahead log (WAL) is synced on every commit. If the disk is full, a write returns
+// engine.ErrFull and changes nothing.
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/url"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+
+	"modernc.org/sqlite"
+)
+
+// FileName is the name of the database file in the data directory. While it is open, the -wal and -shm files next to
+// it are part of the database.
+const FileName = "phonghop.db"
+
+const (
+	// applicationID identifies the file format ("PhgH") for this program and for file(1).
+	applicationID = 0x50686748
+
+	maxReaders        = 4
+	busyTimeoutMillis = 5_000
+	walLimitBytes     = 64 << 20 // size the WAL is truncated to after a burst of writes
+)
+
+// ErrClosed is returned by the methods of a closed DB.
+var ErrClosed = errors.New("the database is closed")
+
+// DB is an open database. It is safe for concurrent use.
+type DB struct {
+	path   string
+	lock   *dirLock
+	read   *sql.DB
+	write  *sql.DB
+	writer chan *writer // holds the writer while it is idle; closed by Close
+
+	deferredCheck deferredCheck
+	checkpointer  checkpointer
+	closeOnce     sync.Once
+	closeErr      error
+}
+
+// Open opens the database in a data directory, creating both if needed, then checks and migrates it. If the file is
+// not the one last used here (a copy or an older version), a new epoch starts.
+//
+// The error wraps ErrLocked if another server uses the directory, ErrForeign if the file is not a phonghop database,
+// ErrNewer if a newer version wrote it, ErrDamaged if it fails SQLite's integrity check, and engine.ErrFull if the disk
+// is full.
+//
+// The file last used here gets only a quick check of the tables needed at startup; Monitor checks the rest.
+func Open(ctx context.Context, dir string) (*DB, error) {
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return nil, fmt.Errorf("open the database: %w", err)
+	}
+	if err := createDir(dir); err != nil {
+		return nil, fmt.Errorf("create data directory: %w", wrapDiskFull(err))
+	}
+	lock, err := lockDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	path := filepath.Join(dir, FileName)
+	same := matchesFingerprint(lock.prevFingerprint, path)
+	db, err := open(ctx, dir, !same || lock.needsFullCheck)
+	if err != nil {
+		return nil, errors.Join(err, lock.release())
+	}
+	db.lock = lock
+	if !same {
+		if _, err := db.startNewEpoch(ctx); err != nil {
+			return nil, errors.Join(err, db.Close())
+		}
+	}
+	lock.needsFullCheck = false
+	lock.write(fileFingerprint(db.path, false))
+	return db, nil
+}
+
+// open opens the database in a locked directory. It runs the full integrity check if all is set, and the quick check
+// otherwise.
+func open(ctx context.Context, dir string, all bool) (*DB, error) {
+	path := filepath.Join(dir, FileName)
+	if err := createFile(path); err != nil {
+		return nil, fmt.Errorf("create database: %w", wrapDiskFull(err))
+	}
+	enableFdatasync()
+	registerSearchFuncs()
+	write, err := sql.Open("sqlite", dsn(path, true))
+	if err != nil {
+		return nil, fmt.Errorf("open %s: %w", path, err)
+	}
+	write.SetMaxOpenConns(1)
+	db := &DB{path: path, write: write, writer: make(chan *writer, 1)}
+	db.deferredCheck.pending = !all
+	if err := db.prepare(ctx, path); err != nil {
+		if db.read != nil {
+			err = errors.Join(err, db.read.Close())
+		}
+		return nil, errors.Join(wrapCorrupt(err), write.Close())
+	}
+	return db, nil
+}
+
+// prepare checks and migrates the database, and sets up the read pool and the writer.
+func (db *DB) prepare(ctx context.Context, path string) error {
+	if err := checkCompatible(ctx, db.write); err != nil {
+		return fmt.Errorf("open %s: %w", path, err)
+	}
+	var err error
+	if db.deferredCheck.pending {
+		err = quickCheck(ctx, db.write, path)
+	} else {
+		err = checkIntegrity(ctx, db.write)
+	}
+	if errors.Is(err, errIndexDamaged) {
+		slog.Warn("search index is corrupt; rebuilding it", "err", err)
+		err = wrapDiskFull(dropIndex(ctx, db.write))
+	}
+	if err != nil {
+		return fmt.Errorf("check %s: %w", path, err)
+	}
+	if err := migrate(ctx, db.write); err != nil {
+		return fmt.Errorf("migrate %s: %w", path, wrapDiskFull(err))
+	}
+	if err := ensureIndex(ctx, db.write); err != nil {
+		return fmt.Errorf("create search index in %s: %w", path, wrapDiskFull(err))
+	}
+	db.read, err = sql.Open("sqlite", dsn(path, false))
+	if err != nil {
+		return fmt.Errorf("open %s: %w", path, err)
+	}
+	db.read.SetMaxOpenConns(maxReaders)
+	db.read.SetMaxIdleConns(maxReaders)
+	conn, err := db.write.Conn(ctx)
+	if err != nil {
+		return fmt.Errorf("open %s: %w", path, err)
+	}
+	w, err := newWriter(ctx, conn, db.deferredCheck.interrupt)
+	if err != nil {
+		return fmt.Errorf("open %s: %w", path, wrapDiskFull(err))
+	}
+	if err := db.initIDs(ctx, w); err != nil {
+		return fmt.Errorf("initialize room ID in %s: %w", path, errors.Join(err, w.close()))
+	}
+	db.writer <- w
+	db.startCheckpointer()
+	return nil
+}
+
+// Close waits for a write in progress, checkpoints the WAL and unlocks the data directory. Later calls of other
+// methods return ErrClosed. It is idempotent.
+func (db *DB) Close() error {
+	db.closeOnce.Do(func() {
+		db.deferredCheck.close()
+		db.checkpointer.stop()
+		w := <-db.writer
+		close(db.writer)
+		errs := []error{db.read.Close()}
+		// With no readers left, the checkpoint is complete. If the disk is full, the WAL stays and no data is lost.
+		_, err := w.db.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
+		if isWriteFailure(resultCode(err)) {
+			err = nil
+		}
+		errs = append(errs, err, w.close(), db.write.Close(), db.deferredCheck.release())
+		db.lock.write(fileFingerprint(db.path, true))
+		errs = append(errs, db.lock.release())
+		if err := errors.Join(errs...); err != nil {
+			db.closeErr = fmt.Errorf("close the database: %w", err)
+		}
+	})
+	return db.closeErr
+}
+
+// dsn returns the data source name. The settings are part of it so that every pooled connection gets them.
+func dsn(path string, writes bool) string {
+	slashed := filepath.ToSlash(path)
+	if !strings.HasPrefix(slashed, "/") { // C:/…
+		slashed = "/" + slashed
+	}
+	q := url.Values{}
+	q.Set("_busy_timeout", fmt.Sprint(busyTimeoutMillis))
+	q.Set("_foreign_keys", "1")
+	q.Set("_dqs", "0")
+	q.Set("_error_rc", "1")
+	q.Add("_pragma", "temp_store(MEMORY)")
+	if writes {
+		q.Set("_txlock", "immediate")
+		q.Set("_journal_mode", "WAL")
+		q.Set("_synchronous", "FULL")
+		q.Add("_pragma", fmt.Sprintf("journal_size_limit(%d)", walLimitBytes))
+		q.Add("_pragma", "wal_autocheckpoint(0)") // see checkpointer
+	} else {
+		q.Set("_query_only", "1")
+	}
+	if runtime.GOOS == "darwin" {
+		// On macOS, fsync leaves the data in the drive's cache.
+		q.Add("_pragma", "fullfsync(1)")
+		q.Add("_pragma", "checkpoint_fullfsync(1)")
+	}
+	u := url.URL{Scheme: "file", Path: slashed, RawQuery: q.Encode()}
+	return u.String()
+}
+
+// enableFdatasync makes SQLite use fdatasync where available. It is as durable as fsync but skips the file's
+// timestamps.
+var enableFdatasync = sync.OnceFunc(func() {
+	// An error means that this OS has no fdatasync.
+	_, _ = sqlite.Fdatasync(true)
+})
+
+// createDir durably creates the data directory with owner-only permissions.
+func createDir(dir string) error {
+	if _, err := os.Stat(dir); err == nil {
+		return nil
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return syncDir(filepath.Dir(dir))
+}
+
+// createFile creates the database file with owner-only permissions. SQLite copies them to the -wal and -shm files.
+func createFile(path string) error {
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	if err != nil {
+		return err
+	}
+	return f.Close()
+}

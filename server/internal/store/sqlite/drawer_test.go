@@ -1,0 +1,22 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/store/storetest"
+)
+
+func TestKVStore(t *testing.T) {
+	storetest.RunKVStoreTests(t, func(t *testing.T) func() kvstore.Store {
+		open := newReopener(t)
+		return func() kvstore.Store { return open().KVStore() }
+	})
+}
+
+func TestKVStoreInMemory(t *testing.T) {
+	storetest.RunKVStoreTests(t, func(*testing.T) func() kvstore.Store {
+		s := kvstore.NewMemoryStore()
+		return func() kvstore.Store { return s }
+	})
+}

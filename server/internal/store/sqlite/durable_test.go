@@ -1,0 +1,186 @@
+package sqlite_test
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/shared/protocol"
+)
+
+// envAppendDir makes a child test process append until it is killed.
+const envAppendDir = "PHONGHOP_TEST_APPEND_TO"
+
+// envLockProbe makes a child test process try to lock a database exclusively.
+const envLockProbe = "PHONGHOP_TEST_ALONE"
+
+func TestMain(m *testing.M) {
+	if path := os.Getenv(envLockProbe); path != "" {
+		fmt.Print(tryExclusiveLock(path))
+		os.Exit(0)
+	}
+	if dir := os.Getenv(envAppendDir); dir != "" {
+		if err := appendForever(context.Background(), dir, os.Stdout); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+	}
+	os.Exit(m.Run())
+}
+
+const killedOwner = "meeting/killed"
+
+// appendForever appends batches of one to eight entries to two streams, occasionally saves snapshots, and prints the
+// last saved sequence number after each batch.
+func appendForever(ctx context.Context, dir string, out io.Writer) error {
+	db, err := sqlite.Open(ctx, dir)
+	if err != nil {
+		return err
+	}
+	l := db.Log()
+	saved, err := l.Load(ctx, killedOwner, 0)
+	if err != nil {
+		return err
+	}
+	seq := uint64(len(saved.Entries) / 2)
+	for n := 0; ; n++ {
+		b := engine.Batch{Owner: killedOwner}
+		for range 1 + rand.IntN(8) {
+			seq++
+			b.Entries = append(b.Entries, killedEntry("a", seq), killedEntry("b", seq))
+			b.Receipts = append(b.Receipts, killedReceipt(seq))
+		}
+		b.Summary = &engine.Summary{Meeting: "killed", Body: fmt.Append(nil, seq)}
+		if err := l.Append(ctx, b); err != nil {
+			return err
+		}
+		if _, err := fmt.Fprintln(out, seq); err != nil {
+			return err
+		}
+		if n%50 == 49 {
+			// Use another reducer version, so that Load returns all entries.
+			s := []engine.Snapshot{{Stream: "a", Seq: seq, State: make([]byte, 20_000)}}
+			if err := l.SaveSnapshots(ctx, killedOwner, 1, s); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+func killedEntry(stream string, seq uint64) engine.Entry {
+	return engine.Entry{Stream: stream, Seq: seq, Body: fmt.Appendf(nil, "%s%0*d", stream, rand.IntN(600), seq)}
+}
+
+func killedReceipt(seq uint64) engine.Receipt {
+	return engine.Receipt{
+		CommandKey: engine.CommandKey{Person: "p", Client: "c", Command: fmt.Sprint(seq)},
+		Positions:  []protocol.Position{{Stream: "a", Seq: seq}},
+	}
+}
+
+// TestAcknowledgedWritesSurviveKill repeatedly kills a writing process. Acknowledged batches must survive, and
+// unacknowledged ones must be atomic.
+func TestAcknowledgedWritesSurviveKill(t *testing.T) {
+	rounds := 25
+	if testing.Short() {
+		rounds = 5
+	}
+	dir := t.TempDir()
+	var acknowledged uint64
+	epoch := readEpoch(t, dir)
+	for round := range rounds {
+		output := killRound(t, dir, time.Duration(rand.IntN(150))*time.Millisecond)
+		acknowledged = max(acknowledged, output)
+		stored := checkKilled(t, dir, acknowledged)
+		if t.Failed() {
+			t.Fatalf("round %d: acknowledged %d, kept %d", round, acknowledged, stored)
+		}
+		acknowledged = stored
+	}
+	if is := readEpoch(t, dir); is != epoch {
+		t.Errorf("the epoch was %s and is %s: every device has to get everything anew", epoch, is)
+	}
+	t.Logf("%d rounds, %d entries kept in each of two streams", rounds, acknowledged)
+}
+
+// killRound lets a server write for a while after its first batch, kills it,
+// and returns the last number it acknowledged.
+func killRound(t *testing.T, dir string, after time.Duration) uint64 {
+	t.Helper()
+	cmd := exec.Command(os.Args[0])
+	cmd.Env = append(os.Environ(), envAppendDir+"="+dir)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	var last uint64
+	var timer *time.Timer
+	lines := bufio.NewScanner(out)
+	for lines.Scan() {
+		var seq uint64
+		if _, err := fmt.Sscan(lines.Text(), &seq); err == nil {
+			last = seq
+		}
+		if timer == nil {
+			timer = time.AfterFunc(after, func() { _ = cmd.Process.Kill() })
+		}
+	}
+	if timer == nil {
+		t.Fatalf("the server wrote nothing: %v", cmd.Wait())
+	}
+	if err := cmd.Wait(); cmd.ProcessState.Exited() {
+		t.Fatalf("the server ended by itself: %v", err)
+	}
+	return last
+}
+
+// checkKilled verifies the database of a killed server and returns its last sequence number.
+func checkKilled(t *testing.T, dir string, acknowledged uint64) uint64 {
+	t.Helper()
+	db, err := sqlite.Open(t.Context(), dir)
+	if err != nil {
+		t.Fatalf("Open: %v", err)
+	}
+	defer func() {
+		if err := db.Close(); err != nil {
+			t.Errorf("Close: %v", err)
+		}
+	}()
+	saved, err := db.Log().Load(t.Context(), killedOwner, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	heads := map[string]uint64{}
+	for _, e := range saved.Entries {
+		if heads[e.Stream]++; e.Seq != heads[e.Stream] {
+			t.Fatalf("%s: number %d where %d belongs", e.Stream, e.Seq, heads[e.Stream])
+		}
+	}
+	stored := heads["a"]
+	if stored < acknowledged || heads["b"] != stored {
+		t.Errorf("kept: %v", heads)
+	}
+	for _, seq := range []uint64{acknowledged, stored} {
+		want := killedReceipt(seq)
+		got, ok, err := db.Log().Receipt(t.Context(), killedOwner, want.CommandKey)
+		if !ok || err != nil || len(got.Positions) != 1 || got.Positions[0].Seq != seq {
+			t.Errorf("receipt of %d: %v, %t, %v", seq, got, ok, err)
+		}
+	}
+	if all, err := db.Log().Summaries(t.Context()); err != nil || len(all) != 1 || string(all[0].Body) != fmt.Sprint(stored) {
+		t.Errorf("summaries after %d: %v, %v", stored, all, err)
+	}
+	return stored
+}

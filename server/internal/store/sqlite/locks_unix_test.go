@@ -1,0 +1,42 @@
+//go:build linux || darwin
+
+package sqlite_test
+
+import (
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+	"testing"
+
+	"phonghop/server/internal/store/sqlite"
+)
+
+// tryExclusiveLock tries to lock SQLite's shared byte range exclusively, as SQLite does on close before it deletes the
+// WAL.
+func tryExclusiveLock(path string) error {
+	f, err := os.OpenFile(path, os.O_RDWR, 0) //nolint:gosec // of a test
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }()
+	return syscall.FcntlFlock(f.Fd(), syscall.F_SETLK, &syscall.Flock_t{Type: syscall.F_WRLCK, Whence: io.SeekStart, Start: 1<<30 + 2, Len: 510})
+}
+
+// Without the locks, another program such as sqlite3 would delete the WAL, and later writes would be lost in a power
+// cut.
+func TestDeferredCheckKeepsFileLocks(t *testing.T) {
+	dir := newFilledDir(t)
+	db := openAt(t, dir)
+	for _, when := range []string{"before", "after"} {
+		cmd := exec.Command(os.Args[0])
+		cmd.Env = append(os.Environ(), envLockProbe+"="+filepath.Join(dir, sqlite.FileName))
+		if output, err := cmd.CombinedOutput(); err != nil || string(output) == "<nil>" {
+			t.Errorf("%s the check another program takes the database for its own: %v, %s", when, err, output)
+		}
+		if err := db.Monitor(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

@@ -1,0 +1,237 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+)
+
+// Log implements engine.Log. In addition to that contract, it rejects a second receipt for the same command with
+// engine.ErrConflict, and rejects snapshots that are ahead of their stream.
+//
+// Log entries are never deleted. A command takes about 250 bytes for its receipt, plus 120 bytes and the body for each
+// entry.
+type Log struct{ db *DB }
+
+// Log returns the event log of the room and its meetings.
+func (db *DB) Log() *Log { return &Log{db} }
+
+// Append implements engine.Log.
+func (l *Log) Append(ctx context.Context, b engine.Batch) error {
+	err := l.db.update(ctx, func(c *txn) error {
+		if err := c.appendBatch(b); err != nil {
+			return err
+		}
+		for _, extra := range b.With {
+			if err := c.appendBatch(extra); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("append to %s: %w", b.Owner, err)
+	}
+	return nil
+}
+
+func (c *txn) appendBatch(b engine.Batch) error {
+	for _, e := range b.Entries {
+		if err := c.appendEntry(b.Owner, e); err != nil {
+			return err
+		}
+	}
+	if err := c.insertReceipts(b.Owner, b.Receipts); err != nil {
+		return err
+	}
+	for _, t := range b.Tasks {
+		if err := c.saveTask(t); err != nil {
+			return err
+		}
+	}
+	if s := b.Summary; s != nil {
+		_, err := c.execStmt(c.w.putSummary, s.Meeting, s.Changed.UnixMilli(), nonNilBytes(s.Body))
+		return err
+	}
+	return nil
+}
+
+func (c *txn) appendEntry(owner string, e engine.Entry) error {
+	stream, err := c.streamID(owner, e.Stream)
+	if err != nil {
+		return err
+	}
+	last, err := c.lastSeq(stream)
+	if err != nil {
+		return err
+	}
+	if e.Seq != last+1 {
+		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
+	}
+	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: nonNilBytes(e.Body)}
+	hash := line.ComputeHash(c.lastHash, &c.w.hasher)
+	_, err = c.execStmt(c.w.addEntry, stream, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:])
+	if err != nil {
+		return err
+	}
+	c.lastHash = hash
+	c.heads[stream] = e.Seq
+	return nil
+}
+
+func (c *txn) insertReceipts(owner string, all []engine.Receipt) error {
+	if len(all) == 0 {
+		return nil
+	}
+	id, err := c.ownerID(owner)
+	if err != nil {
+		return err
+	}
+	for _, r := range all {
+		answer, err := codec.EncodeReceipt(r)
+		if err != nil {
+			return err
+		}
+		_, err = c.execStmt(c.w.addReceipt, id, r.Person, r.Client, r.Command, answer)
+		if isDuplicateKey(err) {
+			return fmt.Errorf("%w: command %s already has a receipt", engine.ErrConflict, r.Command)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Load implements engine.Log. Snapshots are ordered by the creation of their streams.
+func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadResult, error) {
+	var saved engine.LoadResult
+	err := l.db.view(ctx, func(tx *sql.Tx) error {
+		var err error
+		if saved.Snapshots, err = querySnapshots(ctx, tx, owner, reducer); err != nil {
+			return err
+		}
+		if saved.Entries, err = queryEntries(ctx, tx, owner, reducer); err != nil {
+			return err
+		}
+		var last sql.Null[millis]
+		err = tx.QueryRowContext(ctx, lastTimeSQL, owner).Scan(&last)
+		saved.Last = time.Time(last.V)
+		return err
+	})
+	if err != nil {
+		return engine.LoadResult{}, fmt.Errorf("load %s: %w", owner, err)
+	}
+	return saved, nil
+}
+
+// lastTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
+const lastTimeSQL = `
+	SELECT max(e.at) FROM owner o JOIN stream s ON s.owner = o.id
+	JOIN entry e ON e.stream = s.id AND e.seq = (SELECT max(seq) FROM entry WHERE stream = s.id)
+	WHERE o.name = ?`
+
+// loadEntriesSQL must not scan the entries of other owners; a test checks its query plan.
+const loadEntriesSQL = `
+	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
+	FROM owner o JOIN stream s ON s.owner = o.id
+	LEFT JOIN snapshot p ON p.stream = s.id AND p.reducer = ?
+	JOIN entry e ON e.stream = s.id AND e.seq > ifnull(p.seq, 0)
+	WHERE o.name = ? ORDER BY e.id`
+
+func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Entry, error) {
+	rows, err := tx.QueryContext(ctx, loadEntriesSQL, reducer, owner)
+	if err != nil {
+		return nil, err
+	}
+	return collect(rows, func(e *engine.Entry) []any {
+		return []any{&e.Stream, &e.Seq, &e.Command, (*millis)(&e.At), &e.By, &e.For, &e.Body}
+	})
+}
+
+// Receipt implements engine.Log.
+func (l *Log) Receipt(ctx context.Context, owner string, k engine.CommandKey) (engine.Receipt, bool, error) {
+	var answer string
+	err := l.db.read.QueryRowContext(ctx, `
+		SELECT positions FROM receipt
+		WHERE owner = (SELECT id FROM owner WHERE name = ?) AND person = ? AND client = ? AND command = ?`,
+		owner, k.Person, k.Client, k.Command).Scan(&answer)
+	if errors.Is(err, sql.ErrNoRows) {
+		return engine.Receipt{}, false, nil
+	}
+	r := engine.Receipt{CommandKey: k}
+	if err == nil {
+		err = codec.DecodeReceipt(answer, &r)
+	}
+	if err != nil {
+		return engine.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.mapError(err))
+	}
+	return r, true, nil
+}
+
+// findAttachedSQL must use the index on document hashes; a test checks its query plan.
+const findAttachedSQL = `
+	SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
+	WHERE substr(e.body, 1, 18) = X'7B226B696E64223A22646F63756D656E742E'
+	AND json_extract(CAST(e.body AS TEXT), '$.data.hash') = ?
+	GROUP BY s.id ORDER BY max(e.id) DESC`
+
+// StreamsWithFile implements engine.Log.
+func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
+	rows, err := l.db.read.QueryContext(ctx, findAttachedSQL, hash)
+	var out []string
+	if err == nil {
+		out, err = collectStrings(rows)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
+	}
+	return out, nil
+}
+
+// Summaries implements engine.Log. They are ordered by the meetings' ids.
+func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
+	rows, err := l.db.read.QueryContext(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
+	var out []engine.Summary
+	if err == nil {
+		out, err = collect(rows, func(s *engine.Summary) []any { return []any{&s.Meeting, (*millis)(&s.Changed), &s.Body} })
+	}
+	if err != nil {
+		return nil, fmt.Errorf("list the meetings: %w", l.db.mapError(err))
+	}
+	return out, nil
+}
+
+// Epoch implements engine.Log.
+func (l *Log) Epoch(ctx context.Context) (string, error) {
+	return l.db.requiredSetting(ctx, settingEpoch)
+}
+
+// RenewEpoch implements engine.Log.
+func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.startNewEpoch(ctx) }
+
+// millis scans a time stored as Unix milliseconds.
+type millis time.Time
+
+// Scan implements sql.Scanner.
+func (m *millis) Scan(v any) error {
+	n, ok := v.(int64)
+	if !ok {
+		return fmt.Errorf("unexpected type %T for a time column", v)
+	}
+	*m = millis(time.UnixMilli(n).UTC())
+	return nil
+}
+
+// nonNilBytes converts nil to an empty slice, because nil is stored as NULL.
+func nonNilBytes(b []byte) []byte {
+	if b == nil {
+		return []byte{}
+	}
+	return b
+}

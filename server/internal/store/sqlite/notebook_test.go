@@ -1,0 +1,22 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/storetest"
+)
+
+func TestNotes(t *testing.T) {
+	storetest.RunNotesStoreTests(t, func(t *testing.T) func() privatenotes.Store {
+		open := newReopener(t)
+		return func() privatenotes.Store { return open().Notes() }
+	})
+}
+
+func TestNotesInMemory(t *testing.T) {
+	storetest.RunNotesStoreTests(t, func(*testing.T) func() privatenotes.Store {
+		s := privatenotes.NewMemoryStore()
+		return func() privatenotes.Store { return s }
+	})
+}

@@ -1,0 +1,22 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/store/storetest"
+)
+
+func TestMailQueue(t *testing.T) {
+	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() mailqueue.Store {
+		open := newReopener(t)
+		return func() mailqueue.Store { return open().MailQueue() }
+	})
+}
+
+func TestMailQueueInMemory(t *testing.T) {
+	storetest.RunMailQueueStoreTests(t, func(*testing.T) func() mailqueue.Store {
+		s := mailqueue.NewMemoryStore()
+		return func() mailqueue.Store { return s }
+	})
+}

@@ -1,0 +1,58 @@
+package sqlite
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+
+	"phonghop/server/internal/store/blob"
+)
+
+// The WAL file is preallocated: syncing a commit that overwrites zeros is much faster than syncing one that also
+// extends the file.
+
+const (
+	pageSize        = 4096      // SQLite's default
+	preallocBytes   = 2 << 20   // bytes to allocate beyond the frames in use
+	preallocChunk   = 256 << 10 // bytes per write; a commit waits for at most one such write
+	preallocMinFree = 256 << 20 // do not preallocate with less free disk space
+)
+
+// Header sizes of SQLite's write-ahead log (https://sqlite.org/fileformat2.html#walformat).
+const (
+	walHeaderSize   = 32
+	frameHeaderSize = 24
+)
+
+var zeros [preallocChunk]byte
+
+// preallocateWAL extends the WAL file beyond the frames in use, up to walLimitBytes. If that fails, commits extend the
+// file as needed.
+func (db *DB) preallocateWAL(ctx context.Context, frames int) {
+	name := db.path + "-wal"
+	want := min(walHeaderSize+int64(frames)*(frameHeaderSize+pageSize)+preallocBytes, walLimitBytes)
+	if info, err := os.Stat(name); err != nil || info.Size() >= want {
+		return
+	}
+	if free, _, ok := blob.DiskSpace(filepath.Dir(name)); !ok || free < preallocMinFree {
+		return
+	}
+	f, err := os.OpenFile(name, os.O_WRONLY, 0) //nolint:gosec // the database's WAL
+	if err != nil {
+		return
+	}
+	defer func() { _ = f.Close() }()
+	for longer := true; longer && err == nil; {
+		// Hold the writer, because a commit could extend the file concurrently.
+		err = db.withWriter(ctx, func(*writer) error {
+			info, err := f.Stat()
+			if longer = err == nil && info.Size() < want; longer {
+				_, err = f.WriteAt(zeros[:], info.Size())
+			}
+			return err
+		})
+		if longer && err == nil {
+			err = f.Sync()
+		}
+	}
+}

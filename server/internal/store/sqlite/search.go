@@ -1,0 +1,150 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"sync"
+
+	"modernc.org/sqlite"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/codec"
+	"phonghop/shared/text"
+)
+
+// registerSearchFuncs registers the SQL functions that normalize page text, which are needed to index text that is
+// already stored.
+var registerSearchFuncs = sync.OnceFunc(func() {
+	for name, form := range map[string]func(exact, folded string) string{
+		"search_exact":  func(exact, _ string) string { return exact },
+		"search_folded": func(_, folded string) string { return folded },
+	} {
+		sqlite.MustRegisterDeterministicScalarFunction(name, 1, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+			page, ok := args[0].(string)
+			if !ok {
+				return nil, fmt.Errorf("%s: argument is not text", name)
+			}
+			return form(text.Index(page)), nil
+		})
+	}
+})
+
+// indexPage replaces the search index entry of a page.
+func (c *txn) indexPage(hash string, page int, words string) error {
+	if _, err := c.exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || words == "" {
+		return err
+	}
+	exact, folded := text.Index(words)
+	_, err := c.exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
+	return err
+}
+
+// Search implements document.Store. It queries the index once per document, in order and for that document's pages
+// only, so that it stays fast with a long history or a very common word.
+func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
+	list, err := json.Marshal(hashes)
+	if err != nil {
+		return fmt.Errorf("search: %w", err)
+	}
+	rows, err := d.db.read.QueryContext(ctx, `
+		SELECT d.hash, p.number, p.words
+		FROM json_each(?) wanted
+		CROSS JOIN document d ON d.hash = wanted.value
+		CROSS JOIN page_text f ON f.rowid BETWEEN d.id << 20 AND d.id << 20 | 1048575
+		CROSS JOIN page p ON p.document = d.id AND p.number = f.rowid & 1048575
+		WHERE f.page_text MATCH ?
+		LIMIT -1 OFFSET ?`, string(list), matchExpr(q), skip)
+	if err == nil {
+		err = eachMatch(rows, found)
+	}
+	if err != nil {
+		return fmt.Errorf("search: %w", d.db.mapError(err))
+	}
+	return nil
+}
+
+// matchExpr returns the FTS5 MATCH expression for q.
+func matchExpr(q text.Query) string {
+	column := "folded"
+	if q.Exact() {
+		column = "exact"
+	}
+	return column + ` : "` + q.Phrase() + `"`
+}
+
+// SearchAll implements document.Store. It queries the index once for counts and reads no pages.
+func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
+	type row struct {
+		hash  string
+		pages int
+	}
+	rows, err := d.db.read.QueryContext(ctx, `
+		SELECT d.hash, found.pages
+		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM page_text WHERE page_text MATCH ? GROUP BY 1) found
+		CROSS JOIN document d ON d.id = found.document`, matchExpr(q))
+	var all []row
+	if err == nil {
+		all, err = collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
+	}
+	if err != nil {
+		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
+	}
+	out := make(map[string]int, len(all))
+	for _, r := range all {
+		out[r.hash] = r.pages
+	}
+	return out, nil
+}
+
+func eachMatch(rows *sql.Rows, found func(hash string, page int, text document.Text) bool) (err error) {
+	defer func() { err = errors.Join(err, rows.Close()) }()
+	for rows.Next() {
+		var hash string
+		var page int
+		var words []byte
+		if err := rows.Scan(&hash, &page, &words); err != nil {
+			return err
+		}
+		read, err := codec.DecodePageText(words)
+		if err != nil {
+			return err
+		}
+		if !found(hash, page, read) {
+			return nil
+		}
+	}
+	return rows.Err()
+}
+
+// Coverage implements document.Store.
+func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]document.Coverage, error) {
+	list, err := json.Marshal(hashes)
+	if err != nil {
+		return nil, fmt.Errorf("count pages: %w", err)
+	}
+	type row struct {
+		hash string
+		document.Coverage
+	}
+	rows, err := d.db.read.QueryContext(ctx, `
+		SELECT d.hash, d.pages,
+			(SELECT count(*) FROM page WHERE document = d.id),
+			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '')
+		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
+	var all []row
+	if err == nil {
+		all, err = collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} })
+	}
+	if err != nil {
+		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
+	}
+	out := make(map[string]document.Coverage, len(all))
+	for _, r := range all {
+		out[r.hash] = r.Coverage
+	}
+	return out, nil
+}

@@ -1,0 +1,223 @@
+package sqlite_test
+
+import (
+	"bytes"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+func query(t testing.TB, typed string) text.Query {
+	t.Helper()
+	q, ok := text.ParseQuery(typed)
+	if !ok {
+		t.Fatalf("%q is no query", typed)
+	}
+	return q
+}
+
+// A third of the index pages is overwritten; after a restart, search must find everything.
+func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
+	dir := t.TempDir()
+	db := openAt(t, dir)
+	hash := strings.Repeat("a", 64)
+	const pages = 300
+	record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, pages)}}
+	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
+		t.Fatal(err)
+	}
+	for page := range pages {
+		line := document.Line{}
+		for n := range 60 {
+			line.Words = append(line.Words, document.Word{Text: fmt.Sprintf("từ%d", page*31+n*n)})
+		}
+		line.Words = append(line.Words, document.Word{Text: fmt.Sprintf("trang%d", page+1)})
+		if err := db.Documents().PutText(t.Context(), hash, page+1, document.Text{Lines: []document.Line{line}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if n := corruptPages(t, dir, `name LIKE 'page_text%'`, 3); n < 5 {
+		t.Fatalf("only %d pages are damaged", n)
+	}
+	if err := sqlite.Check(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
+		t.Errorf("a backup would be refused: %v", err)
+	}
+	db = openAt(t, dir)
+	for _, page := range []int{1, 150, pages} {
+		got := 0
+		err := db.Documents().Search(t.Context(), []string{hash}, query(t, fmt.Sprintf("trang%d", page)), 0, func(_ string, page int, _ document.Text) bool {
+			got = page
+			return true
+		})
+		if err != nil || got != page {
+			t.Errorf("page %d: found on %d, %v", page, got, err)
+		}
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if n := corruptPages(t, dir, `name = 'page'`, 3); n < 5 {
+		t.Fatalf("only %d pages are damaged", n)
+	}
+	if other, err := sqlite.Open(t.Context(), dir); !errors.Is(err, sqlite.ErrDamaged) {
+		t.Errorf("texts are damaged: %v, %v", other, err)
+	}
+}
+
+// corruptPages overwrites every nth page of the selected tables with garbage and returns the number of pages.
+func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
+	t.Helper()
+	path := filepath.Join(dir, sqlite.FileName)
+	db, err := sql.Open("sqlite", path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = db.Close() }()
+	rows, err := db.Query(`SELECT pageno, pgsize FROM dbstat WHERE ` + which)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = rows.Close() }()
+	f, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = f.Close() }()
+	for i := 0; rows.Next(); i++ {
+		var page, size int64
+		if err := rows.Scan(&page, &size); err != nil {
+			t.Fatal(err)
+		}
+		if i%nth == 0 {
+			n++
+			if _, err := f.WriteAt(bytes.Repeat([]byte{0xd7}, int(size)), (page-1)*size); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	if err := rows.Err(); err != nil {
+		t.Fatal(err)
+	}
+	return n
+}
+
+// Text stored before search existed is searchable and counts as the first edition.
+func TestSearchOfOlderTexts(t *testing.T) {
+	dir := t.TempDir()
+	db := openAt(t, dir)
+	hash := strings.Repeat("a", 64)
+	record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 3)}}
+	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
+		t.Fatal(err)
+	}
+	for page, words := range []string{"Đầu tư", "", "HOÀ bình"} {
+		var line document.Line
+		for _, w := range strings.Fields(words) {
+			line.Words = append(line.Words, document.Word{Text: w})
+		}
+		var of document.Text
+		if line.Words != nil {
+			of.Lines = []document.Line{line}
+		}
+		if err := db.Documents().PutText(t.Context(), hash, page+1, of); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	downgrade(t, dir, 5)
+	alter(t, dir, `DROP TABLE page_text; DROP TRIGGER page_gone; DROP INDEX page_blank; PRAGMA user_version = 4`)
+	again := openAt(t, dir).Documents()
+	for typed, want := range map[string]string{"đầu tư": "1", "hòa": "3", "binh": "3", "đau": ""} {
+		got := ""
+		err := again.Search(t.Context(), []string{hash}, query(t, typed), 0, func(_ string, page int, _ document.Text) bool {
+			got += fmt.Sprint(page)
+			return true
+		})
+		if err != nil || got != want {
+			t.Errorf("%q is found on %q, %v, want %q", typed, got, err, want)
+		}
+	}
+	old, err := again.ListOutdatedText(t.Context(), 2)
+	if err != nil || len(old) != 1 || old[0].NextPage != 1 {
+		t.Errorf("outdated: %v, %v", old, err)
+	}
+	if old, err = again.ListOutdatedText(t.Context(), 1); err != nil || len(old) != 0 {
+		t.Errorf("older than the first edition: %v, %v", old, err)
+	}
+}
+
+// BenchmarkSearch searches 10,000 pages in 50 documents for a phrase on every fifth page (one result page) and for a
+// missing phrase. x-raw is the time relative to a plain query.
+func BenchmarkSearch(b *testing.B) {
+	dir := b.TempDir()
+	db := openAt(b, dir)
+	var hashes []string
+	for doc := range 50 {
+		hash := fmt.Sprintf("%064x", doc)
+		hashes = append(hashes, hash)
+		record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 200)}}
+		if err := db.Documents().PutDocument(b.Context(), record); err != nil {
+			b.Fatal(err)
+		}
+		for page := range 200 {
+			of := benchPage(doc*200 + page)
+			if page%5 == 0 {
+				of.Lines[20].Words[3].Text, of.Lines[20].Words[4].Text = "đầu", "tư"
+			}
+			if err := db.Documents().PutText(b.Context(), hash, page+1, of); err != nil {
+				b.Fatal(err)
+			}
+		}
+	}
+	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(dir, sqlite.FileName))+"?_query_only=1")
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { _ = raw.Close() })
+	for _, c := range []struct {
+		name, typed string
+		pages       int
+	}{{"often", "dau tu", 2000}, {"never", "đầu tư 2027", 0}} {
+		b.Run(c.name, func(b *testing.B) {
+			q := query(b, c.typed)
+			column := "folded"
+			if q.Exact() {
+				column = "exact"
+			}
+			var ours, plain time.Duration
+			for b.Loop() {
+				start, hits := time.Now(), 0
+				err := db.Documents().Search(b.Context(), hashes, q, 0, func(_ string, _ int, text document.Text) bool {
+					hits += len(q.Find(text.Strings(), 100))
+					return hits < protocol.MaxHits
+				})
+				ours += time.Since(start)
+				if err != nil || hits != min(c.pages, protocol.MaxHits) {
+					b.Fatal(hits, err)
+				}
+				start, hits = time.Now(), 0
+				if err := raw.QueryRow(`SELECT count(*) FROM page_text WHERE page_text MATCH ?`, column+` : "`+q.Phrase()+`"`).Scan(&hits); err != nil || hits != c.pages {
+					b.Fatal(hits, err)
+				}
+				plain += time.Since(start)
+			}
+			b.ReportMetric(float64(ours.Milliseconds())/float64(b.N), "ms/search")
+			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
+		})
+	}
+}

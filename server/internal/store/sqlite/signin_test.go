@@ -1,0 +1,56 @@
+package sqlite_test
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/storetest"
+	"phonghop/shared/protocol"
+)
+
+func TestAuditLog(t *testing.T) {
+	storetest.SignIns(t, func(t *testing.T) func() audit.Store {
+		open := newReopener(t)
+		return func() audit.Store { return open().AuditLog() }
+	})
+}
+
+func TestAuditLogInMemory(t *testing.T) {
+	storetest.SignIns(t, func(*testing.T) func() audit.Store {
+		s := audit.NewMemoryStore()
+		return func() audit.Store { return s }
+	})
+}
+
+// Pruning expired rows does not break the chain; modifying a row does.
+func TestAuditLogChain(t *testing.T) {
+	dir := t.TempDir()
+	db, err := sqlite.Open(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
+	line := protocol.SignInRecord{What: protocol.SignedIn, Person: "p1"}
+	for i := range 6 {
+		line.At = noon.Add(audit.Retention / 4 * time.Duration(i))
+		if err := db.AuditLog().Add(t.Context(), line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	head, err := db.AuditLog().Head(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if got := verifyChains(t, dir, head).SignIns; got.Broken != nil || got.Entries != 5 || got.Head != head || got.Seen[head] != 5 {
+		t.Errorf("%+v", got)
+	}
+	tamper(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	if got := verifyChains(t, dir).SignIns; got.Broken == nil || got.Broken.Line != 3 {
+		t.Errorf("%+v", got.Broken)
+	}
+}

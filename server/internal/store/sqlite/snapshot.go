@@ -1,0 +1,111 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+
+	"phonghop/server/internal/engine"
+)
+
+// snapshotChunkSize is the number of snapshot bytes written per transaction, so that other commits wait for at most
+// one chunk. All chunks but the last go to a separate table and are ignored until the last one is saved.
+const snapshotChunkSize = 256 << 10
+
+func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Snapshot, error) {
+	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
+	rows, err := tx.QueryContext(ctx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducer)
+	if err != nil {
+		return nil, err
+	}
+	all, err := collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+	if err != nil {
+		return nil, err
+	}
+	rows, err = tx.QueryContext(ctx, `SELECT s.name, t.state`+from+`
+		JOIN snapshot_part t ON t.stream = p.stream AND t.reducer = p.reducer AND t.seq = p.seq
+		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducer)
+	if err != nil {
+		return all, ignoreMissingTable(err)
+	}
+	parts, err := collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
+	if err != nil || len(parts) == 0 {
+		return all, err
+	}
+	before := map[string][]byte{}
+	for _, p := range parts {
+		before[p.Stream] = append(before[p.Stream], p.State...)
+	}
+	for i, s := range all {
+		all[i].State = append(before[s.Stream], s.State...)
+	}
+	return all, nil
+}
+
+// SaveSnapshots implements engine.Log.
+func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all []engine.Snapshot) error {
+	type end struct {
+		engine.Snapshot
+		before int // number of earlier chunks
+	}
+	ends := make([]end, len(all))
+	for i, s := range all {
+		part := 0
+		for ; len(s.State) > snapshotChunkSize; part++ {
+			err := l.db.update(ctx, func(c *txn) error {
+				stream, err := c.snapshotStreamID(owner, s)
+				if err != nil {
+					return err
+				}
+				_, err = c.exec(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
+					stream, reducer, int64(s.Seq), part, s.State[:snapshotChunkSize])
+				return err
+			})
+			if err != nil {
+				return fmt.Errorf("save a snapshot of %s: %w", owner, err)
+			}
+			s.State = s.State[snapshotChunkSize:]
+		}
+		ends[i] = end{s, part}
+	}
+	err := l.db.update(ctx, func(c *txn) error {
+		for _, s := range ends {
+			if err := c.finishSnapshot(owner, reducer, s.Snapshot, s.before); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return fmt.Errorf("save snapshots of %s: %w", owner, err)
+	}
+	return nil
+}
+
+// snapshotStreamID returns the ID of a snapshot's stream, or an error if the snapshot is ahead of the stream.
+func (c *txn) snapshotStreamID(owner string, s engine.Snapshot) (int64, error) {
+	stream, err := c.streamID(owner, s.Stream)
+	if err != nil {
+		return 0, err
+	}
+	last, err := c.lastSeq(stream)
+	if err == nil && s.Seq > last {
+		err = fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, last, s.Seq)
+	}
+	return stream, err
+}
+
+// finishSnapshot saves the last chunk of a snapshot, replacing the previous snapshot. before is the number of chunks
+// already saved.
+func (c *txn) finishSnapshot(owner string, reducer int, s engine.Snapshot, before int) error {
+	stream, err := c.snapshotStreamID(owner, s)
+	if err != nil {
+		return err
+	}
+	if _, err := c.exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducer, int64(s.Seq), before); err != nil {
+		return err
+	}
+	_, err = c.exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
+		stream, int64(s.Seq), reducer, nonNilBytes(s.State))
+	return err
+}

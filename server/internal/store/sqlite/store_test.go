@@ -1,0 +1,70 @@
+package sqlite_test
+
+import (
+	"os"
+	"testing"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/store/storetest"
+)
+
+func openAt(t testing.TB, dir string) *sqlite.DB {
+	t.Helper()
+	db, err := sqlite.Open(t.Context(), dir)
+	if err != nil {
+		t.Fatalf("Open: %v", err)
+	}
+	t.Cleanup(func() {
+		if err := db.Close(); err != nil {
+			t.Errorf("Close: %v", err)
+		}
+	})
+	return db
+}
+
+// newReopener returns a function that opens a new database, and closes and opens it again each time it is called.
+func newReopener(t *testing.T) func() *sqlite.DB {
+	dir := t.TempDir()
+	var db *sqlite.DB
+	return func() *sqlite.DB {
+		if db != nil {
+			if err := db.Close(); err != nil {
+				t.Fatalf("Close: %v", err)
+			}
+		}
+		db = openAt(t, dir)
+		return db
+	}
+}
+
+func TestLog(t *testing.T) {
+	storetest.RunEventLogTests(t, func(t *testing.T) func() engine.Log {
+		open := newReopener(t)
+		return func() engine.Log { return open().Log() }
+	})
+}
+
+func TestDocuments(t *testing.T) {
+	storetest.RunDocumentStoreTests(t, func(t *testing.T) func() document.Store {
+		open := newReopener(t)
+		return func() document.Store { return open().Documents() }
+	})
+}
+
+func TestDocumentsInMemory(t *testing.T) {
+	storetest.RunDocumentStoreTests(t, func(*testing.T) func() document.Store {
+		s := document.NewMemoryStore()
+		return func() document.Store { return s }
+	})
+}
+
+func fileSize(t testing.TB, path string) int64 {
+	t.Helper()
+	info, err := os.Stat(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return info.Size()
+}

@@ -1,0 +1,127 @@
+package sqlite_test
+
+import (
+	"database/sql"
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+)
+
+// cityTasks is the number of open tasks in a whole city.
+const cityTasks = 50_000
+
+// BenchmarkTasks reads one person's tasks, and all open tasks with their reminders, and compares them with the bare
+// query.
+func BenchmarkTasks(b *testing.B) {
+	dir := b.TempDir()
+	db := openAt(b, dir)
+	now := time.Date(2027, 1, 27, 9, 0, 0, 0, workday.Zone)
+	for from := 0; from < cityTasks; from += 1000 {
+		batch := engine.Batch{Owner: "tasks"}
+		for n := from; n < from+1000; n++ {
+			batch.Tasks = append(batch.Tasks, cityTask(b, n, now))
+		}
+		if err := db.Log().Append(b.Context(), batch); err != nil {
+			b.Fatal(err)
+		}
+	}
+	plain, err := sql.Open("sqlite", filepath.Join(dir, "phonghop.db"))
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { _ = plain.Close() })
+	bare := func(b *testing.B, where string) time.Duration {
+		start := time.Now()
+		rows, err := plain.QueryContext(b.Context(), `SELECT body FROM task t WHERE `+where)
+		if err != nil {
+			b.Fatal(err)
+		}
+		defer func() { _ = rows.Close() }()
+		for rows.Next() {
+			var body []byte
+			if err := rows.Scan(&body); err != nil {
+				b.Fatal(err)
+			}
+		}
+		if err := rows.Err(); err != nil {
+			b.Fatal(err)
+		}
+		return time.Since(start)
+	}
+	b.Run("board", func(b *testing.B) {
+		var own, sql time.Duration
+		for b.Loop() {
+			start := time.Now()
+			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Person: "p-7", Open: true})
+			if err != nil || len(all) != 300 {
+				b.Fatal(len(all), err)
+			}
+			tasksOf(b, all)
+			own += time.Since(start)
+			sql += bare(b, `t.over = 0 AND t.id IN (SELECT task FROM task_person WHERE person = 'p-7')`)
+		}
+		report(b, own, sql, 100*time.Millisecond)
+	})
+	b.Run("morning", func(b *testing.B) {
+		var own, sql time.Duration
+		for b.Loop() {
+			start := time.Now()
+			all, err := db.Log().Tasks(b.Context(), engine.TaskFilter{Open: true})
+			if err != nil {
+				b.Fatal(err)
+			}
+			mornings := task.NewSchedule(nil, 7*time.Hour, now)
+			var out []task.Reminder
+			for _, x := range tasksOf(b, all) {
+				out = append(out, task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now)...)
+			}
+			if n := len(task.Digests(out)); n < 100 {
+				b.Fatal(n, "people are reminded")
+			}
+			own += time.Since(start)
+			sql += bare(b, `t.over = 0`)
+		}
+		report(b, own, sql, 2*time.Second)
+	})
+}
+
+func report(b *testing.B, own, sql, limit time.Duration) {
+	each := own / time.Duration(b.N)
+	b.ReportMetric(float64(each)/float64(time.Millisecond), "ms/run")
+	b.ReportMetric(float64(own)/float64(sql), "x-bare-sql")
+	b.ReportMetric(float64(each)/float64(limit), "of-limit")
+}
+
+func tasksOf(b *testing.B, lines []engine.TaskRow) []task.Task {
+	out, err := engine.DecodeTasks(lines)
+	if err != nil {
+		b.Fatal(err)
+	}
+	return out
+}
+
+func cityTask(b *testing.B, n int, now time.Time) engine.TaskRow {
+	who := func(n int) task.Party {
+		return task.Party{Person: task.PersonID(fmt.Sprint("p-", n%500)), Name: "Nguyễn Văn An", Position: "Giám đốc", Unit: "Sở Tài chính"}
+	}
+	given := now.AddDate(0, 0, -30)
+	x := task.Task{
+		ID: task.ID(fmt.Sprintf("t-%05d", n)), Description: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", Due: now.AddDate(0, 0, n%60-20).Format(time.DateOnly),
+		Assigner: who(n), Assignee: who(n/500 + n + 1), Helpers: []task.Party{who(n/500 + n + 200)}, State: task.Accepted, AssignedAt: given, Since: given, UpdatedAt: given,
+	}
+	body, err := json.Marshal(x)
+	if err != nil {
+		b.Fatal(err)
+	}
+	line := engine.TaskRow{Task: string(x.ID), Root: string(x.ID), Assigner: string(x.Assigner.Person), Meeting: fmt.Sprint("m-", n/50), Due: x.Due, Changed: given, Body: body}
+	for _, p := range x.People() {
+		line.People = append(line.People, string(p))
+	}
+	return line
+}

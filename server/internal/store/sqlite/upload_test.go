@@ -1,0 +1,45 @@
+package sqlite_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+)
+
+// A legacy upload can still be attached to a meeting. One that is already attached is accessible only to its readers.
+func TestLegacyUploadsWithoutUploader(t *testing.T) {
+	dir := t.TempDir()
+	db := openAt(t, dir)
+	loose, attached := strings.Repeat("a", 64), strings.Repeat("b", 64)
+	for _, hash := range []string{loose, attached} {
+		record := document.Record{Hash: hash, Info: document.Info{Sizes: make([]document.Size, 1)}}
+		if err := db.Documents().PutDocument(t.Context(), record); err != nil {
+			t.Fatal(err)
+		}
+	}
+	body, err := meeting.EncodeBody(meeting.DocumentAttached{Document: "d", Hash: attached})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = db.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m", Entries: []engine.Entry{{Stream: "item/m/i", Seq: 1, At: time.Now(), Body: body}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	downgrade(t, dir, 6)
+	again := openAt(t, dir)
+	for hash, want := range map[string]bool{loose: true, attached: false} {
+		if got, err := again.Documents().UploadedBy(t.Context(), hash, "anybody"); got != want || err != nil {
+			t.Errorf("%.1s is anybody's: %t, %v, want %t", hash, got, err, want)
+		}
+	}
+	if streams, err := again.Log().StreamsWithFile(t.Context(), attached); len(streams) != 1 || err != nil {
+		t.Errorf("Attached: %v, %v", streams, err)
+	}
+}

@@ -1,0 +1,114 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+// ErrNoChain means that the database was last opened by a version without hash chains.
+var ErrNoChain = errors.New("this log was written by an older version and has no hash chain; it gets one when this version first starts")
+
+// firstChainedVersion is the first schema version with hash chains.
+const firstChainedVersion = 8
+
+// VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
+// server uses the database. seen lists previously recorded chain heads to look for. Each inspect function then gets a
+// view of the same snapshot.
+func VerifyChains(ctx context.Context, path string, seen []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
+	if _, err := os.Stat(path); err != nil {
+		return out, fmt.Errorf("no room database: %w", err)
+	}
+	db, err := sql.Open("sqlite", dsn(path, false))
+	if err != nil {
+		return out, fmt.Errorf("open %s: %w", path, err)
+	}
+	db.SetMaxOpenConns(1)
+	defer func() { err = errors.Join(err, db.Close()) }()
+	if err := checkCompatible(ctx, db); err != nil {
+		return out, fmt.Errorf("open %s: %w", path, err)
+	}
+	var version int
+	if err := db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
+		return out, err
+	}
+	if version < firstChainedVersion {
+		return out, ErrNoChain
+	}
+	tx, err := db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true}) // one snapshot for both logs
+	if err != nil {
+		return out, err
+	}
+	defer func() { _ = tx.Rollback() }() // read-only
+	if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
+		return out, fmt.Errorf("read the log: %w", wrapCorrupt(err))
+	}
+	if out.SignIns, err = verifyAuditLog(ctx, tx, seen); err != nil {
+		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
+	}
+	for _, f := range inspect {
+		if err := f(newView(ctx, tx, out)); err != nil {
+			return out, wrapCorrupt(err)
+		}
+	}
+	return out, nil
+}
+
+// ignoreMissingTable makes a table that does not exist read as empty: backups of
+// earlier versions are verified without being migrated.
+func ignoreMissingTable(err error) error {
+	if err != nil && strings.Contains(err.Error(), "no such table") {
+		return nil
+	}
+	return err
+}
+
+func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.View {
+	query := func(query string, args []any, row func(codec.Scan) error) error {
+		return ignoreMissingTable(newQuery(ctx, tx)(query, args, row))
+	}
+	return codec.View{
+		Chains: chains, Query: query,
+		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
+			return querySnapshots(ctx, tx, owner, reducer)
+		},
+		Tasks: func() ([]engine.TaskRow, error) {
+			lines, err := queryTasks(ctx, tx, engine.TaskFilter{})
+			return lines, ignoreMissingTable(err)
+		},
+		BadIndexes: func() (bad []string, err error) {
+			err = query(badTaskPeople, nil, func(scan codec.Scan) error {
+				var task string
+				err := scan(&task)
+				bad = append(bad, fmt.Sprintf("task list: %q is indexed under the wrong people", task))
+				return err
+			})
+			return bad, err
+		},
+		Ballots: func(string) ([]ballotbox.Ballot, error) { return nil, ballotbox.ErrNoVote },
+	}
+}
+
+// badTaskPeople finds the tasks whose rows in task_person are not the space-separated
+// ids in task.people: a row that is not listed there, or the wrong number of rows.
+const badTaskPeople = `
+	SELECT task FROM task_person p
+	WHERE NOT EXISTS (SELECT 1 FROM task t WHERE t.id = p.task AND instr(p.person, ' ') = 0 AND instr(' ' || t.people || ' ', ' ' || p.person || ' ') > 0)
+	UNION SELECT id FROM task t
+	WHERE (SELECT count(*) FROM task_person WHERE task = t.id) != (people != '') + length(people) - length(replace(people, ' ', ''))`
+
+func verifyEvents(ctx context.Context, tx *sql.Tx, seen []string) (codec.ChainReport, error) {
+	v := codec.NewVerifier(seen)
+	rows, err := tx.QueryContext(ctx, allEventsSQL)
+	if err == nil {
+		err = forEachRow(rows, (*codec.EventRow).Fields, v.AddEvent)
+	}
+	return v.Finish(err)
+}

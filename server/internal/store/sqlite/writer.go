@@ -1,0 +1,269 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"maps"
+
+	"phonghop/server/internal/store/codec"
+)
+
+// writer is the write connection with its prepared statements. Receiving it from DB.writer gives exclusive access.
+type writer struct {
+	db               *sql.Conn
+	commitInDoubt    bool   // a commit failed while syncing the WAL
+	interruptReaders func() // cancels long-running reads
+	disabledErr      error  // why writes are disabled
+	owners           map[string]int64
+	streams          map[streamKey]int64
+	heads            map[int64]uint64 // last sequence number by stream ID
+	lastHash         codec.ChainHash  // hash of the newest log entry
+	hasher           codec.ChainHasher
+
+	begin, commit         *sql.Stmt
+	findOwner, addOwner   *sql.Stmt
+	findStream, addStream *sql.Stmt
+	head                  *sql.Stmt
+	addEntry, addReceipt  *sql.Stmt
+	putSummary            *sql.Stmt
+	putText               *sql.Stmt
+}
+
+type streamKey struct{ owner, name string }
+
+// maxCachedIDs limits the size of each of the writer's caches.
+const maxCachedIDs = 10_000
+
+func newWriter(ctx context.Context, db *sql.Conn, alone func()) (*writer, error) {
+	w := &writer{db: db, interruptReaders: alone, owners: map[string]int64{}, streams: map[streamKey]int64{}, heads: map[int64]uint64{}}
+	for _, s := range []struct {
+		to   **sql.Stmt
+		text string
+	}{
+		{&w.begin, `BEGIN IMMEDIATE`},
+		{&w.commit, `COMMIT`},
+		{&w.findOwner, `SELECT id FROM owner WHERE name = ?`},
+		{&w.addOwner, `INSERT INTO owner (name) VALUES (?)`},
+		{&w.findStream, `SELECT id FROM stream WHERE owner = ? AND name = ?`},
+		{&w.addStream, `INSERT INTO stream (owner, name) VALUES (?, ?)`},
+		{&w.head, `SELECT ifnull(max(seq), 0) FROM entry WHERE stream = ?`},
+		{&w.addEntry, `INSERT INTO entry (stream, seq, command, at, by, "for", body, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`},
+		{&w.addReceipt, `INSERT INTO receipt (owner, person, client, command, positions) VALUES (?, ?, ?, ?, ?)`},
+		{&w.putSummary, `INSERT INTO summary (meeting, changed, body) VALUES (?, ?, ?)
+			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`},
+		{&w.putText, `INSERT INTO page (document, number, text, words, edition) SELECT id, ?, ?, ?, ? FROM document WHERE hash = ?
+			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, words = excluded.words, edition = excluded.edition`},
+	} {
+		var err error
+		if *s.to, err = db.PrepareContext(ctx, s.text); err != nil {
+			return nil, errors.Join(err, w.close())
+		}
+	}
+	if err := w.resumeChain(ctx); err != nil {
+		return nil, errors.Join(err, w.close())
+	}
+	return w, nil
+}
+
+func (w *writer) close() error {
+	var errs []error
+	for _, s := range []*sql.Stmt{
+		w.begin, w.commit, w.findOwner, w.addOwner, w.findStream, w.addStream, w.head,
+		w.addEntry, w.addReceipt, w.putSummary, w.putText,
+	} {
+		if s != nil {
+			errs = append(errs, s.Close())
+		}
+	}
+	return errors.Join(append(errs, w.db.Close())...)
+}
+
+// update runs f in a transaction and commits it. On error nothing is saved. ctx limits only the wait for the writer: a
+// started transaction is not cancelled, so its outcome is always known.
+func (db *DB) update(ctx context.Context, f func(*txn) error) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	return db.withWriter(ctx, func(w *writer) error {
+		defer db.checkpointer.onCommit()
+		return wrapDiskFull(w.update(context.WithoutCancel(ctx), f))
+	})
+}
+
+// withWriter runs f with exclusive use of the writer.
+func (db *DB) withWriter(ctx context.Context, f func(*writer) error) error {
+	select {
+	case w, open := <-db.writer:
+		if !open {
+			return ErrClosed
+		}
+		defer func() { db.writer <- w }()
+		return f(w)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// disableWrites waits for the write in progress and makes all later writes fail with why, so that no write to a
+// corrupt database is acknowledged.
+func (db *DB) disableWrites(why error) {
+	if w, open := <-db.writer; open {
+		w.disabledErr = why
+		db.writer <- w
+	}
+}
+
+func (w *writer) update(ctx context.Context, f func(*txn) error) error {
+	if w.disabledErr != nil {
+		return w.disabledErr
+	}
+	if err := w.discardFailedCommit(ctx); err != nil {
+		return err
+	}
+	if _, err := w.begin.ExecContext(ctx); err != nil {
+		return err
+	}
+	c := &txn{ctx: ctx, db: w.db, w: w, heads: map[int64]uint64{}, lastHash: w.lastHash}
+	if err := f(c); err != nil {
+		w.rollBack(ctx)
+		return err
+	}
+	if _, err := w.commit.ExecContext(ctx); err != nil {
+		w.rollBack(ctx)
+		w.commitInDoubt = w.commitInDoubt || isSyncFailure(resultCode(err))
+		return errors.Join(err, w.discardFailedCommit(ctx))
+	}
+	mergeCache(w.owners, c.owners)
+	mergeCache(w.streams, c.streams)
+	mergeCache(w.heads, c.heads)
+	w.lastHash = c.lastHash
+	return nil
+}
+
+// rollBack rolls back a failed transaction. After some errors SQLite has already done so.
+func (w *writer) rollBack(ctx context.Context) {
+	_, _ = w.db.ExecContext(ctx, `ROLLBACK`)
+}
+
+// mergeCache adds committed values to a cache, clearing it first if it would grow too large.
+func mergeCache[K comparable, V any](known, more map[K]V) {
+	if len(known)+len(more) > maxCachedIDs {
+		clear(known)
+	}
+	maps.Copy(known, more)
+}
+
+// discardFailedCommit undoes a commit that failed while syncing the WAL. The complete transaction may be in the WAL
+// and would be recovered after a crash. It checkpoints the earlier commits and truncates the WAL. Writes fail until
+// this succeeds.
+func (w *writer) discardFailedCommit(ctx context.Context) error {
+	if !w.commitInDoubt {
+		return nil
+	}
+	w.interruptReaders()
+	var busy, frames, moved int
+	err := w.db.QueryRowContext(ctx, "PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &frames, &moved)
+	if err != nil {
+		return fmt.Errorf("discard failed commit: %w", err)
+	}
+	if busy != 0 {
+		return errors.New("discard failed commit: blocked by readers")
+	}
+	w.commitInDoubt = false
+	return nil
+}
+
+// txn is a write transaction in progress.
+type txn struct {
+	ctx context.Context
+	db  *sql.Conn
+	w   *writer
+
+	owners   map[string]int64 // merged into the writer's caches on commit
+	streams  map[streamKey]int64
+	heads    map[int64]uint64
+	lastHash codec.ChainHash
+}
+
+// execStmt executes a prepared statement.
+func (c *txn) execStmt(s *sql.Stmt, args ...any) (sql.Result, error) {
+	return s.ExecContext(c.ctx, args...)
+}
+
+// queryID runs a prepared query that returns at most one integer.
+func (c *txn) queryID(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
+	err = s.QueryRowContext(c.ctx, args...).Scan(&id)
+	if errors.Is(err, sql.ErrNoRows) {
+		return 0, false, nil
+	}
+	return id, err == nil, err
+}
+
+// exec executes an unprepared statement.
+func (c *txn) exec(text string, args ...any) (sql.Result, error) {
+	return c.db.ExecContext(c.ctx, text, args...)
+}
+
+// ownerID returns the row ID of an owner, inserting it if needed.
+func (c *txn) ownerID(name string) (int64, error) {
+	return cachedID(&c.owners, c.w.owners, name, func() (int64, error) {
+		return c.findOrInsert(c.w.findOwner, c.w.addOwner, name)
+	})
+}
+
+// streamID returns the row ID of a stream, inserting it if needed.
+func (c *txn) streamID(owner, name string) (int64, error) {
+	return cachedID(&c.streams, c.w.streams, streamKey{owner, name}, func() (int64, error) {
+		o, err := c.ownerID(owner)
+		if err != nil {
+			return 0, err
+		}
+		return c.findOrInsert(c.w.findStream, c.w.addStream, o, name)
+	})
+}
+
+// cachedID looks up an ID in the writer's cache, then in the transaction's cache, then with read.
+func cachedID[K comparable](mine *map[K]int64, known map[K]int64, key K, read func() (int64, error)) (int64, error) {
+	if id, ok := known[key]; ok {
+		return id, nil
+	}
+	if id, ok := (*mine)[key]; ok {
+		return id, nil
+	}
+	id, err := read()
+	if err != nil {
+		return 0, err
+	}
+	if *mine == nil {
+		*mine = map[K]int64{}
+	}
+	(*mine)[key] = id
+	return id, nil
+}
+
+// findOrInsert returns the ID of a row, inserting the row if needed.
+func (c *txn) findOrInsert(find, add *sql.Stmt, args ...any) (int64, error) {
+	id, ok, err := c.queryID(find, args...)
+	if ok || err != nil {
+		return id, err
+	}
+	r, err := c.execStmt(add, args...)
+	if err != nil {
+		return 0, err
+	}
+	return r.LastInsertId()
+}
+
+// lastSeq returns the sequence number of a stream's newest entry, or 0.
+func (c *txn) lastSeq(stream int64) (uint64, error) {
+	if seq, ok := c.heads[stream]; ok {
+		return seq, nil
+	}
+	if seq, ok := c.w.heads[stream]; ok {
+		return seq, nil
+	}
+	seq, _, err := c.queryID(c.w.head, stream)
+	return uint64(seq), err
+}

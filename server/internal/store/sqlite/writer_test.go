@@ -1,0 +1,157 @@
+package sqlite
+
+import (
+	"database/sql"
+	"errors"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/engine"
+)
+
+func appendRoom(t *testing.T, db *DB, seq uint64) {
+	t.Helper()
+	b := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}}
+	if err := db.Log().Append(t.Context(), b); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// After a commit fails to sync, the WAL is truncated before the next write.
+func TestUnsyncedCommitIsDiscarded(t *testing.T) {
+	dir := t.TempDir()
+	db, err := Open(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() {
+		if err := db.Close(); err != nil {
+			t.Error(err)
+		}
+	}()
+	db.checkpointer.stop() // it would preallocate the WAL
+	for seq := range uint64(50) {
+		appendRoom(t, db, seq+1)
+	}
+	journal := filepath.Join(dir, FileName+"-wal")
+	before, err := os.Stat(journal)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := <-db.writer
+	w.commitInDoubt = true
+	db.writer <- w
+	appendRoom(t, db, 51)
+	after, err := os.Stat(journal)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if after.Size() >= before.Size() {
+		t.Errorf("the journal has %d bytes, before it had %d", after.Size(), before.Size())
+	}
+	saved, err := db.Log().Load(t.Context(), "room", 1)
+	if err != nil || len(saved.Entries) != 51 {
+		t.Errorf("%d entries, %v", len(saved.Entries), err)
+	}
+}
+
+func TestRollbackDoesNotCacheStreamID(t *testing.T) {
+	db, err := Open(t.Context(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = db.Close() }()
+	bad := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "a", Seq: 1}, {Stream: "b", Seq: 2}}}
+	if err := db.Log().Append(t.Context(), bad); err == nil {
+		t.Fatal("a batch with a gap was taken")
+	}
+	appendRoom(t, db, 1)
+	saved, err := db.Log().Load(t.Context(), "room", 1)
+	if err != nil || len(saved.Entries) != 1 || saved.Entries[0].Stream != "room" {
+		t.Errorf("%v, %v", saved.Entries, err)
+	}
+}
+
+// IDs and sequence numbers are cached between commands.
+func TestWritingReadsNothing(t *testing.T) {
+	db, err := Open(t.Context(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = db.Close() }()
+	write := func(seq uint64) error {
+		return db.Log().Append(t.Context(), engine.Batch{
+			Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: seq}}, Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{Command: strconv.FormatUint(seq, 10)}}},
+		})
+	}
+	if err := write(1); err != nil {
+		t.Fatal(err)
+	}
+	w := <-db.writer
+	for _, s := range []*sql.Stmt{w.findOwner, w.findStream, w.head} {
+		if err := s.Close(); err != nil {
+			t.Error(err)
+		}
+	}
+	db.writer <- w
+	if err := write(2); err != nil {
+		t.Errorf("something was looked up: %v", err)
+	}
+	if err := write(2); !errors.Is(err, engine.ErrConflict) {
+		t.Errorf("the same number again: %v", err)
+	}
+}
+
+// Every connection has the settings required for durability and integrity.
+func TestSettings(t *testing.T) {
+	db, err := Open(t.Context(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = db.Close() }()
+	w := <-db.writer
+	defer func() { db.writer <- w }()
+	for name, want := range map[string]string{
+		"journal_mode": "wal", "synchronous": "2", "foreign_keys": "1", "busy_timeout": "5000",
+		"application_id": "1349019464", "query_only": "0",
+	} {
+		var got string
+		if err := w.db.QueryRowContext(t.Context(), "PRAGMA "+name).Scan(&got); err != nil || got != want {
+			t.Errorf("%s is %q, %v, want %q", name, got, err, want)
+		}
+	}
+	if _, err := db.read.Exec("DELETE FROM entry"); err == nil {
+		t.Error("a reader can write")
+	}
+}
+
+// Log queries must use indexes.
+func TestQueryPlans(t *testing.T) {
+	db, err := Open(t.Context(), t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = db.Close() }()
+	type line struct {
+		id, parent, unused int
+		text               string
+	}
+	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastTimeSQL: {"room"}, findAttachedSQL: {strings.Repeat("a", 64)}} {
+		rows, err := db.read.Query("EXPLAIN QUERY PLAN "+query, values...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		plan, err := collect(rows, func(l *line) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, l := range plan {
+			if strings.HasPrefix(l.text, "SCAN") {
+				t.Errorf("the plan has %q", l.text)
+			}
+		}
+	}
+}

@@ -1,0 +1,395 @@
+package storetest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// RunAccountStoreTests tests an implementation of account.Store. See storetest.RunEventLogTests for setup.
+func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() account.Store)) {
+	for _, c := range []struct {
+		name string
+		test func(t *testing.T, open func() account.Store)
+	}{
+		{"Secrets", accountSecrets},
+		{"SecretChanged", accountSecretChanged},
+		{"State", accountState},
+		{"Sessions", accountSessions},
+		{"SessionOfOldSecret", accountOldSecret},
+		{"SessionTwice", accountDuplicateToken},
+		{"MostSessions", accountSessionLimit},
+		{"Expired", accountExpired},
+		{"End", accountEndSession},
+		{"SecretEndsSessions", accountSecretEndsSessions},
+		{"Wipe", accountWipe},
+		{"CancelledBefore", accountCancelled},
+		{"Concurrent", accountConcurrent},
+	} {
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
+	}
+}
+
+// newSession returns a session that starts the given minutes after noon.
+func newSession(person roster.PersonID, number byte, minutes int) account.Record {
+	at := noon.Add(time.Duration(minutes) * time.Minute)
+	return account.Record{Hash: account.Hash{0: 1, 31: number}, Session: account.Session{
+		ID:      fmt.Sprintf("s%d", number),
+		Person:  person,
+		Device:  protocol.Device{ID: fmt.Sprintf("d%d", number), Name: "Máy tính bảng “phòng họp”", Shared: number%2 == 0},
+		Started: at, Expires: at.Add(12 * time.Hour),
+	}}
+}
+
+func setSecret(t *testing.T, s account.Store, person roster.PersonID, secret string, ended ...account.Record) {
+	t.Helper()
+	got, err := s.SetSecret(t.Context(), person, secret)
+	sameSessions(t, "SetSecret", got, err, ended...)
+}
+
+func addSession(t *testing.T, s account.Store, r account.Record, secret string, limit int, ended ...account.Record) {
+	t.Helper()
+	got, err := s.AddSession(t.Context(), r, secret, limit)
+	sameSessions(t, "AddSession", got, err, ended...)
+}
+
+func sameSessions(t *testing.T, op string, got []account.Record, err error, want ...account.Record) {
+	t.Helper()
+	if err != nil || len(got) != len(want) || len(want) > 0 && !reflect.DeepEqual(got, want) {
+		t.Errorf("%s ended %v (error %v), want %v", op, got, err, want)
+	}
+}
+
+func wantSecret(t *testing.T, s account.Store, person roster.PersonID, want string) {
+	t.Helper()
+	got, err := s.Secret(t.Context(), person)
+	if want == "" {
+		if !errors.Is(err, account.ErrNoSecret) {
+			t.Errorf("secret of %s: %q, %v, want ErrNoSecret", person, got, err)
+		}
+	} else if err != nil || got != want {
+		t.Errorf("secret of %s: %q, %v, want %q", person, got, err, want)
+	}
+}
+
+func wantSessions(t *testing.T, s account.Store, want ...account.Record) {
+	t.Helper()
+	for _, r := range want {
+		if got, err := s.Session(t.Context(), r.Hash); err != nil || !reflect.DeepEqual(got, r) {
+			t.Errorf("session: %v, %v, want %v", got, err, r)
+		}
+	}
+}
+
+func wantNoSessions(t *testing.T, s account.Store, gone ...account.Record) {
+	t.Helper()
+	for _, r := range gone {
+		if got, err := s.Session(t.Context(), r.Hash); !errors.Is(err, account.ErrNoSession) {
+			t.Errorf("session %s: %v, %v, want ErrNoSession", r.ID, got, err)
+		}
+	}
+}
+
+func accountSecrets(t *testing.T, open func() account.Store) {
+	s := open()
+	wantSecret(t, s, "p1", "")
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$two")
+	setSecret(t, s, "p1", "$three")
+	s = open()
+	wantSecret(t, s, "p1", "$three")
+	wantSecret(t, s, "p2", "$two")
+	for range 2 {
+		ended, err := s.RemoveSecret(t.Context(), "p1")
+		sameSessions(t, "RemoveSecret", ended, err)
+		wantSecret(t, s, "p1", "")
+	}
+	s = open()
+	wantSecret(t, s, "p1", "")
+	wantSecret(t, s, "p2", "$two")
+}
+
+func accountState(t *testing.T, open func() account.Store) {
+	s, ctx := open(), t.Context()
+	want := func(after string, generation int64, state string) {
+		t.Helper()
+		if got, err := s.Account(ctx, "p1"); err != nil || got != (account.Account{Generation: generation, State: state}) {
+			t.Errorf("after %s: %+v, %v", after, got, err)
+		}
+	}
+	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrChanged) {
+		t.Errorf("SwapState without an account: %v", err)
+	}
+	setSecret(t, s, "p1", "$one")
+	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrChanged) {
+		t.Errorf("two swaps from the same state: %v, %v", first, second)
+	}
+	want("a swap", 0, "a")
+	setSecret(t, s, "p1", "$two")
+	want("a reset", 1, "a")
+	_, err := s.ChangeSecret(ctx, "p1", "$two", "$three", account.Hash{})
+	if err := errors.Join(err, s.RehashSecret(ctx, "p1", "$three", "$four")); err != nil {
+		t.Fatal(err)
+	}
+	s = open()
+	want("a change and a rehash", 2, "a")
+	ended, err := s.RemoveSecret(ctx, "p1")
+	sameSessions(t, "RemoveSecret", ended, err)
+	if _, err := s.Account(ctx, "p1"); !errors.Is(err, account.ErrNoSecret) {
+		t.Errorf("after removal: %v", err)
+	}
+}
+
+func accountSecretChanged(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	a, b := newSession("p1", 1, 0), newSession("p1", 2, 0)
+	addSession(t, s, a, "$one", 9)
+	addSession(t, s, b, "$one", 9)
+	for _, person := range []roster.PersonID{"p1", "p2"} {
+		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.Hash{}); !errors.Is(err, account.ErrChanged) {
+			t.Errorf("ChangeSecret from another one: %v, want ErrChanged", err)
+		}
+		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrChanged) {
+			t.Errorf("RenewSecret from another one: %v, want ErrChanged", err)
+		}
+	}
+	wantSecret(t, s, "p1", "$one")
+	wantSecret(t, s, "p2", "")
+	if err := s.RehashSecret(t.Context(), "p1", "$one", "$two"); err != nil {
+		t.Errorf("RenewSecret: %v", err)
+	}
+	wantSessions(t, s, a, b)
+	ended, err := s.ChangeSecret(t.Context(), "p1", "$two", "$three", b.Hash)
+	sameSessions(t, "ChangeSecret", ended, err, a)
+	s = open()
+	wantSecret(t, s, "p1", "$three")
+	a.Wipe = protocol.WipeSynced
+	wantSessions(t, s, a, b)
+}
+
+func accountSessions(t *testing.T, open func() account.Store) {
+	s := open()
+	wantNoSessions(t, s, newSession("p1", 1, 0))
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$one")
+	all := []account.Record{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p2", 3, 2)}
+	all[1].Device.Name = ""
+	for _, r := range all {
+		addSession(t, s, r, "$one", 9)
+	}
+	wantSessions(t, s, all...)
+	s = open()
+	wantSessions(t, s, all...)
+}
+
+func accountOldSecret(t *testing.T, open func() account.Store) {
+	s := open()
+	r, kept := newSession("p1", 1, 0), newSession("p1", 2, 0)
+	refused := func(secret string) {
+		t.Helper()
+		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrChanged) {
+			t.Errorf("AddSession: %v, want ErrChanged", err)
+		}
+		wantNoSessions(t, s, r)
+	}
+	refused("$one")
+	refused("")
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$other")
+	addSession(t, s, kept, "$one", 1)
+	refused("$other")
+	refused("")
+	wantSessions(t, s, kept) // the rejected session evicted nothing
+}
+
+func accountDuplicateToken(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	addSession(t, s, newSession("p1", 1, 0), "$one", 9)
+	setSecret(t, s, "p2", "$two")
+	addSession(t, s, newSession("p2", 2, 0), "$two", 9)
+	again := newSession("p2", 1, 1)
+	if _, err := s.AddSession(t.Context(), again, "$two", 1); err == nil {
+		t.Error("a second session with the same token was added")
+	}
+	wantSessions(t, s, newSession("p1", 1, 0), newSession("p2", 2, 0))
+}
+
+func accountSessionLimit(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$two")
+	other := newSession("p2", 100, 0)
+	addSession(t, s, other, "$two", 3)
+	var all []account.Record
+	for i := range 5 {
+		// Start times decrease: insertion order decides which session is oldest.
+		r := newSession("p1", byte(i+1), -i)
+		all = append(all, r)
+		if i < 3 {
+			addSession(t, s, r, "$one", 3)
+		} else {
+			addSession(t, s, r, "$one", 3, all[i-3])
+		}
+	}
+	s = open()
+	wantNoSessions(t, s, all[:2]...)
+	wantSessions(t, s, all[2:]...)
+	wantSessions(t, s, other)
+	last := newSession("p1", 9, 0)
+	addSession(t, s, last, "$one", 1, all[2:]...)
+	wantSessions(t, s, last)
+}
+
+func accountExpired(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$two")
+	old, others, fresh := newSession("p1", 1, 0), newSession("p2", 2, 0), newSession("p1", 3, 1)
+	addSession(t, s, old, "$one", 9)
+	addSession(t, s, others, "$two", 9)
+	addSession(t, s, fresh, "$one", 9)
+	wantSessions(t, s, old)
+	now := newSession("p1", 4, 12*60) // the moment at which the first two expire
+	addSession(t, s, now, "$one", 2)
+	wantNoSessions(t, s, old, others)
+	wantSessions(t, s, fresh, now)
+}
+
+func accountEndSession(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$two")
+	a, b, c, d := newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p1", 3, 2), newSession("p2", 4, 3)
+	for _, r := range []account.Record{a, b, c} {
+		addSession(t, s, r, "$one", 9)
+	}
+	addSession(t, s, d, "$two", 9)
+	got, err := s.EndSession(t.Context(), b.Hash)
+	sameSessions(t, "EndSession", []account.Record{got}, err, b)
+	if _, err := s.EndSession(t.Context(), b.Hash); !errors.Is(err, account.ErrNoSession) {
+		t.Errorf("EndSession again: %v, want ErrNoSession", err)
+	}
+	for _, id := range []string{b.ID, d.ID, ""} { // deleted, another person's, unknown
+		if _, err := s.WipeSession(t.Context(), "p1", id); !errors.Is(err, account.ErrNoSession) {
+			t.Errorf("LoseSession %q: %v, want ErrNoSession", id, err)
+		}
+	}
+	for range 2 {
+		got, err = s.WipeSession(t.Context(), "p1", a.ID)
+		sameSessions(t, "LoseSession", []account.Record{got}, err, a)
+		a.Wipe = protocol.WipeAll
+	}
+	s = open()
+	wantNoSessions(t, s, b)
+	wantSessions(t, s, a, c, d)
+	all, err := s.Sessions(t.Context(), "p1")
+	sameSessions(t, "Sessions", all, err, c, a)
+	all, err = s.Sessions(t.Context(), "nobody")
+	sameSessions(t, "Sessions of nobody", all, err)
+	wantSecret(t, s, "p1", "$one")
+}
+
+// accountWipe checks that a session with a pending wipe is kept longer, does not count towards the limit, and is not
+// ended twice.
+func accountWipe(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
+	addSession(t, s, a, "$one", 9)
+	setSecret(t, s, "p1", "$two", a)
+	a.Wipe = protocol.WipeSynced
+	addSession(t, s, b, "$two", 1)
+	wantSessions(t, s, a, b)
+	setSecret(t, s, "p1", "$three", b)
+	b.Wipe = protocol.WipeSynced
+	late := newSession("p1", 3, 0)
+	late.Started = a.Expires.Add(account.WipeRetention)
+	late.Expires = late.Started.Add(time.Hour)
+	addSession(t, s, late, "$three", 1)
+	s = open()
+	wantNoSessions(t, s, a)
+	wantSessions(t, s, b, late)
+}
+
+func accountSecretEndsSessions(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	setSecret(t, s, "p2", "$two")
+	a, b, other := newSession("p1", 1, 0), newSession("p1", 2, 0), newSession("p2", 3, 0)
+	addSession(t, s, other, "$two", 9)
+	addSession(t, s, a, "$one", 9)
+	addSession(t, s, b, "$one", 9)
+	setSecret(t, s, "p1", "$three", a, b)
+	c := newSession("p1", 4, 0)
+	addSession(t, s, c, "$three", 9)
+	ended, err := s.RemoveSecret(t.Context(), "p1")
+	sameSessions(t, "RemoveSecret", ended, err, c)
+	s = open()
+	a.Wipe, b.Wipe, c.Wipe = protocol.WipeSynced, protocol.WipeSynced, protocol.WipeSynced
+	wantSessions(t, s, a, b, c)
+	wantSessions(t, s, other)
+}
+
+// accountCancelled checks that a call with a cancelled context either fails without effect or succeeds completely.
+func accountCancelled(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$one")
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	r := newSession("p1", 1, 0)
+	if _, err := s.AddSession(ctx, r, "$one", 9); err != nil {
+		wantNoSessions(t, s, r)
+	} else {
+		wantSessions(t, s, r)
+	}
+	if _, err := s.SetSecret(ctx, "p1", "$two"); err != nil {
+		wantSecret(t, s, "p1", "$one")
+	} else {
+		wantSecret(t, s, "p1", "$two")
+	}
+}
+
+// accountConcurrent checks that no session started with a replaced secret stays active.
+func accountConcurrent(t *testing.T, open func() account.Store) {
+	s := open()
+	setSecret(t, s, "p1", "$0")
+	var wg sync.WaitGroup
+	for i := range 20 {
+		wg.Go(func() {
+			secret := fmt.Sprintf("$%d", i%4)
+			r := newSession("p1", byte(i+1), 0)
+			r.Device.Name = secret
+			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrChanged) {
+				t.Errorf("AddSession: %v", err)
+			}
+		})
+		if i%5 == 4 {
+			wg.Go(func() {
+				if _, err := s.SetSecret(t.Context(), "p1", fmt.Sprintf("$%d", i/5)); err != nil {
+					t.Errorf("SetSecret: %v", err)
+				}
+			})
+		}
+	}
+	wg.Wait()
+	now, err := s.Secret(t.Context(), "p1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range 20 {
+		r, err := s.Session(t.Context(), newSession("p1", byte(i+1), 0).Hash)
+		if err == nil && r.Wipe == "" && r.Device.Name != now {
+			t.Errorf("a session started with %s is there, and the secret is %s", r.Device.Name, now)
+		}
+	}
+}

@@ -1,0 +1,201 @@
+package storetest
+
+import (
+	"bytes"
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"phonghop/server/internal/vote/ballotbox"
+)
+
+const vote = "m/i/v"
+
+// RunBallotStoreTests tests an implementation of ballotbox.Store. See storetest.RunEventLogTests for setup.
+func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
+	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
+		"kept": ballotsPersist, "claims": ballotClaims, "keys": boxKeys, "more than room": ballotsOverflowSlot, "many marks": ballotWithManyMarks,
+	} {
+		t.Run(name, func(t *testing.T) { test(t, setup(t)) })
+	}
+}
+
+// CreateBox creates a ballot box with capacity for the given number of voters.
+func CreateBox(t testing.TB, s ballotbox.Store, vote string, marks, voters int) {
+	t.Helper()
+	b := ballotbox.Box{Vote: vote, Private: bytes.Repeat([]byte("private-key-"), 100), Public: []byte("public")}
+	if _, err := s.Create(t.Context(), b); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Allocate(t.Context(), vote, []byte("{}"), marks, voters); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// NewBallot returns the n-th ballot of a vote, deterministically.
+func NewBallot(vote string, n, mark int) ballotbox.Ballot {
+	r := rand.NewChaCha8([32]byte{1: byte(n), 2: byte(n >> 8)})
+	b := ballotbox.Ballot{Vote: vote, Signature: make([]byte, ballotbox.KeyBits/8), Marks: []int{mark}}
+	_, _ = r.Read(b.Token[:])
+	_, _ = r.Read(b.Signature)
+	return b
+}
+
+func testBallot(n, mark int) ballotbox.Ballot { return NewBallot(vote, n, mark) }
+
+// AddBallots adds ballots and returns the result for each.
+func AddBallots(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []error {
+	t.Helper()
+	answers, err := s.Add(t.Context(), all)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return answers
+}
+
+func ballotsPersist(t *testing.T, open func() ballotbox.Store) {
+	s := open()
+	ctx := t.Context()
+	CreateBox(t, s, vote, 1, 20)
+	first, second := testBallot(1, 0), testBallot(2, 1)
+	for i, err := range AddBallots(t, s, first, second, first) {
+		if want := []error{nil, nil, ballotbox.ErrDuplicate}[i]; !errors.Is(err, want) {
+			t.Errorf("ballot %d: %v", i, err)
+		}
+	}
+	other := first
+	other.Marks = []int{2}
+	stray := testBallot(3, 0)
+	stray.Vote = "m/i/w"
+	if got := AddBallots(t, s, other, stray); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
+		t.Errorf("%v", got)
+	}
+	s = open()
+	if got := AddBallots(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
+		t.Errorf("after a restart: %v", got)
+	}
+	if _, err := s.Ballots(ctx, vote); !errors.Is(err, ballotbox.ErrNoVote) {
+		t.Errorf("read while the vote is open: %v", err)
+	}
+	list, err := s.Seal(ctx, vote)
+	if err != nil || len(list) != 2 || bytes.Compare(list[0].Token[:], list[1].Token[:]) >= 0 {
+		t.Fatalf("%v, %v", list, err)
+	}
+	for _, b := range list {
+		want := first
+		if b.Token == second.Token {
+			want = second
+		}
+		if !bytes.Equal(b.Signature, want.Signature) || !slices.Equal(b.Marks, want.Marks) || b.Vote != vote {
+			t.Errorf("%+v", b)
+		}
+	}
+	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrSealed) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
+		t.Errorf("after the close: %v", got)
+	}
+	if again, err := s.Seal(ctx, vote); err != nil || len(again) != 2 {
+		t.Errorf("sealed again: %d, %v", len(again), err)
+	}
+}
+
+func ballotClaims(t *testing.T, open func() ballotbox.Store) {
+	s := open()
+	ctx := t.Context()
+	CreateBox(t, s, vote, 1, 20)
+	for _, c := range []struct{ person, blinded, want string }{{"anh", "one", "one"}, {"anh", "two", "one"}, {"binh", "two", "two"}} {
+		if got, err := s.Claim(ctx, vote, c.person, []byte(c.blinded)); err != nil || string(got) != c.want {
+			t.Errorf("%s: %s, %v", c.person, got, err)
+		}
+	}
+	if _, err := s.Seal(ctx, vote); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.Claim(ctx, vote, "chi", []byte("three")); !errors.Is(err, ballotbox.ErrSealed) {
+		t.Errorf("after the close: %v", err)
+	}
+	if b, err := s.Find(ctx, vote); err != nil || len(b.Private) > 0 || !b.Sealed {
+		t.Errorf("the key is still there: %v, %v", b, err)
+	}
+	if _, err := s.Claim(ctx, "m/i/w", "chi", []byte("three")); !errors.Is(err, ballotbox.ErrNoVote) {
+		t.Errorf("no vote: %v", err)
+	}
+}
+
+// boxKeys checks that a vote's key never changes until the vote is closed.
+func boxKeys(t *testing.T, open func() ballotbox.Store) {
+	s := open()
+	first := ballotbox.Box{Vote: vote, Private: []byte("first"), Public: []byte("public 1")}
+	for _, b := range []ballotbox.Box{first, {Vote: vote, Private: []byte("second"), Public: []byte("public 2")}} {
+		if got, err := s.Create(t.Context(), b); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" {
+			t.Errorf("made %+v, %v", got, err)
+		}
+	}
+	s = open()
+	if got, err := s.Find(t.Context(), vote); err != nil || string(got.Private) != "first" || string(got.Public) != "public 1" || got.Sealed || len(got.Poll) > 0 {
+		t.Errorf("found %+v, %v", got, err)
+	}
+	if got := AddBallots(t, s, testBallot(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {
+		t.Errorf("a ballot before the first claim: %v", got)
+	}
+	if n, err := s.Count(t.Context(), vote); n != 0 || err != nil {
+		t.Errorf("%d ballots, %v", n, err)
+	}
+	if list, err := s.Seal(t.Context(), vote); len(list) > 0 || err != nil { // no voter used it
+		t.Errorf("%v, %v", list, err)
+	}
+	for range 2 {
+		if err := s.Discard(t.Context(), vote); err != nil {
+			t.Error(err)
+		}
+	}
+	if _, err := s.Find(t.Context(), vote); !errors.Is(err, ballotbox.ErrNoVote) {
+		t.Errorf("a discarded vote: %v", err)
+	}
+}
+
+// ballotsOverflowSlot checks that a full slot grows, so that no ballot is rejected.
+func ballotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
+	s := open()
+	CreateBox(t, s, vote, 1, 1)
+	var all []ballotbox.Ballot
+	for n := range 300 {
+		all = append(all, testBallot(n, n%3))
+	}
+	for i, err := range append(AddBallots(t, s, all[:100]...), AddBallots(t, s, all[100:]...)...) {
+		if err != nil {
+			t.Fatalf("ballot %d: %v", i, err)
+		}
+	}
+	if n, err := s.Count(t.Context(), vote); n != 300 || err != nil {
+		t.Errorf("%d, %v", n, err)
+	}
+}
+
+func ballotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
+	s := open()
+	CreateBox(t, s, vote, 100, 50)
+	b := testBallot(1, 0)
+	b.Marks = nil
+	for i := range 100 {
+		b.Marks = append(b.Marks, i*4)
+	}
+	blank := testBallot(2, 0)
+	blank.Marks = []int{}
+	more := testBallot(3, 0)
+	more.Marks = append(slices.Clone(b.Marks), 450)
+	beyond := testBallot(4, 500)
+	got := AddBallots(t, s, b, blank, more, beyond)
+	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrInvalidBallot) || !errors.Is(got[3], ballotbox.ErrInvalidBallot) {
+		t.Fatalf("%v", got)
+	}
+	list, err := s.Seal(t.Context(), vote)
+	if err != nil || len(list) != 2 {
+		t.Fatal(list, err)
+	}
+	for _, x := range list {
+		if want := b.Marks; x.Token == b.Token && !slices.Equal(x.Marks, want) || x.Token == blank.Token && len(x.Marks) > 0 {
+			t.Errorf("%v", x.Marks)
+		}
+	}
+}

@@ -1,0 +1,223 @@
+package storetest
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/iotest"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/blob"
+)
+
+// RunBlobStoreTests tests an implementation of document.Blobs. See storetest.RunEventLogTests for setup.
+func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() document.Blobs)) {
+	for _, c := range []struct {
+		name string
+		test func(t *testing.T, open func() document.Blobs)
+	}{
+		{"Read", blobsRead}, {"Once", blobsDeduplicate}, {"Delete", blobsDelete}, {"Failures", blobsFailures}, {"BadHashes", blobsBadHashes},
+		{"Continue", blobsResumeUpload}, {"Bounds", blobsBounds},
+	} {
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
+	}
+}
+
+func sha256Hex(data []byte) string {
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:])
+}
+
+func putBlob(t *testing.T, s document.Blobs, data []byte) string {
+	t.Helper()
+	info, err := s.Put(t.Context(), iotest.HalfReader(bytes.NewReader(data)), int64(len(data)))
+	if want := (blob.Info{Hash: sha256Hex(data), Bytes: int64(len(data))}); err != nil || info != want {
+		t.Fatalf("put: %+v, %v, want %+v", info, err, want)
+	}
+	return info.Hash
+}
+
+// wantBlob reads a file from several offsets and checks its content.
+func wantBlob(t *testing.T, s document.Blobs, data []byte) {
+	t.Helper()
+	f, err := s.Open(sha256Hex(data))
+	if err != nil {
+		t.Fatalf("open: %v", err)
+	}
+	defer func() { _ = f.Close() }()
+	for _, from := range []int{0, len(data) / 3, len(data)} {
+		if _, err := f.Seek(int64(from), io.SeekStart); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := io.ReadAll(f); err != nil || !bytes.Equal(got, data[from:]) {
+			t.Errorf("%d bytes from %d on, %v, want %d", len(got), from, err, len(data)-from)
+		}
+	}
+}
+
+func blobsRead(t *testing.T, open func() document.Blobs) {
+	s := open()
+	all := [][]byte{{}, []byte("tờ trình"), bytes.Repeat([]byte("phòng họp "), 100_000)}
+	for _, data := range all {
+		putBlob(t, s, data)
+	}
+	for range 2 {
+		for _, data := range all {
+			wantBlob(t, s, data)
+			if path, err := s.Path(sha256Hex(data)); err != nil || path == "" {
+				t.Errorf("path: %q, %v", path, err)
+			}
+			s.MarkUnverified(sha256Hex(data)) // verified again, and intact
+		}
+		s = open()
+	}
+}
+
+func blobsDeduplicate(t *testing.T, open func() document.Blobs) {
+	s, data := open(), []byte("the same")
+	var wait sync.WaitGroup
+	for range 20 {
+		wait.Go(func() {
+			if _, err := s.Put(t.Context(), bytes.NewReader(data), 100); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	wait.Wait()
+	wantBlob(t, open(), data)
+}
+
+func blobsDelete(t *testing.T, open func() document.Blobs) {
+	s := open()
+	hash := putBlob(t, s, []byte("content"))
+	putBlob(t, s, []byte("other"))
+	for range 2 {
+		if err := s.Delete(hash); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for range 2 {
+		if _, err := s.Open(hash); !errors.Is(err, fs.ErrNotExist) {
+			t.Errorf("open: %v", err)
+		}
+		if _, err := s.Path(hash); !errors.Is(err, fs.ErrNotExist) {
+			t.Errorf("path: %v", err)
+		}
+		wantBlob(t, s, []byte("other"))
+		s = open()
+	}
+	putBlob(t, s, []byte("content"))
+	wantBlob(t, s, []byte("content"))
+}
+
+var errConnectionLost = errors.New("connection lost")
+
+// failAfter returns a reader that yields data and then fails.
+func failAfter(data []byte) io.Reader {
+	return io.MultiReader(bytes.NewReader(data), iotest.ErrReader(errConnectionLost))
+}
+
+func blobsFailures(t *testing.T, open func() document.Blobs) {
+	s := open()
+	gone, cancel := context.WithCancelCause(t.Context())
+	cancel(errConnectionLost)
+	for name, c := range map[string]struct {
+		ctx  context.Context
+		r    io.Reader
+		want error
+	}{
+		"one byte too many": {t.Context(), strings.NewReader("12345678901"), blob.ErrTooLarge},
+		"cut off":           {t.Context(), failAfter([]byte("12345")), errConnectionLost},
+		"cut off by HTTP":   {t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
+		"the caller left":   {gone, strings.NewReader("12345"), errConnectionLost},
+	} {
+		if _, err := s.Put(c.ctx, c.r, 10); !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+	for _, left := range []string{"12345", "1234567890", "12345678901"} {
+		if _, err := s.Open(sha256Hex([]byte(left))); !errors.Is(err, fs.ErrNotExist) {
+			t.Errorf("%q is kept: %v", left, err)
+		}
+	}
+}
+
+func blobsBadHashes(t *testing.T, open func() document.Blobs) {
+	s := open()
+	for _, hash := range []string{"", "ab", "../../../etc/passwd", strings.Repeat("A", 64), strings.Repeat("g", 64), strings.Repeat("a", 63) + "/", strings.Repeat("a", 65)} {
+		if _, err := s.Open(hash); !errors.Is(err, blob.ErrBadHash) {
+			t.Errorf("open %q: %v", hash, err)
+		}
+		if _, err := s.Path(hash); !errors.Is(err, blob.ErrBadHash) {
+			t.Errorf("path %q: %v", hash, err)
+		}
+		if err := s.Delete(hash); !errors.Is(err, blob.ErrBadHash) {
+			t.Errorf("delete %q: %v", hash, err)
+		}
+	}
+}
+
+// blobsResumeUpload checks that a file is intact after any number of interruptions and restarts.
+func blobsResumeUpload(t *testing.T, open func() document.Blobs) {
+	whole := bytes.Repeat([]byte("biên bản "), 5_000)
+	for _, size := range []int64{-1, int64(len(whole))} {
+		s, key := open(), fmt.Sprint("of ", size)
+		for _, at := range []int{0, 1, 30_000, 30_000} {
+			part, err := s.UploadProgress(t.Context(), key)
+			if err != nil || part.Hash != sha256Hex(whole[:part.Bytes]) {
+				t.Fatalf("%+v, %v", part, err)
+			}
+			if _, err = s.ResumeUpload(t.Context(), key, part.Bytes, size, failAfter(whole[part.Bytes:max(at, int(part.Bytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
+				t.Fatal(err)
+			}
+			s = open()
+		}
+		got, err := s.ResumeUpload(t.Context(), key, 30_000, size, bytes.NewReader(whole[30_000:]), 1<<20, nil)
+		if err != nil || got != (blob.Info{Hash: sha256Hex(whole), Bytes: int64(len(whole))}) {
+			t.Fatalf("%+v, %v", got, err)
+		}
+		if part, err := s.UploadProgress(t.Context(), key); part.Bytes != 0 || err != nil {
+			t.Errorf("a part is left of what is whole: %+v, %v", part, err)
+		}
+		wantBlob(t, open(), whole)
+	}
+}
+
+func blobsBounds(t *testing.T, open func() document.Blobs) {
+	s := open()
+	_, _ = s.ResumeUpload(t.Context(), "a", 0, 10, failAfter([]byte("01234")), 100, nil)
+	for name, c := range map[string]struct {
+		from, size int64
+		body       []byte
+		want       error
+	}{
+		"from further":       {6, 10, []byte("6789"), blob.ErrOffset},
+		"from before":        {4, 10, []byte("456789"), blob.ErrOffset},
+		"longer than may be": {0, 200, nil, blob.ErrTooLarge},
+	} {
+		if _, err := s.ResumeUpload(t.Context(), "a", c.from, c.size, bytes.NewReader(c.body), 100, nil); !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+	if _, err := s.ResumeUpload(t.Context(), "b", 0, 10, strings.NewReader("01234"), 100, nil); !errors.Is(err, blob.ErrIncomplete) {
+		t.Errorf("half of it: %v", err)
+	}
+	if err := s.AbortUpload(t.Context(), "b"); err != nil {
+		t.Fatal(err)
+	}
+	if part, err := s.UploadProgress(t.Context(), "b"); part.Bytes != 0 || err != nil {
+		t.Errorf("what was dropped is there: %+v, %v", part, err)
+	}
+	if data := slices.Repeat([]byte{1}, 100); putBlob(t, s, data) != sha256Hex(data) { // exactly the limit
+		t.Error("another hash")
+	}
+}

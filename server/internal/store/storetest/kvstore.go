@@ -1,0 +1,44 @@
+package storetest
+
+import (
+	"reflect"
+	"testing"
+
+	"phonghop/server/internal/store/kvstore"
+)
+
+// RunKVStoreTests tests an implementation of kvstore.Store. See storetest.RunEventLogTests for setup.
+func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore.Store)) {
+	open := setup(t)
+	s := open()
+	first := kvstore.File{Name: "form/minutes", Title: "Mẫu biên bản.docx", By: "p1", At: noon, Data: []byte("PK\x00first")}
+	other := kvstore.File{Name: "form/notice", Title: "Mẫu.docx", By: "p2", At: noon, Data: []byte{0}}
+	apart := kvstore.File{Name: "forms", Title: "_", By: "p2", At: noon, Data: []byte("x")}
+	for _, f := range []kvstore.File{apart, other, {Name: first.Name, Title: "cũ", By: "p2", At: noon, Data: []byte("old")}, first} {
+		if err := s.Put(t.Context(), f); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s = open()
+	if got, ok, err := s.Open(t.Context(), first.Name); err != nil || !ok || !reflect.DeepEqual(got, first) {
+		t.Errorf("opened %+v, %t, %v", got, ok, err)
+	}
+	listed := []kvstore.File{first, other}
+	for i := range listed {
+		listed[i].Data = nil
+	}
+	if got, err := s.List(t.Context(), "form/"); err != nil || !reflect.DeepEqual(got, listed) {
+		t.Errorf("listed %+v, %v", got, err)
+	}
+	for range 2 {
+		if err := s.Delete(t.Context(), first.Name); err != nil {
+			t.Error(err)
+		}
+	}
+	if _, ok, err := s.Open(t.Context(), first.Name); ok || err != nil {
+		t.Errorf("what was dropped is there: %t, %v", ok, err)
+	}
+	if _, ok, err := s.Open(t.Context(), other.Name); !ok || err != nil {
+		t.Errorf("what was not dropped is there: %t, %v", ok, err)
+	}
+}

@@ -1,0 +1,342 @@
+// Package storetest provides conformance test suites that every implementation of the store interfaces must pass.
+package storetest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// RunEventLogTests tests an implementation of engine.Log. Each call of setup prepares a new, empty store. The function
+// it returns opens that store, and closes and reopens it on later calls.
+func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine.Log)) {
+	for _, c := range []struct {
+		name string
+		test func(t *testing.T, open func() engine.Log)
+	}{
+		{"Empty", logEmpty},
+		{"Order", logOrder},
+		{"Values", logValues},
+		{"Conflict", logConflict},
+		{"Atomic", logAtomic},
+		{"Receipts", logReceipts},
+		{"ReceiptsAlone", logReceiptsWithoutEntries},
+		{"ReceiptTwice", logDuplicateReceipt},
+		{"Snapshots", logSnapshots},
+		{"SnapshotOfOtherReducer", logOtherReducer},
+		{"SnapshotsReplaced", logSnapshotsReplaced},
+		{"SnapshotAhead", logSnapshotAhead},
+		{"SnapshotLarge", logSnapshotLarge},
+		{"Attached", logAttached},
+		{"Summaries", logSummaries},
+		{"Together", logMultiOwnerBatch},
+		{"Tasks", logTasks},
+		{"Reopen", logReopen},
+		{"Owners", logOwners},
+		{"Cancelled", logCancelled},
+		{"Concurrent", logConcurrent},
+		{"Against", logAgainstModel},
+	} {
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
+	}
+}
+
+const (
+	owner   = "meeting/m1"
+	stream  = "meeting/m1"
+	item    = "item/m1/i1"
+	reducer = 3
+)
+
+var noon = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
+
+func entry(stream string, seq uint64) engine.Entry {
+	return engine.Entry{
+		Stream: stream, Seq: seq, Command: fmt.Sprintf("command-%s-%d", stream, seq), At: noon, By: "p1",
+		Body: fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
+	}
+}
+
+func batch(entries ...engine.Entry) engine.Batch { return engine.Batch{Owner: owner, Entries: entries} }
+
+func appendOK(t *testing.T, l engine.Log, b engine.Batch) {
+	t.Helper()
+	if err := l.Append(t.Context(), b); err != nil {
+		t.Fatalf("Append: %v", err)
+	}
+}
+
+func load(t *testing.T, l engine.Log, owner string, reducer int) engine.LoadResult {
+	t.Helper()
+	saved, err := l.Load(t.Context(), owner, reducer)
+	if err != nil {
+		t.Fatalf("Load: %v", err)
+	}
+	return saved
+}
+
+func wantEntries(t *testing.T, got engine.LoadResult, want ...engine.Entry) {
+	t.Helper()
+	if len(got.Entries) == 0 && len(want) == 0 {
+		return
+	}
+	if !reflect.DeepEqual(got.Entries, want) {
+		t.Fatalf("entries:\n got %v\nwant %v", summarize(got.Entries), summarize(want))
+	}
+}
+
+func summarize(all []engine.Entry) (out []string) {
+	for _, e := range all {
+		out = append(out, fmt.Sprintf("%s:%d %s %s/%s %s %s", e.Stream, e.Seq, e.At, e.By, e.For, e.Command, e.Body))
+	}
+	return out
+}
+
+func logEmpty(t *testing.T, open func() engine.Log) {
+	l := open()
+	if saved := load(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
+		t.Errorf("an unknown owner loads %v", saved)
+	}
+	if _, ok, err := l.Receipt(t.Context(), owner, engine.CommandKey{Person: "p", Client: "c", Command: "x"}); ok || err != nil {
+		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
+	}
+	if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
+		t.Errorf("Summaries: %v, %v", all, err)
+	}
+	if epoch, err := l.Epoch(t.Context()); epoch == "" || err != nil {
+		t.Errorf("Epoch: %q, %v", epoch, err)
+	}
+	appendOK(t, l, engine.Batch{Owner: owner})
+	if saved := load(t, l, owner, reducer); len(saved.Entries) != 0 {
+		t.Errorf("an empty batch left %v", saved.Entries)
+	}
+}
+
+func logAttached(t *testing.T, open func() engine.Log) {
+	l := open()
+	at := func(stream string, seq uint64, b meeting.Body) engine.Entry {
+		e := entry(stream, seq)
+		var err error
+		if e.Body, err = meeting.EncodeBody(b); err != nil {
+			t.Fatal(err)
+		}
+		return e
+	}
+	appendOK(t, l, batch(
+		at(item, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
+		at("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("b")}),
+		at("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: fakeHash("a")}),
+		at("item/m1/i2", 3, meeting.DocumentRemoved{Document: "d1"}),
+		at("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a")}),
+		at("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: fakeHash("a")}}),
+	))
+	for range 2 {
+		for digit, want := range map[string]string{"a": "[item/m1/i2 item/m1/i1]", "b": "[item/m1/i2]", "c": "[]"} {
+			if got, err := l.StreamsWithFile(t.Context(), fakeHash(digit)); fmt.Sprint(got) != want || err != nil {
+				t.Errorf("Attached %s: %v, %v, want %s", digit, got, err, want)
+			}
+		}
+		l = open()
+	}
+}
+
+func logOrder(t *testing.T, open func() engine.Log) {
+	l := open()
+	want := []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2), entry(item, 2), entry(item, 3), entry(stream, 3)}
+	appendOK(t, l, batch(want[:3]...))
+	appendOK(t, l, batch(want[3]))
+	appendOK(t, l, batch(want[4:]...))
+	wantEntries(t, load(t, l, owner, reducer), want...)
+}
+
+func logValues(t *testing.T, open func() engine.Log) {
+	l := open()
+	e := engine.Entry{
+		Stream: item, Seq: 1, Command: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
+		By: "đồng chí'; --", For: "ông/bà", Body: []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
+	}
+	appendOK(t, l, batch(e))
+	wantEntries(t, load(t, l, owner, reducer), e)
+
+	local := entry(stream, 1)
+	local.At = noon.In(time.FixedZone("", 7*3600))
+	appendOK(t, l, batch(local))
+	wantEntries(t, load(t, l, owner, reducer), e, entry(stream, 1))
+}
+
+func logConflict(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
+	for name, b := range map[string]engine.Batch{
+		"taken":           batch(entry(stream, 2)),
+		"gap":             batch(entry(stream, 4)),
+		"zero":            batch(entry(stream, 0)),
+		"huge":            batch(entry(stream, 1<<63)),
+		"new from 2":      batch(entry(item, 2)),
+		"twice in one":    batch(entry(stream, 3), entry(stream, 3)),
+		"gap in one":      batch(entry(stream, 3), entry(stream, 5)),
+		"backwards":       batch(entry(stream, 4), entry(stream, 3)),
+		"good, then gone": batch(entry(item, 1), entry(stream, 2)),
+	} {
+		if err := l.Append(t.Context(), b); !errors.Is(err, engine.ErrConflict) {
+			t.Errorf("%s: %v, want ErrConflict", name, err)
+		}
+	}
+	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1), entry(stream, 2))
+	appendOK(t, l, batch(entry(stream, 3)))
+}
+
+// logAtomic checks that a rejected batch stores nothing.
+func logAtomic(t *testing.T, open func() engine.Log) {
+	l := open()
+	key := engine.CommandKey{Person: "p", Client: "c", Command: "x"}
+	bad := engine.Batch{
+		Owner:    owner,
+		Entries:  []engine.Entry{entry(item, 1), entry(item, 2), entry(stream, 7)},
+		Receipts: []engine.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 2}}}},
+		Summary:  &engine.Summary{Meeting: "m1", Changed: noon, Body: []byte("{}")},
+	}
+	if err := l.Append(t.Context(), bad); !errors.Is(err, engine.ErrConflict) {
+		t.Fatalf("Append: %v, want ErrConflict", err)
+	}
+	for range 2 {
+		wantEntries(t, load(t, l, owner, reducer))
+		if _, ok, err := l.Receipt(t.Context(), owner, key); ok || err != nil {
+			t.Errorf("Receipt: %t, %v", ok, err)
+		}
+		if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
+			t.Errorf("Summaries: %v, %v", all, err)
+		}
+		l = open()
+	}
+}
+
+// logCancelled checks that a batch with a cancelled context is not written, and that a later cancellation does not
+// affect a written batch.
+func logCancelled(t *testing.T, open func() engine.Log) {
+	l := open()
+	ctx, cancel := context.WithCancel(t.Context())
+	if err := l.Append(ctx, batch(entry(stream, 1))); err != nil {
+		t.Fatalf("Append: %v", err)
+	}
+	cancel()
+	if err := l.Append(ctx, batch(entry(stream, 2))); !errors.Is(err, ctx.Err()) {
+		t.Errorf("Append: %v, want %v", err, ctx.Err())
+	}
+	if _, err := l.Load(ctx, owner, reducer); !errors.Is(err, ctx.Err()) {
+		t.Errorf("Load: %v, want %v", err, ctx.Err())
+	}
+	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1))
+}
+
+func logReopen(t *testing.T, open func() engine.Log) {
+	l := open()
+	epoch, err := l.Epoch(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	key := engine.CommandKey{Person: "p", Client: "c", Command: "x"}
+	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 1}, {Stream: stream, Seq: 2}}}
+	summary := engine.Summary{Meeting: "m1", Changed: noon, Body: []byte(`{"title":"Phiên họp"}`)}
+	appendOK(t, l, engine.Batch{
+		Owner: owner, Entries: []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2)},
+		Receipts: []engine.Receipt{receipt}, Summary: &summary,
+	})
+	if err := l.SaveSnapshots(t.Context(), owner, reducer, []engine.Snapshot{{Stream: stream, Seq: 1, State: []byte("s")}}); err != nil {
+		t.Fatal(err)
+	}
+	before := load(t, l, owner, reducer)
+	for range 2 {
+		l = open()
+		if after := load(t, l, owner, reducer); !reflect.DeepEqual(before, after) {
+			t.Fatalf("loaded after opening again:\n got %v\nwant %v", after, before)
+		}
+		if got, err := l.Epoch(t.Context()); got != epoch || err != nil {
+			t.Errorf("Epoch: %q, %v, want %q", got, err, epoch)
+		}
+		if got, ok, err := l.Receipt(t.Context(), owner, key); !ok || err != nil || !reflect.DeepEqual(got, receipt) {
+			t.Errorf("Receipt: %v, %t, %v", got, ok, err)
+		}
+		if got, err := l.Summaries(t.Context()); err != nil || !reflect.DeepEqual(got, []engine.Summary{summary}) {
+			t.Errorf("Summaries: %v, %v", got, err)
+		}
+	}
+	if err := l.Append(t.Context(), batch(entry(stream, 2))); !errors.Is(err, engine.ErrConflict) {
+		t.Errorf("Append of what was there before: %v", err)
+	}
+	appendOK(t, l, batch(entry(stream, 3)))
+}
+
+func logOwners(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1)))
+	appendOK(t, l, engine.Batch{Owner: "room", Entries: []engine.Entry{entry("room", 1), entry("room", 2)}})
+	if err := l.SaveSnapshots(t.Context(), "room", reducer, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}}); err != nil {
+		t.Fatal(err)
+	}
+	if err := l.SaveSnapshots(t.Context(), owner, reducer, nil); err != nil {
+		t.Fatal(err)
+	}
+	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1))
+	saved := load(t, l, "room", reducer)
+	wantEntries(t, saved, entry("room", 2))
+	if len(saved.Snapshots) != 1 {
+		t.Errorf("snapshots of the room: %v", saved.Snapshots)
+	}
+}
+
+// logConcurrent checks that readers see only complete batches, without gaps, during concurrent writes.
+func logConcurrent(t *testing.T, open func() engine.Log) {
+	const writers, batches, size = 4, 25, 4
+	l := open()
+	ctx := t.Context()
+	done := make(chan struct{})
+	var writing, reading sync.WaitGroup
+	for w := range writers {
+		name := fmt.Sprintf("meeting/w%d", w)
+		writing.Go(func() {
+			for n := range batches {
+				b := engine.Batch{Owner: name}
+				for i := range size {
+					b.Entries = append(b.Entries, entry(name, uint64(n*size+i+1)))
+				}
+				if err := l.Append(ctx, b); err != nil {
+					t.Errorf("Append: %v", err)
+					return
+				}
+			}
+		})
+		reading.Go(func() {
+			for last := 0; ; {
+				saved, err := l.Load(ctx, name, reducer)
+				if n := len(saved.Entries); err != nil || n < last || n%size != 0 {
+					t.Errorf("Load: %d entries after %d, %v", n, last, err)
+					return
+				}
+				last = len(saved.Entries)
+				select {
+				case <-done:
+					return
+				default:
+				}
+			}
+		})
+	}
+	writing.Wait()
+	close(done)
+	reading.Wait()
+	for w := range writers {
+		name := fmt.Sprintf("meeting/w%d", w)
+		if n := len(load(t, l, name, reducer).Entries); n != batches*size {
+			t.Errorf("%s has %d entries, want %d", name, n, batches*size)
+		}
+	}
+}

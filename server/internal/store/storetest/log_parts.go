@@ -1,0 +1,315 @@
+package storetest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/protocol"
+)
+
+func receipt(command string, positions ...protocol.Position) engine.Receipt {
+	return engine.Receipt{CommandKey: engine.CommandKey{Person: "p1", Client: "c1", Command: command}, Positions: positions}
+}
+
+func logReceipts(t *testing.T, open func() engine.Log) {
+	l := open()
+	one := receipt("x", protocol.Position{Stream: stream, Seq: 2}, protocol.Position{Stream: item, Seq: 1})
+	two := receipt("y", protocol.Position{Stream: item, Seq: 1})
+	b := batch(entry(stream, 1), entry(stream, 2), entry(item, 1))
+	no := receipt("no")
+	no.Code, no.What = "not_allowed", "page.show"
+	b.Receipts = []engine.Receipt{one, two, no, receipt("nothing")}
+	appendOK(t, l, b)
+	for _, want := range b.Receipts {
+		got, ok, err := l.Receipt(t.Context(), owner, want.CommandKey)
+		if !ok || err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("Receipt: %v, %t, %v, want %v", got, ok, err, want)
+		}
+	}
+	for _, k := range []engine.CommandKey{
+		{Person: "p2", Client: "c1", Command: "x"}, {Person: "p1", Client: "c2", Command: "x"},
+		{Person: "p1", Client: "c1", Command: "z"}, {Person: "p1", Client: "c1"},
+	} {
+		if got, ok, err := l.Receipt(t.Context(), owner, k); ok || err != nil {
+			t.Errorf("Receipt of %v: %v, %v", k, got, err)
+		}
+	}
+	if _, ok, err := l.Receipt(t.Context(), "meeting/m2", one.CommandKey); ok || err != nil {
+		t.Errorf("Receipt of another owner: %t, %v", ok, err)
+	}
+}
+
+// logReceiptsWithoutEntries checks that receipts without entries are stored and do not create a meeting.
+func logReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
+	l := open()
+	b := batch()
+	b.Receipts = []engine.Receipt{receipt("x")}
+	appendOK(t, l, b)
+	wantEntries(t, load(t, l, owner, reducer))
+	if _, ok, err := l.Receipt(t.Context(), owner, b.Receipts[0].CommandKey); !ok || err != nil {
+		t.Errorf("Receipt: %t, %v", ok, err)
+	}
+	appendOK(t, l, batch(entry(stream, 1)))
+}
+
+// logDuplicateReceipt checks that a second receipt for a command is rejected. It would mean that another server writes
+// to the same log.
+func logDuplicateReceipt(t *testing.T, open func() engine.Log) {
+	l := open()
+	b := batch(entry(stream, 1))
+	b.Receipts = []engine.Receipt{receipt("x", protocol.Position{Stream: stream, Seq: 1})}
+	appendOK(t, l, b)
+	again := batch(entry(stream, 2))
+	again.Receipts = []engine.Receipt{receipt("x", protocol.Position{Stream: stream, Seq: 2})}
+	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
+		t.Errorf("Append: %v, want ErrConflict", err)
+	}
+	again.Receipts = []engine.Receipt{receipt("y"), receipt("y")}
+	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
+		t.Errorf("Append of two receipts at once: %v, want ErrConflict", err)
+	}
+	wantEntries(t, load(t, l, owner, reducer), entry(stream, 1))
+	again.Receipts = []engine.Receipt{receipt("y", protocol.Position{Stream: stream, Seq: 2})}
+	appendOK(t, l, again)
+}
+
+func logSnapshots(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2), entry(stream, 3), entry(item, 2)))
+	saves := []engine.Snapshot{
+		{Stream: stream, Seq: 2, State: []byte("state\x00of the meeting")},
+		{Stream: item, Seq: 0, State: []byte("empty")},
+	}
+	save(t, l, reducer, saves...)
+	saved := load(t, l, owner, reducer)
+	wantSnapshots(t, saved, saves...)
+	wantEntries(t, saved, entry(item, 1), entry(stream, 3), entry(item, 2))
+
+	// Saving a snapshot of one stream keeps those of the others.
+	save(t, l, reducer, engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
+	saved = load(t, l, owner, reducer)
+	wantSnapshots(t, saved, saves[0], engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
+	wantEntries(t, saved, entry(stream, 3))
+}
+
+func save(t *testing.T, l engine.Log, reducer int, all ...engine.Snapshot) {
+	t.Helper()
+	if err := l.SaveSnapshots(t.Context(), owner, reducer, all); err != nil {
+		t.Fatalf("SaveSnapshots: %v", err)
+	}
+}
+
+// wantSnapshots compares without regard to order.
+func wantSnapshots(t *testing.T, got engine.LoadResult, want ...engine.Snapshot) {
+	t.Helper()
+	byStream := func(all []engine.Snapshot) map[string]engine.Snapshot {
+		out := map[string]engine.Snapshot{}
+		for _, s := range all {
+			out[s.Stream] = s
+		}
+		return out
+	}
+	if len(got.Snapshots) != len(want) || !reflect.DeepEqual(byStream(got.Snapshots), byStream(want)) {
+		t.Fatalf("snapshots:\n got %v\nwant %v", byStream(got.Snapshots), byStream(want))
+	}
+}
+
+func logOtherReducer(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1), entry(item, 1)))
+	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
+	for _, other := range []int{reducer - 1, reducer + 1} {
+		saved := load(t, l, owner, other)
+		wantSnapshots(t, saved)
+		wantEntries(t, saved, entry(stream, 1), entry(item, 1))
+	}
+	save(t, l, reducer+1, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
+	saved := load(t, l, owner, reducer)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
+	wantEntries(t, saved, entry(item, 1))
+	saved = load(t, l, owner, reducer+1)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
+	wantEntries(t, saved, entry(stream, 1))
+}
+
+func logSnapshotsReplaced(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
+	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 2, State: []byte("new")})
+	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
+	saved := load(t, l, owner, reducer)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
+	wantEntries(t, saved, entry(stream, 2))
+	save(t, l, reducer) // an empty list changes nothing
+	saved = load(t, l, owner, reducer)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
+	wantEntries(t, saved, entry(stream, 2))
+}
+
+// logSnapshotLarge checks snapshots of several megabytes, as for a layer with thousands of strokes.
+func logSnapshotLarge(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2)))
+	state := make([]byte, 1<<20)
+	for i := range state {
+		state[i] = byte(i >> 10)
+	}
+	small := engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")}
+	for _, s := range []engine.Snapshot{
+		{Stream: stream, Seq: 1, State: state},
+		{Stream: stream, Seq: 2, State: state[100:]},
+		{Stream: stream, Seq: 2, State: state[:300<<10]},
+		{Stream: stream, Seq: 2, State: []byte("s")},
+	} {
+		save(t, l, reducer, s, small)
+		wantSnapshots(t, load(t, l, owner, reducer), s, small)
+	}
+}
+
+// logSnapshotAhead checks that a snapshot ahead of its stream is rejected, because it would hide later entries, and
+// that earlier snapshots stay.
+func logSnapshotAhead(t *testing.T, open func() engine.Log) {
+	l := open()
+	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
+	save(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
+	for _, s := range []engine.Snapshot{{Stream: stream, Seq: 3}, {Stream: item, Seq: 1}} {
+		if err := l.SaveSnapshots(t.Context(), owner, reducer, []engine.Snapshot{s}); err == nil {
+			t.Errorf("a snapshot after %d of %s was taken", s.Seq, s.Stream)
+		}
+	}
+	saved := load(t, l, owner, reducer)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
+	wantEntries(t, saved, entry(stream, 2))
+}
+
+func logSummaries(t *testing.T, open func() engine.Log) {
+	l := open()
+	for _, s := range []engine.Summary{
+		{Meeting: "m2", Changed: noon, Body: []byte("2")},
+		{Meeting: "m1", Changed: noon, Body: []byte("1")},
+		{Meeting: "m2", Changed: noon.AddDate(0, 0, 1), Body: []byte("2 again")},
+	} {
+		appendOK(t, l, engine.Batch{Owner: "meeting/" + s.Meeting, Summary: &s})
+	}
+	appendOK(t, l, batch(entry(stream, 1))) // without a summary: unchanged
+	got, err := l.Summaries(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	byMeeting := map[string]engine.Summary{}
+	for _, s := range got {
+		byMeeting[s.Meeting] = s
+	}
+	want := map[string]engine.Summary{
+		"m1": {Meeting: "m1", Changed: noon, Body: []byte("1")},
+		"m2": {Meeting: "m2", Changed: noon.AddDate(0, 0, 1), Body: []byte("2 again")},
+	}
+	if len(got) != 2 || !reflect.DeepEqual(byMeeting, want) {
+		t.Fatalf("Summaries: %v", got)
+	}
+}
+
+// logAgainstModel compares the log with an in-memory model over random sequences of operations.
+func logAgainstModel(t *testing.T, open func() engine.Log) {
+	run := 0
+	l := open()
+	rapid.Check(t, func(r *rapid.T) {
+		run++ // the log is reused across runs
+		m := &model{owner: fmt.Sprintf("meeting/%d", run), heads: map[string]uint64{}}
+		r.Repeat(map[string]func(*rapid.T){
+			"append":   func(r *rapid.T) { m.append(r, t.Context(), l) },
+			"snapshot": func(r *rapid.T) { m.save(r, t.Context(), l) },
+			"reopen": func(r *rapid.T) {
+				if rapid.IntRange(0, 9).Draw(r, "seldom") == 0 {
+					l = open()
+				}
+			},
+			"": func(r *rapid.T) { m.compare(r, t.Context(), l) },
+		})
+	})
+}
+
+type model struct {
+	owner   string
+	heads   map[string]uint64
+	entries []engine.Entry
+	saved   map[string]uint64
+}
+
+var modelStreams = []string{"meeting/a", "item/a/1", "item/a/2"}
+
+func (m *model) append(r *rapid.T, ctx context.Context, l engine.Log) {
+	b := engine.Batch{Owner: m.owner}
+	heads := map[string]uint64{}
+	good := true
+	for range rapid.IntRange(1, 6).Draw(r, "entries") {
+		s := rapid.SampledFrom(modelStreams).Draw(r, "stream")
+		if _, ok := heads[s]; !ok {
+			heads[s] = m.heads[s]
+		}
+		step := uint64(1)
+		if rapid.IntRange(0, 19).Draw(r, "wrong") == 0 {
+			step = rapid.Uint64Range(0, 3).Draw(r, "step")
+		}
+		heads[s] += step
+		good = good && step == 1
+		e := entry(s, heads[s])
+		e.At = noon.Add(time.Duration(len(m.entries)+len(b.Entries)) * time.Millisecond)
+		b.Entries = append(b.Entries, e)
+	}
+	err := l.Append(ctx, b)
+	if good != (err == nil) || err != nil && !errors.Is(err, engine.ErrConflict) {
+		r.Fatalf("Append of a batch that is good: %t: %v", good, err)
+	}
+	if err == nil {
+		for s, seq := range heads {
+			m.heads[s] = seq
+		}
+		m.entries = append(m.entries, b.Entries...)
+	}
+}
+
+func (m *model) save(r *rapid.T, ctx context.Context, l engine.Log) {
+	if m.saved == nil {
+		m.saved = map[string]uint64{}
+	}
+	var all []engine.Snapshot
+	for _, s := range modelStreams {
+		if rapid.Bool().Draw(r, "with "+s) {
+			m.saved[s] = rapid.Uint64Range(0, m.heads[s]).Draw(r, "seq")
+			all = append(all, engine.Snapshot{Stream: s, Seq: m.saved[s], State: []byte(s)})
+		}
+	}
+	if err := l.SaveSnapshots(ctx, m.owner, reducer, all); err != nil {
+		r.Fatalf("SaveSnapshots: %v", err)
+	}
+}
+
+func (m *model) compare(r *rapid.T, ctx context.Context, l engine.Log) {
+	saved, err := l.Load(ctx, m.owner, reducer)
+	if err != nil {
+		r.Fatalf("Load: %v", err)
+	}
+	var want []engine.Entry
+	for _, e := range m.entries {
+		if e.Seq > m.saved[e.Stream] {
+			want = append(want, e)
+		}
+	}
+	if len(want)+len(saved.Entries) > 0 && !reflect.DeepEqual(want, saved.Entries) {
+		r.Fatalf("entries:\n got %v\nwant %v", summarize(saved.Entries), summarize(want))
+	}
+	if n := len(m.entries); n > 0 && !saved.Last.Equal(m.entries[n-1].At) {
+		r.Fatalf("the last entry is of %v, want %v", saved.Last, m.entries[n-1].At)
+	}
+	if len(saved.Snapshots) != len(m.saved) {
+		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.saved))
+	}
+}

@@ -1,0 +1,72 @@
+package storetest
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/engine"
+)
+
+// logMultiOwnerBatch checks that a batch for several owners is atomic.
+func logMultiOwnerBatch(t *testing.T, open func() engine.Log) {
+	l := open()
+	beside := func(name string, seq uint64) engine.Batch {
+		return engine.Batch{Owner: name, Entries: []engine.Entry{entry(name, seq)}}
+	}
+	receipt := engine.Receipt{CommandKey: engine.CommandKey{Person: "an", Client: "c", Command: "k1"}}
+	appendOK(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, With: []engine.Batch{beside("task/t1", 1), beside("tasks/an", 1), beside("tasks/binh", 1)}})
+	line := engine.TaskRow{Task: "t9", Root: "t9", People: []string{"an"}}
+	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{line}, With: []engine.Batch{beside("task/t1", 2), beside("tasks/an", 2), beside("tasks/binh", 1)}})
+	if !errors.Is(err, engine.ErrConflict) {
+		t.Fatalf("a number that is taken: %v", err)
+	}
+	for range 2 {
+		for _, name := range []string{"task/t1", "tasks/an", "tasks/binh"} {
+			wantEntries(t, load(t, l, name, reducer), entry(name, 1))
+		}
+		if _, ok, err := l.Receipt(t.Context(), "tasks", receipt.CommandKey); !ok || err != nil {
+			t.Errorf("the receipt: %t, %v", ok, err)
+		}
+		if all, err := l.Tasks(t.Context(), engine.TaskFilter{}); len(all) != 0 || err != nil {
+			t.Errorf("a line of what was refused: %+v, %v", all, err)
+		}
+		l = open()
+	}
+}
+
+func logTasks(t *testing.T, open func() engine.Log) {
+	l := open()
+	line := func(id, giver, meeting string, over bool, people ...string) engine.TaskRow {
+		return engine.TaskRow{Task: id, Root: "t1", Assigner: giver, Meeting: meeting, Due: "2026-12-15", People: people, Finished: over, Changed: noon, Body: fmt.Appendf(nil, "{%q}", id)}
+	}
+	all := []engine.TaskRow{
+		line("t1", "an", "m1", false, "an", "binh"), line("t2", "an", "", true, "an", "binh"), line("t3", "binh", "m1", false, "binh", "chi"), line("t4", "chi", "m2", false, "chi"),
+	}
+	local := all[3]
+	local.Changed = noon.In(time.FixedZone("", 7*3600))
+	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{line("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
+	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
+	for range 2 {
+		for _, c := range []struct {
+			of   engine.TaskFilter
+			want []int
+		}{
+			{engine.TaskFilter{}, []int{0, 1, 2, 3}}, {engine.TaskFilter{Task: "t3"}, []int{2}}, {engine.TaskFilter{Task: "t"}, nil},
+			{engine.TaskFilter{Assigner: "an"}, []int{0, 1}}, {engine.TaskFilter{Assigner: "an", Open: true}, []int{0}}, {engine.TaskFilter{Assigner: "dung"}, nil},
+			{engine.TaskFilter{Person: "binh"}, []int{0, 1, 2}}, {engine.TaskFilter{Person: "binh", Meeting: "m1"}, []int{0, 2}}, {engine.TaskFilter{Person: "dung"}, nil},
+			{engine.TaskFilter{Meeting: "m2"}, []int{3}}, {engine.TaskFilter{Meeting: "m9"}, nil}, {engine.TaskFilter{Open: true}, []int{0, 2, 3}},
+		} {
+			var want []engine.TaskRow
+			for _, n := range c.want {
+				want = append(want, all[n])
+			}
+			if got, err := l.Tasks(t.Context(), c.of); err != nil || !reflect.DeepEqual(got, want) {
+				t.Errorf("%+v:\n got %+v, %v\nwant %+v", c.of, got, err, want)
+			}
+		}
+		l = open()
+	}
+}

@@ -1,0 +1,114 @@
+package storetest
+
+import (
+	"encoding/json"
+	"net/mail"
+	"reflect"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// RunMailQueueStoreTests tests an implementation of mailqueue.Store. See storetest.RunEventLogTests for setup.
+func RunMailQueueStoreTests(t *testing.T, setup func(t *testing.T) (open func() mailqueue.Store)) {
+	t.Run("Letters", func(t *testing.T) { mailQueueEmails(t, setup(t)) })
+	t.Run("Contacts", func(t *testing.T) { mailQueueContacts(t, setup(t)) })
+}
+
+func mailQueueEmails(t *testing.T, open func() mailqueue.Store) {
+	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
+	letter := func(person roster.PersonID, about string) mailqueue.Email {
+		return mailqueue.Email{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
+			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), Method: "REQUEST", Metadata: json.RawMessage(about)}
+	}
+	first := mailqueue.Mailing{ID: "one", Meeting: "m", At: at, Expires: at.Add(time.Hour),
+		Files: []mailqueue.Attachment{{Name: "Giấy mời.pdf", Type: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []mailqueue.Email{letter("a", "1"), letter("b", "1"), letter("c", "1")}}
+	s := open()
+	again := first
+	again.Emails = []mailqueue.Email{letter("d", "1")}
+	for _, m := range []mailqueue.Mailing{first, again} {
+		if err := s.Add(t.Context(), m); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s = open()
+	wantPending(t, s, first)
+	settle := func(r mailqueue.Delivery) {
+		t.Helper()
+		if err := s.SaveOutcome(t.Context(), r); err != nil {
+			t.Fatal(err)
+		}
+	}
+	sent := mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Sent, At: at.Add(time.Second)}
+	refused := mailqueue.Delivery{Mailing: "one", Person: "b", State: mailqueue.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, ServerReply: "550 không có"}
+	settle(sent)
+	settle(refused)
+	settle(mailqueue.Delivery{Mailing: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
+	first.Emails = first.Emails[2:]
+	s = open()
+	wantPending(t, s, first)
+
+	second := mailqueue.Mailing{ID: "two", Meeting: "m", At: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{letter("a", "2"), letter("c", "2")}}
+	other := mailqueue.Mailing{ID: "three", Meeting: "n", At: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{letter("c", "1")}}
+	for _, m := range []mailqueue.Mailing{other, second} {
+		if err := s.Add(t.Context(), m); err != nil {
+			t.Fatal(err)
+		}
+	}
+	wantPending(t, s, other, second)
+	for mailing, want := range map[string]bool{"one": false, "two": true, "four": false} {
+		if got, err := s.IsPending(t.Context(), mailing, "c"); err != nil || got != want {
+			t.Errorf("waits in %s: %v, %v", mailing, got, err)
+		}
+	}
+	settle(mailqueue.Delivery{Mailing: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)}) // already replaced: final
+	s = open()
+	records, err := s.Deliveries(t.Context(), "m")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []mailqueue.Delivery{sent, refused, {Mailing: "one", Person: "c", State: mailqueue.Replaced, At: second.At},
+		{Mailing: "two", Person: "a", State: mailqueue.Pending, At: second.At}, {Mailing: "two", Person: "c", State: mailqueue.Pending, At: second.At}}
+	for i := range want {
+		want[i].Address, want[i].Metadata = string(want[i].Person)+"@hailam.gov.vn", json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
+	}
+	if !reflect.DeepEqual(records, want) {
+		t.Errorf("%+v\nnot\n%+v", records, want)
+	}
+	// It was being sent when it was replaced.
+	want[2].State, want[2].At = mailqueue.Sent, at.Add(2*time.Hour)
+	settle(want[2])
+	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
+		t.Errorf("%v, %+v\nnot\n%+v", err, records, want)
+	}
+	wantPending(t, s, other, second)
+}
+
+// wantPending checks the pending mailings.
+func wantPending(t *testing.T, s mailqueue.Store, want ...mailqueue.Mailing) {
+	t.Helper()
+	got, err := s.ListPending(t.Context())
+	if err != nil || !reflect.DeepEqual(got, want) {
+		t.Fatalf("%v, %+v\nnot\n%+v", err, got, want)
+	}
+}
+
+func mailQueueContacts(t *testing.T, open func() mailqueue.Store) {
+	s := open()
+	for _, set := range []struct {
+		person roster.PersonID
+		to     roster.Contact
+	}{{"a", roster.Contact{Mail: "a@hailam.gov.vn"}}, {"b", roster.Contact{Phone: "0912345678"}}, {"a", roster.Contact{Mail: "a2@hailam.gov.vn", Phone: "113"}}, {"b", roster.Contact{}}, {"c", roster.Contact{}}} {
+		if err := s.SetContact(t.Context(), set.person, set.to); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s = open()
+	got, err := s.Contacts(t.Context())
+	if want := (map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}}); err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("%v, %v", got, err)
+	}
+}

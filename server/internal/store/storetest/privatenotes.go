@@ -1,0 +1,233 @@
+package storetest
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/privatenotes"
+)
+
+// RunNotesStoreTests tests an implementation of privatenotes.Store. See storetest.RunEventLogTests for setup.
+func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() privatenotes.Store)) {
+	for _, c := range []struct {
+		name string
+		test func(t *testing.T, open func() privatenotes.Store)
+	}{
+		{"Order", notesOrder}, {"Conflict", notesConflict}, {"Wishes", notesFindCommand}, {"Answers", notesResultsWithoutEntries}, {"Books", notesIsolation},
+		{"Snapshots", notesSnapshots}, {"Reopen", notesReopen}, {"Concurrent", notesConcurrent}, {"Drop", notesDelete},
+	} {
+		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
+	}
+}
+
+var testBook = privatenotes.BookID{Person: "an", Meeting: "m1"}
+
+func note(seq uint64) privatenotes.Entry {
+	return privatenotes.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: noon, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
+}
+
+func appendNotes(t *testing.T, s privatenotes.Store, b privatenotes.BookID, all ...privatenotes.Entry) {
+	t.Helper()
+	for _, e := range all {
+		if err := s.Append(t.Context(), b, e); err != nil {
+			t.Fatalf("Append: %v", err)
+		}
+	}
+}
+
+func wantNotes(t *testing.T, s privatenotes.Store, b privatenotes.BookID, reducer int, want privatenotes.Saved) {
+	t.Helper()
+	got, err := s.Load(t.Context(), b, reducer)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(got.Entries)+len(want.Entries) == 0 {
+		got.Entries, want.Entries = nil, nil
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Fatalf("notes:\n got %+v\nwant %+v", got, want)
+	}
+}
+
+func notesOrder(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	wantNotes(t, s, testBook, 1, privatenotes.Saved{})
+	local := note(2)
+	local.At = noon.In(time.FixedZone("", 7*3600))
+	appendNotes(t, s, testBook, note(1), local, note(3))
+	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+}
+
+func notesConflict(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	appendNotes(t, s, testBook, note(1), note(2))
+	again := note(3)
+	again.Command = "k1"
+	for name, e := range map[string]privatenotes.Entry{"taken": note(2), "gap": note(4), "zero": note(0), "the same wish": again} {
+		if err := s.Append(t.Context(), testBook, e); !errors.Is(err, privatenotes.ErrConflict) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+	if err := s.Append(t.Context(), privatenotes.BookID{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, privatenotes.ErrConflict) {
+		t.Errorf("a new book from 2: %v", err)
+	}
+	appendNotes(t, s, testBook, note(3))
+	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+}
+
+func notesFindCommand(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	appendNotes(t, s, testBook, note(1), note(2))
+	for _, c := range []struct {
+		book            privatenotes.BookID
+		client, command string
+		seq             uint64
+		ok              bool
+	}{
+		{testBook, "c", "k2", 2, true}, {testBook, "c", "k3", 0, false}, {testBook, "other", "k2", 0, false},
+		{privatenotes.BookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {privatenotes.BookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
+	} {
+		if a, ok, err := s.Find(t.Context(), c.book, c.client, c.command); a.Seq != c.seq || ok != c.ok || err != nil {
+			t.Errorf("Find %+v: %+v, %t, %v", c, a, ok, err)
+		}
+	}
+}
+
+// notesResultsWithoutEntries checks that the results of commands that changed nothing are stored too, with an entry or
+// alone.
+func notesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	nothing := privatenotes.Result{Client: "c", Command: "nothing"}
+	refused := privatenotes.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
+	if err := s.Append(t.Context(), testBook, note(1), nothing); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.SaveResults(t.Context(), testBook, refused); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Append(t.Context(), testBook, note(2), nothing); !errors.Is(err, privatenotes.ErrConflict) {
+		t.Errorf("an answer twice: %v", err)
+	}
+	s = open()
+	for _, want := range []privatenotes.Result{nothing, refused} {
+		if a, ok, err := s.Find(t.Context(), testBook, want.Client, want.Command); a != want || !ok || err != nil {
+			t.Errorf("Find: %+v, %t, %v", a, ok, err)
+		}
+		if a, ok, err := s.Find(t.Context(), privatenotes.BookID{Person: "binh", Meeting: "m1"}, want.Client, want.Command); ok || err != nil {
+			t.Errorf("Find in another book: %+v, %v", a, err)
+		}
+	}
+	wantNotes(t, s, testBook, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1)}})
+}
+
+// notesIsolation checks that notebooks are separate, even with similar names.
+func notesIsolation(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	all := []privatenotes.BookID{
+		{Person: "an", Meeting: "m1"}, {Person: "an", Meeting: "m2"}, {Person: "binh", Meeting: "m1"},
+		{Person: "a", Meeting: "nm1"}, {Person: "anm", Meeting: "1"}, {Person: "An", Meeting: "m1"},
+	}
+	for i, b := range all {
+		e := note(1)
+		e.Command = fmt.Sprint("of ", i)
+		appendNotes(t, s, b, e)
+	}
+	for i, b := range all {
+		e := note(1)
+		e.Command = fmt.Sprint("of ", i)
+		wantNotes(t, s, b, 1, privatenotes.Saved{Entries: []privatenotes.Entry{e}})
+	}
+}
+
+func notesSnapshots(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	snap := func(seq uint64) privatenotes.Snapshot {
+		return privatenotes.Snapshot{Seq: seq, State: fmt.Append(nil, "state ", seq)}
+	}
+	if err := s.SaveSnapshot(t.Context(), testBook, 1, snap(1)); err == nil {
+		t.Error("a snapshot of a missing notebook was accepted")
+	}
+	appendNotes(t, s, testBook, note(1), note(2), note(3))
+	if err := s.SaveSnapshot(t.Context(), testBook, 1, snap(4)); err == nil {
+		t.Error("a snapshot ahead of the last entry was accepted")
+	}
+	for _, seq := range []uint64{1, 2} {
+		if err := s.SaveSnapshot(t.Context(), testBook, 1, snap(seq)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want := snap(2)
+	wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &want, Entries: []privatenotes.Entry{note(3)}})
+	wantNotes(t, s, testBook, 2, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+}
+
+func notesReopen(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	appendNotes(t, s, testBook, note(1), note(2))
+	if err := s.SaveSnapshot(t.Context(), testBook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("s")}); err != nil {
+		t.Fatal(err)
+	}
+	for range 2 {
+		s = open()
+		wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.Entry{note(2)}})
+	}
+	appendNotes(t, s, testBook, note(3))
+}
+
+func notesConcurrent(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	var wait sync.WaitGroup
+	for w := range 4 {
+		b := privatenotes.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}
+		wait.Go(func() {
+			for n := range uint64(30) {
+				if err := s.Append(t.Context(), b, note(n+1)); err != nil {
+					t.Errorf("Append: %v", err)
+					return
+				}
+			}
+		})
+	}
+	wait.Wait()
+	for w := range 4 {
+		got, err := s.Load(t.Context(), privatenotes.BookID{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
+		if err != nil || len(got.Entries) != 30 {
+			t.Errorf("%d entries, %v", len(got.Entries), err)
+		}
+	}
+}
+
+// notesDelete checks that deleted entries stay deleted and numbering continues, and that the newest entry, other
+// notebooks and command results remain.
+func notesDelete(t *testing.T, open func() privatenotes.Store) {
+	s := open()
+	other := privatenotes.BookID{Person: "an", Meeting: "m2"}
+	appendNotes(t, s, testBook, note(1), note(2), note(3), note(4), note(5))
+	appendNotes(t, s, other, note(1), note(2))
+	if err := s.SaveSnapshot(t.Context(), testBook, 1, privatenotes.Snapshot{Seq: 2, State: []byte("s")}); err != nil {
+		t.Fatal(err)
+	}
+	for range 2 {
+		if err := s.Compact(t.Context(), testBook, []uint64{2, 4, 5, 77}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := s.Compact(t.Context(), privatenotes.BookID{Person: "none", Meeting: "m1"}, []uint64{1}); err != nil {
+		t.Error(err)
+	}
+	s = open()
+	wantNotes(t, s, testBook, 2, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(3), note(5)}})
+	wantNotes(t, s, testBook, 1, privatenotes.Saved{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{note(3), note(5)}})
+	wantNotes(t, s, other, 1, privatenotes.Saved{Entries: []privatenotes.Entry{note(1), note(2)}})
+	if a, ok, err := s.Find(t.Context(), testBook, "c", "k4"); !ok || err != nil || a.Seq != 4 || a.Code != "" {
+		t.Errorf("the wish of an entry that was dropped was answered %+v, %v, %v", a, ok, err)
+	}
+	if err := s.Append(t.Context(), testBook, note(4)); !errors.Is(err, privatenotes.ErrConflict) {
+		t.Errorf("a number is given again: %v", err)
+	}
+	appendNotes(t, s, testBook, note(6))
+}

@@ -1,0 +1,98 @@
+package storetest
+
+import (
+	"fmt"
+	"reflect"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/auth/audit"
+	"phonghop/shared/protocol"
+)
+
+// SignIns tests an implementation of audit.Store. See storetest.RunEventLogTests for setup.
+func SignIns(t *testing.T, setup func(t *testing.T) (open func() audit.Store)) {
+	t.Run("Find", func(t *testing.T) { auditFind(t, setup(t)) })
+	t.Run("Bounds", func(t *testing.T) { auditRetention(t, setup(t)) })
+}
+
+func signInAt(minutes int, person, what string) protocol.SignInRecord {
+	return protocol.SignInRecord{At: noon.Add(time.Duration(minutes) * time.Minute), What: what, Person: person, Name: "Đỗ Khắc Tường",
+		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
+}
+
+func auditFind(t *testing.T, open func() audit.Store) {
+	s := open()
+	if head, err := s.Head(t.Context()); head != "" || err != nil {
+		t.Errorf("the head of nothing: %q, %v", head, err)
+	}
+	all := []protocol.SignInRecord{
+		signInAt(0, "p1", protocol.SignedIn), signInAt(1, "", protocol.SignInRefused), signInAt(2, "p1", protocol.SignInRefused), signInAt(3, "p2", protocol.SignedIn),
+	}
+	if err := s.Add(t.Context(), all[:3]...); err != nil {
+		t.Fatal(err)
+	}
+	before, err := s.Head(t.Context())
+	if err != nil || before == "" {
+		t.Errorf("head: %q, %v", before, err)
+	}
+	if err := s.Add(t.Context(), all[3]); err != nil {
+		t.Fatal(err)
+	}
+	if after, err := s.Head(t.Context()); err != nil || after == before {
+		t.Errorf("the head stays %q, %v", after, err)
+	}
+	for i := range all {
+		all[i].ID = int64(i + 1)
+	}
+	s = open()
+	for _, c := range []struct {
+		q    audit.Query
+		want []int // ids
+	}{
+		{audit.Query{Limit: 9}, []int{4, 3, 2, 1}},
+		{audit.Query{Limit: 2}, []int{4, 3}},
+		{audit.Query{Limit: 2, Before: 3}, []int{2, 1}},
+		{audit.Query{Limit: 9, Person: "p1"}, []int{3, 1}},
+		{audit.Query{Limit: 9, Refused: true}, []int{3, 2}},
+		{audit.Query{Limit: 9, From: all[1].At, Until: all[3].At}, []int{3, 2}},
+		{audit.Query{Limit: 9, Person: "p1", Refused: true, Until: all[2].At}, nil},
+	} {
+		got, err := s.Find(t.Context(), c.q)
+		var want []protocol.SignInRecord
+		for _, id := range c.want {
+			want = append(want, all[id-1])
+		}
+		if err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%+v: %v, %v, want %v", c.q, got, err, want)
+		}
+	}
+}
+
+// auditRetention checks that entries are deleted by age only, however many newer ones there are.
+func auditRetention(t *testing.T, open func() audit.Store) {
+	s := open()
+	old := signInAt(0, "p1", protocol.SignedIn)
+	late := old
+	late.At = old.At.Add(audit.Retention + time.Minute)
+	for _, r := range []protocol.SignInRecord{old, late} {
+		if err := s.Add(t.Context(), r); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, err := s.Find(t.Context(), audit.Query{Limit: 9}); err != nil || len(got) != 1 || !got[0].At.Equal(late.At) {
+		t.Errorf("after a year: %v, %v", got, err)
+	}
+	many := make([]protocol.SignInRecord, 50_001)
+	for i := range many {
+		many[i] = late
+		many[i].Person = fmt.Sprint(i)
+	}
+	if err := s.Add(t.Context(), many...); err != nil {
+		t.Fatal(err)
+	}
+	got, err := s.Find(t.Context(), audit.Query{Limit: len(many) + 9})
+	if err != nil || len(got) != len(many)+1 || got[len(got)-1].Person != "p1" {
+		t.Errorf("%d lines are kept, %v", len(got), err)
+	}
+}

@@ -1,0 +1,344 @@
+// Package ballotbox stores the ballots of secret votes, separately from all other server data.
+//
+// It signs one blinded token per voter without seeing the token, and accepts ballots that carry a signed token without
+// identifying the sender. The two steps cannot be linked: a box records who requested a token and what was cast, but
+// no order or time for either.
+package ballotbox
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/rsa"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math/big"
+	"runtime"
+	"sync"
+	"time"
+
+	"github.com/cloudflare/circl/blindsign/blindrsa"
+
+	"phonghop/shared/ballot"
+	"phonghop/shared/domain/poll"
+)
+
+// Errors returned by a Service or Store.
+var (
+	ErrNoVote         = errors.New("there is no such secret vote")
+	ErrSealed         = errors.New("the vote is closed")
+	ErrAlreadyClaimed = errors.New("this person was given a ballot on another device")
+	ErrInvalidBallot  = errors.New("the ballot is not one of this vote")
+	ErrTokenUsed      = errors.New("the token was used for another choice")
+	ErrClosed         = errors.New("the ballot box is closing")
+)
+
+// Store persists ballot boxes. A write is durable when it returns nil. Implementations must be safe for concurrent
+// use.
+type Store interface {
+	// Create saves a new box, or returns the existing one.
+	Create(ctx context.Context, b Box) (Box, error)
+	// Find returns a vote's box, or an error that wraps ErrNoVote.
+	Find(ctx context.Context, vote string) (Box, error)
+	// Allocate saves the poll and reserves space for the given number of voters. Later calls do nothing.
+	Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error
+	// Claim saves a person's blinded token and returns the first one they submitted in this vote. For a sealed box,
+	// the error wraps ErrSealed.
+	Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error)
+	// Add adds ballots to allocated boxes in one write. It returns one result per ballot: nil, ErrSealed,
+	// ErrTokenUsed, ErrNoVote or ErrDuplicate.
+	Add(ctx context.Context, all []Ballot) ([]error, error)
+	// Count returns the number of ballots in a box.
+	Count(ctx context.Context, vote string) (int, error)
+	// Seal ends a vote, permanently deletes its private key and claims, and returns the ballots sorted by token. It is
+	// idempotent.
+	Seal(ctx context.Context, vote string) ([]Ballot, error)
+	// Ballots returns the same ballots as Seal, or ErrNoVote if the box is still open.
+	Ballots(ctx context.Context, vote string) ([]Ballot, error)
+	// Discard deletes a vote's box and its contents.
+	Discard(ctx context.Context, vote string) error
+}
+
+// ErrDuplicate is the result of Store.Add for a ballot that is already in the box.
+var ErrDuplicate = errors.New("already in the box")
+
+// Box is the ballot box of one vote.
+type Box struct {
+	Vote    string
+	Private []byte // PKCS #8; empty once sealed
+	Public  []byte // SubjectPublicKeyInfo
+	Poll    []byte // JSON; empty until allocated
+	Sealed  bool
+}
+
+// Ballot is one cast ballot.
+type Ballot struct {
+	Vote      string
+	Token     ballot.Token
+	Signature []byte
+	Marks     []int
+}
+
+// KeyBits is the RSA key size for a vote.
+//
+// A key is used only during its vote. Breaking it would allow adding ballots while the vote is open, which the
+// participant count reveals, but not linking a ballot to a voter, because blinding does not depend on the key size.
+// 2048 bits are considered safe until 2030 even for long-lived keys. Signing takes a third of the time of 3072 bits
+// and a seventh of 4096 (BenchmarkKeySizes in shared/ballot).
+const KeyBits = 2048
+
+// pregeneratedKeys is the number of keys generated in advance, because one takes 0.2 s or more.
+const pregeneratedKeys = 2
+
+// keygenDelay postpones key generation at startup, when all devices reconnect at once and need the CPU.
+const keygenDelay = 20 * time.Second
+
+// Service manages all ballot boxes. It is safe for concurrent use.
+type Service struct {
+	store Store
+	keys  chan *rsa.PrivateKey
+	casts chan pendingBallot
+	quit  chan struct{}
+	wg    sync.WaitGroup
+
+	// signing limits concurrent signing, to leave CPU for the meeting.
+	signing chan struct{}
+
+	mu          sync.Mutex
+	verifiers   map[string]*ballotVerifier
+	privateKeys map[string]*rsa.PrivateKey // of open votes
+}
+
+// ballotVerifier holds what is needed to check the ballots of one vote.
+type ballotVerifier struct {
+	checker *ballot.Verifier
+	poll    poll.Poll
+}
+
+// Open starts the service. The caller remains responsible for closing store.
+func Open(store Store) *Service {
+	s := &Service{
+		store: store, keys: make(chan *rsa.PrivateKey, pregeneratedKeys), casts: make(chan pendingBallot), quit: make(chan struct{}),
+		signing:   make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
+		verifiers: map[string]*ballotVerifier{}, privateKeys: map[string]*rsa.PrivateKey{},
+	}
+	s.wg.Go(s.generateKeys)
+	s.wg.Go(s.writeLoop)
+	return s
+}
+
+// Close stops the service after answering the ballots being written.
+func (s *Service) Close() {
+	close(s.quit)
+	s.wg.Wait()
+}
+
+func (s *Service) generateKeys() {
+	select {
+	case <-s.quit:
+		return
+	case <-time.After(keygenDelay):
+	}
+	for {
+		select {
+		case <-s.quit:
+			return
+		default:
+		}
+		k, err := newKey()
+		if err != nil {
+			return // Key generates its own and reports the error
+		}
+		select {
+		case s.keys <- k:
+		case <-s.quit:
+			return
+		}
+	}
+}
+
+func newKey() (*rsa.PrivateKey, error) {
+	return rsa.GenerateKey(rand.Reader, KeyBits)
+}
+
+// Key returns the public key of a vote as a DER SubjectPublicKeyInfo. It creates the box on first use.
+func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
+	b, err := s.store.Find(ctx, vote)
+	if err == nil {
+		return b.Public, nil
+	}
+	if !errors.Is(err, ErrNoVote) {
+		return nil, err
+	}
+	var k *rsa.PrivateKey
+	select {
+	case k = <-s.keys:
+	default:
+		if k, err = newKey(); err != nil {
+			return nil, fmt.Errorf("generate vote key: %w", err)
+		}
+	}
+	b = Box{Vote: vote}
+	if b.Private, err = x509.MarshalPKCS8PrivateKey(k); err != nil {
+		return nil, err
+	}
+	if b.Public, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
+		return nil, err
+	}
+	if b, err = s.store.Create(ctx, b); err != nil {
+		return nil, fmt.Errorf("save vote key: %w", err)
+	}
+	return b.Public, nil
+}
+
+// Claim records the blinded token that a person wants signed. Each person gets one signature per vote: repeating the
+// same token succeeds, and another token returns ErrAlreadyClaimed. voters is the number of people who may vote.
+func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters int, person string, blinded []byte) error {
+	b, err := s.store.Find(ctx, vote)
+	if err != nil {
+		return err
+	}
+	if b.Sealed {
+		return ErrSealed
+	}
+	if k, err := s.privateKey(b); err != nil {
+		return err
+	} else if err := checkSize(k, blinded); err != nil {
+		return err
+	}
+	if len(b.Poll) == 0 {
+		data, err := json.Marshal(p)
+		if err != nil {
+			return err
+		}
+		if err := s.store.Allocate(ctx, vote, data, maxMarks(p), voters); err != nil {
+			return err
+		}
+	}
+	stored, err := s.store.Claim(ctx, vote, person, blinded)
+	if err != nil {
+		return err
+	}
+	if string(stored) != string(blinded) {
+		return ErrAlreadyClaimed
+	}
+	return nil
+}
+
+// Sign signs a claimed token. Call it only after the person's participation is durably recorded, so that ballots never
+// outnumber participants.
+func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte) ([]byte, error) {
+	stored, err := s.store.Claim(ctx, vote, person, blinded)
+	if err != nil {
+		return nil, err
+	}
+	if string(stored) != string(blinded) {
+		return nil, ErrAlreadyClaimed
+	}
+	b, err := s.store.Find(ctx, vote)
+	if err != nil {
+		return nil, err
+	}
+	k, err := s.privateKey(b)
+	if err != nil {
+		return nil, err
+	}
+	select {
+	case s.signing <- struct{}{}:
+		defer func() { <-s.signing }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	signature, err := blindrsa.NewSigner(k).BlindSign(blinded)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrInvalidBallot, err)
+	}
+	return signature, nil
+}
+
+// privateKey returns the private key of an unsealed box.
+func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
+	if len(b.Private) == 0 {
+		return nil, ErrSealed
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if k, ok := s.privateKeys[b.Vote]; ok {
+		return k, nil
+	}
+	parsed, err := x509.ParsePKCS8PrivateKey(b.Private)
+	if err != nil {
+		return nil, fmt.Errorf("parse key of %s: %w", b.Vote, err)
+	}
+	k, ok := parsed.(*rsa.PrivateKey)
+	if !ok {
+		return nil, fmt.Errorf("key of %s is not an RSA key", b.Vote)
+	}
+	if len(s.privateKeys) >= maxCachedVotes {
+		clear(s.privateKeys)
+	}
+	s.privateKeys[b.Vote] = k
+	return k, nil
+}
+
+// checkSize validates a blinded token before it is stored.
+func checkSize(k *rsa.PrivateKey, blinded []byte) error {
+	if len(blinded) != k.Size() {
+		return fmt.Errorf("%w: %d bytes to sign, not %d", ErrInvalidBallot, len(blinded), k.Size())
+	}
+	if new(big.Int).SetBytes(blinded).Cmp(k.N) >= 0 {
+		return fmt.Errorf("%w: blinded token is not less than the key modulus", ErrInvalidBallot)
+	}
+	return nil
+}
+
+// maxMarks returns the largest number of marks that a ballot of the poll can have.
+func maxMarks(p poll.Poll) int {
+	switch p.Method {
+	case poll.ChooseMany:
+		return p.MaxChoices
+	case poll.Grade:
+		return len(p.Options)
+	default:
+		return 1
+	}
+}
+
+// Count returns the number of ballots in a box.
+func (s *Service) Count(ctx context.Context, vote string) (int, error) {
+	return s.store.Count(ctx, vote)
+}
+
+// Seal ends a vote, deletes its signing key and returns the ballots sorted by token.
+func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error) {
+	all, err := s.store.Seal(ctx, vote)
+	if err != nil {
+		return nil, err
+	}
+	s.evict(vote)
+	list := make([]poll.ListedBallot, len(all))
+	for i, b := range all {
+		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
+	}
+	poll.SortList(list)
+	return list, nil
+}
+
+// Ballots returns the ballots of a sealed vote, with their signatures.
+func (s *Service) Ballots(ctx context.Context, vote string) ([]Ballot, error) {
+	return s.store.Ballots(ctx, vote)
+}
+
+// Discard deletes a cancelled vote. It is idempotent.
+func (s *Service) Discard(ctx context.Context, vote string) error {
+	s.evict(vote)
+	return s.store.Discard(ctx, vote)
+}
+
+func (s *Service) evict(vote string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.verifiers, vote)
+	delete(s.privateKeys, vote)
+}

@@ -1,0 +1,162 @@
+package webclient
+
+import (
+	"bytes"
+	"compress/gzip"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// PathPrefix is the URL path under which the client's files are served.
+const PathPrefix = "/client/"
+
+// chunkTimeout limits the time to write one chunk. A slow download can continue, while a dead connection is closed.
+const (
+	chunkTimeout = 30 * time.Second
+	chunkSize    = 64 << 10 // bytes
+)
+
+// File serves the file named by the "file" path value. It returns false if there is none, as when an old page requests
+// an old version's files.
+func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
+	if r.PathValue("file") == serviceWorkerFile {
+		c.serveWorker(w, r)
+		return true
+	}
+	f, ok := c.files[r.PathValue("file")]
+	if !ok {
+		return false
+	}
+	h := w.Header()
+	h.Set("Content-Type", f.contentType)
+	h.Set("Cache-Control", "public, max-age=31536000, immutable")
+	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	h.Set("Vary", "Accept-Encoding")
+	body, encoding := f.negotiate(r.Header.Get("Accept-Encoding"))
+	etag := `"` + f.hash[:16] + etagSuffix(encoding) + `"`
+	h.Set("ETag", etag)
+	if r.Header.Get("If-None-Match") == etag {
+		w.WriteHeader(http.StatusNotModified)
+		return true
+	}
+	if body == nil {
+		f.serveDecompressed(w, r)
+		return true
+	}
+	if encoding != "" {
+		h.Set("Content-Encoding", encoding)
+	}
+	h.Set("Accept-Ranges", "bytes")
+	if from, to, ok := parseRange(r, etag, len(body)); ok {
+		h.Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", from, to, len(body)))
+		body = body[from : to+1]
+		h.Set("Content-Length", strconv.Itoa(len(body)))
+		w.WriteHeader(http.StatusPartialContent)
+	} else {
+		h.Set("Content-Length", strconv.Itoa(len(body)))
+	}
+	sendChunked(w, r, bytes.NewReader(body))
+	return true
+}
+
+// parseRange returns the byte range that a browser requests to resume a download. ok is false, meaning the whole body,
+// for anything but a single range of the same representation.
+func parseRange(r *http.Request, etag string, length int) (from, to int, ok bool) {
+	part, found := strings.CutPrefix(r.Header.Get("Range"), "bytes=")
+	if !found {
+		return 0, 0, false
+	}
+	if same := r.Header.Get("If-Range"); same != "" && same != etag {
+		return 0, 0, false
+	}
+	first, last, found := strings.Cut(part, "-")
+	from, err := strconv.Atoi(first)
+	if !found || err != nil || from < 0 || from >= length {
+		return 0, 0, false
+	}
+	to = length - 1
+	if last != "" {
+		end, err := strconv.Atoi(last)
+		if err != nil || end < from {
+			return 0, 0, false
+		}
+		to = min(end, to)
+	}
+	return from, to, true
+}
+
+func etagSuffix(encoding string) string {
+	if encoding == "" {
+		return ""
+	}
+	return "-" + encoding
+}
+
+// negotiate returns the best body and encoding for an Accept-Encoding header. A nil body means that the file must be
+// decompressed.
+func (f *asset) negotiate(accept string) (body []byte, encoding string) {
+	encodings := parseAcceptEncoding(accept)
+	switch {
+	case f.brotli != nil && encodings["br"]:
+		return f.brotli, "br"
+	case f.gzip != nil && encodings["gzip"]:
+		return f.gzip, "gzip"
+	}
+	return f.plain, ""
+}
+
+// parseAcceptEncoding returns the accepted encodings, without those with q=0.
+func parseAcceptEncoding(header string) map[string]bool {
+	encodings := map[string]bool{}
+	if len(header) > 500 {
+		return encodings
+	}
+	for entry := range strings.SplitSeq(header, ",") {
+		name, weight, _ := strings.Cut(strings.TrimSpace(entry), ";")
+		weight = strings.ReplaceAll(strings.ToLower(weight), " ", "")
+		if value, ok := strings.CutPrefix(weight, "q="); ok {
+			if q, err := strconv.ParseFloat(value, 64); err != nil || q <= 0 {
+				continue
+			}
+		}
+		encodings[strings.ToLower(strings.TrimSpace(name))] = true
+	}
+	return encodings
+}
+
+// serveDecompressed serves clients that accept no compression. Browsers always accept it.
+func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Content-Length", strconv.FormatInt(f.bytes, 10))
+	from, err := gzip.NewReader(bytes.NewReader(f.gzip))
+	if err != nil {
+		http.Error(w, "the browser client is damaged", http.StatusInternalServerError)
+		return
+	}
+	sendChunked(w, r, from)
+}
+
+// sendChunked writes a body in chunks, each with its own deadline.
+func sendChunked(w http.ResponseWriter, r *http.Request, from io.Reader) {
+	control := http.NewResponseController(w)
+	_ = control.SetWriteDeadline(time.Now().Add(chunkTimeout)) // unsupported by test recorders
+	if r.Method == http.MethodHead {
+		return
+	}
+	buffer := make([]byte, chunkSize)
+	for {
+		n, err := from.Read(buffer)
+		if n > 0 {
+			_ = control.SetWriteDeadline(time.Now().Add(chunkTimeout))
+			if _, writeErr := w.Write(buffer[:n]); writeErr != nil {
+				return // the client has disconnected
+			}
+		}
+		if err != nil {
+			return
+		}
+	}
+}

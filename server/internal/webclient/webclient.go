@@ -1,0 +1,167 @@
+// Package webclient serves the browser client: a small page that appears at once, and the WebAssembly program that the
+// page downloads and starts.
+//
+// The program is built and compressed before the server, and embedded in it. A server built without it reports
+// [ErrNotBuilt] and otherwise works normally.
+package webclient
+
+import (
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"embed"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"strings"
+)
+
+//go:embed all:files
+var built embed.FS
+
+//go:embed page
+var page embed.FS
+
+// ErrNotBuilt means that the server was built without the browser client.
+var ErrNotBuilt = errors.New("this server has no browser client; build it with make browser")
+
+// Names of the build outputs. The program is stored only in compressed form.
+const (
+	buildInfoFile = "built.json"
+	programBr     = "phonghop.wasm.br"
+	programGz     = "phonghop.wasm.gz"
+	wasmExecFile  = "wasm_exec.js"
+)
+
+// buildInfo describes the built program.
+type buildInfo struct {
+	Hash  string `json:"hash"`  // SHA-256 of the program, hex
+	Bytes int64  `json:"bytes"` // uncompressed size
+}
+
+// Client serves the files of the browser client. It is safe for concurrent use.
+type Client struct {
+	files       map[string]*asset // by hashed file name
+	program     *asset
+	runtimeURL  string
+	scripts     map[string]string // URLs by source file name
+	styleURL    string
+	manifestURL string
+	worker      []byte
+	version     string // hash of all files
+	icons       map[string]string
+}
+
+// asset is an immutable file whose name contains its hash.
+type asset struct {
+	contentType string
+	plain       []byte // nil for the program
+	gzip        []byte // nil if not worth compressing
+	brotli      []byte
+	hash        string
+	url         string
+	bytes       int64 // uncompressed
+}
+
+// Open loads the embedded client. It returns ErrNotBuilt if there is none.
+func Open() (*Client, error) {
+	sub, err := fs.Sub(built, "files")
+	if err != nil {
+		return nil, err
+	}
+	return load(sub)
+}
+
+func load(from fs.FS) (*Client, error) {
+	data, err := fs.ReadFile(from, buildInfoFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, ErrNotBuilt
+	}
+	if err != nil {
+		return nil, err
+	}
+	var d buildInfo
+	if err := json.Unmarshal(data, &d); err != nil || len(d.Hash) != 2*sha256.Size || d.Bytes <= 0 {
+		return nil, fmt.Errorf("%s is invalid: rebuild with make browser", buildInfoFile)
+	}
+	c := &Client{files: map[string]*asset{}, icons: map[string]string{}, scripts: map[string]string{}}
+	c.program = &asset{contentType: "application/wasm", hash: d.Hash, bytes: d.Bytes}
+	for name, into := range map[string]*[]byte{programBr: &c.program.brotli, programGz: &c.program.gzip} {
+		if *into, err = fs.ReadFile(from, name); err != nil {
+			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
+		}
+	}
+	c.register("phonghop.wasm", c.program)
+	exec, err := fs.ReadFile(from, wasmExecFile)
+	if err != nil {
+		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
+	}
+	c.runtimeURL = c.add(wasmExecFile, exec)
+	if err := c.loadPageAssets(); err != nil {
+		return nil, err
+	}
+	return c, c.buildServiceWorker()
+}
+
+// loadPageAssets loads the page's files. The manifest comes last, because it refers to the icons.
+func (c *Client) loadPageAssets() error {
+	for _, name := range []string{"boot.js", "graphics.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
+		data, err := fs.ReadFile(page, path.Join("page", name))
+		if err != nil {
+			return err
+		}
+		switch path.Ext(name) {
+		case ".svg", ".png":
+			c.icons[name] = c.add(name, data)
+		case ".js":
+			c.scripts[name] = c.add(name, data)
+		case ".css":
+			c.styleURL = c.add(name, data)
+		default:
+			for icon, address := range c.icons {
+				data = bytes.ReplaceAll(data, []byte(`"`+icon+`"`), []byte(`"`+address+`"`))
+			}
+			c.manifestURL = c.add(name, data)
+		}
+	}
+	return nil
+}
+
+// contentTypes maps file extensions to content types.
+var contentTypes = map[string]string{
+	".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".svg": "image/svg+xml",
+	".png": "image/png", ".webmanifest": "application/manifest+json",
+}
+
+// add registers a small file and returns its URL.
+func (c *Client) add(name string, data []byte) string {
+	sum := sha256.Sum256(data)
+	f := &asset{contentType: contentTypes[path.Ext(name)], plain: data, bytes: int64(len(data)), hash: hex.EncodeToString(sum[:])}
+	if path.Ext(name) != ".png" && len(data) > 1000 {
+		f.gzip = gzipBytes(data)
+	}
+	return c.register(name, f)
+}
+
+// register gives a file a content-hashed URL and returns it.
+func (c *Client) register(name string, f *asset) string {
+	ext := path.Ext(name)
+	unique := strings.TrimSuffix(name, ext) + "-" + f.hash[:16] + ext
+	c.files[unique] = f
+	f.url = PathPrefix + unique
+	return f.url
+}
+
+func gzipBytes(data []byte) []byte {
+	var out bytes.Buffer
+	w, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
+	if err != nil {
+		return nil
+	}
+	_, _ = w.Write(data) // writing to memory cannot fail
+	_ = w.Close()
+	return out.Bytes()
+}

@@ -1,0 +1,67 @@
+package webclient
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"io/fs"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// The service worker starts the client while the server is unreachable. Its name never changes, so that browsers find
+// the worker of an upgraded server. It is revalidated on each visit.
+const serviceWorkerFile = "worker.js"
+
+// versionHeader tells the service worker which version a page belongs to.
+const versionHeader = "X-Phonghop-Client"
+
+// buildServiceWorker generates the service worker's script. Call it after all files are registered.
+func (c *Client) buildServiceWorker() error {
+	text, err := fs.ReadFile(page, "page/"+serviceWorkerFile)
+	if err != nil {
+		return err
+	}
+	var all []string
+	for _, f := range c.files {
+		all = append(all, f.url)
+	}
+	slices.Sort(all)
+	list, err := json.Marshal(all)
+	if err != nil {
+		return err
+	}
+	var looks bytes.Buffer // the page template is part of the version
+	if err := indexTemplate.Execute(&looks, pageData{C: assetLinks{c}}); err != nil {
+		return err
+	}
+	sum := sha256.Sum256(slices.Concat(list, looks.Bytes(), text))
+	c.version = hex.EncodeToString(sum[:8])
+	c.worker = []byte(strings.NewReplacer("{{version}}", c.version, "{{files}}", string(list)).Replace(string(text)))
+	return nil
+}
+
+// serveWorker serves the service worker's script.
+func (c *Client) serveWorker(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Content-Type", contentTypes[".js"])
+	h.Set("Cache-Control", "no-cache")
+	h.Set("Service-Worker-Allowed", "/")
+	h.Set("Content-Security-Policy", "default-src 'none'; connect-src 'self'")
+	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	etag := `"` + c.version + `"`
+	h.Set("ETag", etag)
+	if r.Header.Get("If-None-Match") == etag {
+		w.WriteHeader(http.StatusNotModified)
+		return
+	}
+	h.Set("Content-Length", strconv.Itoa(len(c.worker)))
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
+	if r.Method != http.MethodHead {
+		_, _ = w.Write(c.worker) // the client has disconnected
+	}
+}

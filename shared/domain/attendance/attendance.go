@@ -1,0 +1,108 @@
+// Package attendance records who is present at a sitting, and since when. It is pure: times are passed in as data.
+package attendance
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// MaxPresences limits how often one person's presence can change in a sitting.
+const MaxPresences = 100
+
+// Presence is a person's attendance status. Empty means not recorded.
+type Presence string
+
+// Values of Presence.
+const (
+	Present Presence = "present"
+	Left    Presence = "left"   // was present and left early
+	Absent  Presence = "absent" // with or without a reason
+	Phone   Presence = "phone"  // attends by telephone: listed in the minutes, but not counted for the quorum
+	// Called marks a guest who was asked to come in for an item. It applies to items only, not to sittings.
+	Called Presence = "called"
+)
+
+// ValidForSitting reports whether the presence can be recorded for a sitting.
+func (p Presence) ValidForSitting() bool {
+	return p == Present || p == Left || p == Absent || p == Phone
+}
+
+// Entry is one recorded change of a person's presence.
+type Entry struct {
+	As Presence  `json:"as"`
+	At time.Time `json:"at"`
+	// By is who recorded it: the person or a secretary.
+	By roster.PersonID `json:"by"`
+}
+
+// Register holds each person's entries for one sitting, oldest first. It is immutable: With returns a copy.
+type Register map[roster.PersonID][]Entry
+
+// With returns a copy with the entry appended for each of the people.
+func (s Register) With(m Entry, people ...roster.PersonID) Register {
+	if len(people) == 0 {
+		return s
+	}
+	out := maps.Clone(s)
+	if out == nil {
+		out = Register{}
+	}
+	for _, who := range people {
+		out[who] = append(slices.Clip(out[who]), m)
+	}
+	return out
+}
+
+// Since returns a copy without the people whose latest entry is older than from.
+func (s Register) Since(from time.Time) Register {
+	var out Register
+	for who, marks := range s {
+		if s.Latest(who).At.Before(from) {
+			continue
+		}
+		if out == nil {
+			out = Register{}
+		}
+		out[who] = marks
+	}
+	return out
+}
+
+// Latest returns the person's latest entry, or the zero Entry.
+func (s Register) Latest(who roster.PersonID) Entry {
+	marks := s[who]
+	if len(marks) == 0 {
+		return Entry{}
+	}
+	return marks[len(marks)-1]
+}
+
+// Arrived returns when the person was first present, or zero if never.
+func (s Register) Arrived(who roster.PersonID) time.Time {
+	for _, m := range s[who] {
+		if m.As == Present {
+			return m.At
+		}
+	}
+	return time.Time{}
+}
+
+// IsLate reports whether the person arrived after the sitting began. It compares whole minutes, so someone who arrives
+// during the opening words is not late.
+func (s Register) IsLate(who roster.PersonID, began time.Time) bool {
+	at := s.Arrived(who)
+	return !at.IsZero() && !began.IsZero() && at.Truncate(time.Minute).After(began)
+}
+
+// Quorum compares the members present with the number required.
+type Quorum struct {
+	Members int `json:"members"` // all members, present or not
+	Present int `json:"present"` // members present
+	Needed  int `json:"needed"`  // 0 if the rule requires no quorum
+}
+
+// Met reports whether enough members are present.
+func (q Quorum) Met() bool { return q.Present >= q.Needed }

@@ -1,0 +1,292 @@
+// Package floor tracks who speaks on an agenda item: the queue of requests to speak, the current speech, past speeches
+// and formal questions.
+//
+// A Floor is immutable: methods return modified copies. The package has no clock, randomness or I/O.
+package floor
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+)
+
+// Limits on an item's floor.
+const (
+	MaxRequests     = 500             // people waiting to speak
+	MaxPastSpeeches = 1000            // most recent speeches retained
+	MaxSeconds      = 4 * 60 * 60     // time limit of a speech
+	TimeWarning     = 1 * time.Minute // how long before the time limit the warning appears
+)
+
+// PersonID identifies a person on the roster.
+type PersonID = roster.PersonID
+
+// Kind is the purpose of a speech.
+type Kind string
+
+// Kinds of speech. A point of order takes priority over all others.
+const (
+	NewPoint     Kind = "point" // raises something new
+	Reply        Kind = "reply" // responds to an earlier speech
+	PointOfOrder Kind = "order" // concerns procedure
+)
+
+// Valid reports whether k is a known kind.
+func (k Kind) Valid() bool { return k == NewPoint || k == Reply || k == PointOfOrder }
+
+// Sorting determines where a new request enters the queue.
+type Sorting string
+
+// Queue orders. Points of order always come first, and individual requests can be moved manually.
+const (
+	ByArrival     Sorting = ""           // first come, first served
+	ByPrecedence  Sorting = "precedence" // by the people's order of precedence
+	ByLeastSpoken Sorting = "least"      // fewest speeches today first
+)
+
+// Valid reports whether s is a known order.
+func (s Sorting) Valid() bool { return s == ByArrival || s == ByPrecedence || s == ByLeastSpoken }
+
+// Request is a person's pending request to speak.
+type Request struct {
+	Person PersonID  `json:"person"`
+	Kind   Kind      `json:"kind"`
+	Since  time.Time `json:"since"`
+}
+
+// Speech is the current speech. Person is empty if nobody has the floor.
+type Speech struct {
+	Person PersonID  `json:"person"`
+	Kind   Kind      `json:"kind"`
+	Since  time.Time `json:"since"`
+	// Seconds is the time limit, or 0 for none.
+	Seconds int `json:"seconds,omitempty"`
+}
+
+// Remaining returns the time left at now, which is negative after the limit. limited is false if there is no limit.
+func (s Speech) Remaining(now time.Time) (left time.Duration, limited bool) {
+	if s.Person == "" || s.Seconds == 0 {
+		return 0, false
+	}
+	return time.Duration(s.Seconds)*time.Second - max(0, now.Sub(s.Since)), true
+}
+
+// ExtendedLimit returns the time limit that leaves the speech the given seconds from now, capped at MaxSeconds. For 0
+// seconds it returns 0, meaning no limit.
+func (s Speech) ExtendedLimit(now time.Time, seconds int) int {
+	if seconds == 0 {
+		return 0
+	}
+	spoken := max(0, now.Sub(s.Since)) + time.Second - 1
+	return int(min(spoken/time.Second+time.Duration(seconds), MaxSeconds))
+}
+
+// PastSpeech is a finished speech.
+type PastSpeech struct {
+	Person PersonID  `json:"person"`
+	Kind   Kind      `json:"kind"`
+	From   time.Time `json:"from"`
+	To     time.Time `json:"to"`
+	// Seconds is the time limit that it had.
+	Seconds int `json:"seconds,omitempty"`
+}
+
+// Floor is the speakers' list of one agenda item.
+type Floor struct {
+	// Requests are in speaking order.
+	Requests []Request `json:"wishes,omitempty"`
+	Sorted   Sorting   `json:"sorted,omitempty"`
+	Speech   Speech    `json:"speech,omitzero"`
+	// History holds the finished speeches, oldest first.
+	History []PastSpeech `json:"said,omitempty"`
+	// Closed is true if only points of order are accepted.
+	Closed bool `json:"closed,omitempty"`
+	// Questions are in the order in which they were asked.
+	Questions []Question `json:"questions,omitempty"`
+}
+
+// Idle reports whether nobody is speaking or waiting, and the list is open.
+func (f Floor) Idle() bool { return len(f.Requests) == 0 && f.Speech.Person == "" && !f.Closed }
+
+// QueuePosition returns the person's 1-based position in the queue, or 0 if they are not waiting.
+func (f Floor) QueuePosition(who PersonID) int { return f.index(who) + 1 }
+
+func (f Floor) index(who PersonID) int {
+	return slices.IndexFunc(f.Requests, func(w Request) bool { return w.Person == who })
+}
+
+// InsertBefore returns the person before whom a new request belongs, or "" for the end. ahead reports whether the
+// requester ranks before another person; nil means order of arrival.
+func (f Floor) InsertBefore(kind Kind, ahead func(of PersonID) bool) PersonID {
+	at := len(f.Requests)
+	for ; at > 0; at-- {
+		last := f.Requests[at-1]
+		if kind == PointOfOrder && last.Kind != PointOfOrder {
+			continue
+		}
+		if kind == PointOfOrder || last.Kind == PointOfOrder || ahead == nil || !ahead(last.Person) {
+			break
+		}
+	}
+	if at == len(f.Requests) {
+		return ""
+	}
+	return f.Requests[at].Person
+}
+
+// SortedPeople returns the waiting people sorted by compare, with points of order first. People who compare equal stay
+// in order of arrival.
+func (f Floor) SortedPeople(compare func(a, b PersonID) int) []PersonID {
+	requests := slices.Clone(f.Requests)
+	slices.SortStableFunc(requests, func(a, b Request) int {
+		if (a.Kind == PointOfOrder) != (b.Kind == PointOfOrder) {
+			return map[bool]int{true: -1, false: 1}[a.Kind == PointOfOrder]
+		}
+		if a.Kind != PointOfOrder {
+			if c := compare(a.Person, b.Person); c != 0 {
+				return c
+			}
+		}
+		return a.Since.Compare(b.Since)
+	})
+	out := make([]PersonID, len(requests))
+	for i, w := range requests {
+		out[i] = w.Person
+	}
+	return out
+}
+
+// AddRequest inserts a request before another person's, or at the end. It replaces an earlier request by the same
+// person.
+func (f Floor) AddRequest(w Request, before PersonID) Floor {
+	if w.Person == "" || w.Person == f.Speech.Person {
+		return f
+	}
+	f = f.RemoveRequest(w.Person)
+	at := f.index(before)
+	if at < 0 {
+		at = len(f.Requests)
+	}
+	f.Requests = slices.Insert(slices.Clone(f.Requests), at, w)
+	return f
+}
+
+// RemoveRequest removes the person's request.
+func (f Floor) RemoveRequest(who PersonID) Floor {
+	if at := f.index(who); at >= 0 {
+		f.Requests = nilIfEmpty(slices.Delete(slices.Clone(f.Requests), at, at+1))
+	}
+	return f
+}
+
+// Move moves the person's request before another person's, or to the end.
+func (f Floor) Move(who, before PersonID) Floor {
+	at := f.index(who)
+	if at < 0 || who == before {
+		return f
+	}
+	return f.AddRequest(f.Requests[at], before)
+}
+
+// Sort sets the order for future requests and arranges the current ones as in people. Those not listed come last.
+func (f Floor) Sort(by Sorting, people []PersonID) Floor {
+	f.Sorted = by
+	rank := make(map[PersonID]int, len(people))
+	for i, who := range slices.Backward(people) {
+		rank[who] = i - len(people)
+	}
+	f.Requests = slices.Clone(f.Requests)
+	slices.SortStableFunc(f.Requests, func(a, b Request) int { return rank[a.Person] - rank[b.Person] })
+	return f
+}
+
+// Give starts a speech and ends the previous one.
+func (f Floor) Give(s Speech) Floor {
+	if s.Person == "" {
+		return f
+	}
+	f = f.End(s.Since).RemoveRequest(s.Person)
+	f.Speech = s
+	return f
+}
+
+// Limit sets the time limit of the current speech, counted from its start.
+func (f Floor) Limit(seconds int) Floor {
+	if f.Speech.Person != "" {
+		f.Speech.Seconds = seconds
+	}
+	return f
+}
+
+// End ends the speech, if there is one.
+func (f Floor) End(at time.Time) Floor {
+	if f.Speech.Person == "" {
+		return f
+	}
+	if at.Before(f.Speech.Since) {
+		at = f.Speech.Since
+	}
+	f.History = append(slices.Clip(f.History), PastSpeech{f.Speech.Person, f.Speech.Kind, f.Speech.Since, at, f.Speech.Seconds})
+	if len(f.History) > MaxPastSpeeches {
+		f.History = slices.Clone(f.History[len(f.History)-MaxPastSpeeches:])
+	}
+	f.Speech = Speech{}
+	return f
+}
+
+// Clear ends the speech, empties the queue and reopens the list.
+func (f Floor) Clear(at time.Time) Floor {
+	f = f.End(at)
+	f.Requests, f.Closed = nil, false
+	return f
+}
+
+func nilIfEmpty[T any](list []T) []T {
+	if len(list) == 0 {
+		return nil
+	}
+	return list
+}
+
+// SpeakingStats is how often and how long a person has spoken.
+type SpeakingStats struct {
+	Times int
+	Total time.Duration
+}
+
+// AddStats adds the finished speeches of the day of now, in Vietnam time, to spoken.
+func (f Floor) AddStats(now time.Time, spoken map[PersonID]SpeakingStats) {
+	for _, s := range f.History {
+		if !sameDay(s.From, now) {
+			continue
+		}
+		sum := spoken[s.Person]
+		sum.Times++
+		sum.Total += s.To.Sub(s.From)
+		spoken[s.Person] = sum
+	}
+}
+
+func sameDay(a, b time.Time) bool {
+	ay, am, ad := a.In(workday.Zone).Date()
+	by, bm, bd := b.In(workday.Zone).Date()
+	return ay == by && am == bm && ad == bd
+}
+
+// SpeakerAt returns who had the floor at the given time, or "" if nobody did or the speech is no longer retained.
+func (f Floor) SpeakerAt(when time.Time) PersonID {
+	if f.Speech.Person != "" && !when.Before(f.Speech.Since) {
+		return f.Speech.Person
+	}
+	for _, s := range slices.Backward(f.History) {
+		if !when.Before(s.From) {
+			if when.Before(s.To) {
+				return s.Person
+			}
+			break
+		}
+	}
+	return ""
+}

@@ -1,0 +1,154 @@
+package meeting_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// newPublishedMeeting returns a published meeting with no RSVPs.
+func newPublishedMeeting(t *testing.T) *fixture {
+	w := newDraftMeeting(t)
+	w.must(t, secretary, meeting.Publish{})
+	return w
+}
+
+func TestRSVPs(t *testing.T) {
+	w := newPublishedMeeting(t)
+	if got, want := w.s.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invited, member, vice}; !slices.Equal(got, want) {
+		t.Fatalf("asked are %v, want %v", got, want)
+	}
+	w.must(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
+	w.must(t, invited, meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "  Đi   công tác "})
+	w.must(t, vice, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
+	events := w.must(t, typist, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
+	if e := events[0]; e.By != typist || e.For != delegate || e.Item != "" {
+		t.Errorf("a secretary's note is %+v", e)
+	}
+	for who, want := range map[meeting.PersonID]meeting.RSVP{
+		member:   {Reply: meeting.Coming, By: member},
+		invited:  {Reply: meeting.Absent, Reason: "Đi công tác", By: invited},
+		vice:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: vice},
+		delegate: {Reply: meeting.Absent, By: typist},
+	} {
+		got := w.s.AnswerOf(who)
+		if got.At.IsZero() {
+			t.Errorf("%s answered at no time", who)
+		}
+		want.At = got.At
+		if got != want {
+			t.Errorf("%s: %+v, want %+v", who, got, want)
+		}
+	}
+	if got := w.s.PendingRSVPs(); !slices.Equal(got, []meeting.PersonID{chair, guest}) {
+		t.Errorf("still to answer: %v", got)
+	}
+	// An RSVP can change during the meeting, is idempotent, and is refused after closing.
+	w.must(t, chair, meeting.OpenSitting{})
+	w.must(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"})
+	if again := w.must(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"}); len(again) != 0 {
+		t.Errorf("the same answer made %v", again)
+	}
+	w.must(t, chair, meeting.Close{})
+	if _, err := w.do(member, meeting.GiveRSVP{Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
+		t.Errorf("after the end: %v", err)
+	}
+}
+
+func TestInvalidRSVPsAreRefused(t *testing.T) {
+	w := newPublishedMeeting(t)
+	for name, c := range map[string]struct {
+		who  meeting.PersonID
+		c    meeting.GiveRSVP
+		want meeting.Code
+	}{
+		"for somebody else":      {member, meeting.GiveRSVP{Person: vice, Reply: meeting.Coming}, meeting.NotAllowed},
+		"the screen":             {screen, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"of the screen":          {secretary, meeting.GiveRSVP{Person: screen, Reply: meeting.Coming}, meeting.NotAllowed},
+		"of nobody":              {secretary, meeting.GiveRSVP{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
+		"a plain secretary":      {typist, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"no reason":              {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
+		"long reason":            {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReason+1)}, meeting.Invalid},
+		"a stand-in not named":   {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Position: "Trưởng phòng"}, meeting.Invalid},
+		"long name":              {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
+		"no such reply":          {member, meeting.GiveRSVP{Reply: "perhaps"}, meeting.Invalid},
+		"who is not in it":       {outsider, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotFound},
+		"nothing said":           {member, meeting.GiveRSVP{}, meeting.Invalid},
+		"bytes that are no text": {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "\xff\xfe"}, meeting.Invalid},
+	} {
+		if _, err := w.do(c.who, c.c); refusalCode(err) != c.want {
+			t.Errorf("%s: %v, want %s", name, err, c.want)
+		}
+	}
+	if w := newDraftMeeting(t); true {
+		if _, err := w.do(secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
+			t.Errorf("in a draft: %v", err)
+		}
+	}
+}
+
+func TestRSVPRemindersAndRemovedInvitees(t *testing.T) {
+	w := newPublishedMeeting(t)
+	if _, err := w.do(member, meeting.RemindInvited{}); refusalCode(err) != meeting.NotAllowed {
+		t.Errorf("a member reminded: %v", err)
+	}
+	w.must(t, secretary, meeting.RemindInvited{})
+	if !w.s.Reminded.Equal(w.now) {
+		t.Errorf("reminded at %v", w.s.Reminded)
+	}
+	for _, who := range w.s.PendingRSVPs() {
+		w.must(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.Coming})
+	}
+	if events := w.must(t, secretary, meeting.RemindInvited{}); len(events) != 0 {
+		t.Errorf("nobody is left to remind: %v", events)
+	}
+	w.must(t, secretary, meeting.RemoveParticipant{Person: member})
+	if _, ok := w.s.RSVPs[member]; ok {
+		t.Error("who left the meeting still answers")
+	}
+}
+
+func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
+	w := newPublishedMeeting(t)
+	stand := func(of meeting.PersonID) error {
+		_, err := w.do(secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "substitute", Name: "Người dự thay", StandInFor: of}})
+		return err
+	}
+	for _, of := range []meeting.PersonID{member, delegate, invited} {
+		if err := stand(of); err != nil {
+			t.Errorf("for %s: %v", of, err)
+		}
+		if p, ok := w.s.StandInOf(of); !ok || p.Person != "substitute" {
+			t.Errorf("who stands in for %s: %+v", of, p)
+		}
+	}
+	for _, of := range []meeting.PersonID{screen, typist, "substitute", "nobody"} {
+		if err := stand(of); refusalCode(err) != meeting.Invalid {
+			t.Errorf("for %s: %v", of, err)
+		}
+	}
+}
+
+func TestReasonIsReplacedAndCleared(t *testing.T) {
+	w := newPublishedMeeting(t)
+	w.s = meeting.Apply(w.s, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
+	for _, want := range []int{2, 0} {
+		events, err := meeting.Decide(w.s, meeting.Actor{Server: true}, meeting.MigrateReasons{}, start)
+		if err != nil || len(events) != want {
+			t.Fatalf("migration: %v, %v, want %d events", events, err, want)
+		}
+		for _, e := range events {
+			w.s = meeting.Apply(w.s, e)
+		}
+	}
+	for _, reason := range []string{"Đi công tác", ""} {
+		w.must(t, secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Absent, Reason: reason})
+		own := w.s
+		own.Absences = nil // as on the person's device
+		if w.s.AnswerOf(member).Reason != reason || own.AnswerOf(member).Reason != reason {
+			t.Errorf("%+v and %+v, want %q", w.s.AnswerOf(member), own.AnswerOf(member), reason)
+		}
+	}
+}

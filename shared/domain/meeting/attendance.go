@@ -1,0 +1,226 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/poll"
+)
+
+// CheckInWindow is how long before the planned start of a meeting people may check in.
+const CheckInWindow = 3 * time.Hour
+
+// RecordPresence records attendance. If People is empty, it applies to the actor, who may only check in or leave. A
+// secretary may record any presence for one or more people.
+type RecordPresence struct {
+	People []PersonID          `json:"people,omitempty"`
+	As     attendance.Presence `json:"as"`
+	// Sitting is the 1-based number of the intended sitting, so that a delayed command does not apply to the next one.
+	// 0 means the current sitting, or else the next.
+	Sitting int `json:"sitting,omitempty"`
+	// OnlyUnrecorded skips people whose presence has been recorded in the meantime.
+	OnlyUnrecorded bool `json:"missing,omitempty"`
+}
+
+// PresenceRecorded records the presence of one or more people, in the meeting stream.
+type PresenceRecorded struct {
+	People []PersonID          `json:"people"` // sorted
+	As     attendance.Presence `json:"as"`
+	// Sitting is the number of an ended sitting, or 0 for the current or next one.
+	Sitting int `json:"sitting,omitempty"`
+}
+
+// Kind implements Command.
+func (RecordPresence) Kind() string { return "presence.note" }
+
+// Kind implements Body.
+func (PresenceRecorded) Kind() string { return "presence.noted" }
+
+// Quorum counts the members who are present now. If the rule lets stand-ins vote, a stand-in counts for their member.
+// Members attending by telephone do not count.
+func (s State) Quorum(rule poll.Rule) attendance.Quorum {
+	return s.QuorumOf(s.EffectiveAttendance(0), rule)
+}
+
+// QuorumOf is like Quorum, but uses the given attendance register.
+func (s State) QuorumOf(sheet attendance.Register, rule poll.Rule) attendance.Quorum {
+	var q attendance.Quorum
+	seats := map[PersonID]bool{}
+	for id, p := range s.People {
+		if p.Member {
+			q.Members++
+		}
+		here := sheet.Latest(id).As == attendance.Present
+		switch {
+		case here && p.Member:
+			seats[id] = true
+		case here && rule.StandIns && s.People[p.StandInFor].Member:
+			seats[p.StandInFor] = true
+		}
+	}
+	q.Present, q.Needed = len(seats), rule.Quorum.Threshold(q.Members)
+	return q
+}
+
+// MayCheckIn reports whether the person can check in now.
+func (s State) MayCheckIn(who PersonID, at time.Time) bool {
+	p, ok := s.People[who]
+	return ok && !p.Has(Projector) && s.checkPresenceOpen(at) == nil
+}
+
+// checkPresenceOpen returns an error if presence cannot be recorded at the given time.
+func (s State) checkPresenceOpen(at time.Time) error {
+	if s.Phase == Draft || s.Phase == Closed {
+		return refuse(BadState, string(s.Phase))
+	}
+	if s.Phase == Published && at.Before(s.Starts.Add(-CheckInWindow)) {
+		return refuse(BadState, "early")
+	}
+	return nil
+}
+
+func (d *decision) recordPresence(c RecordPresence) error {
+	if len(c.People) == 0 {
+		c.People = []PersonID{d.a.Person}
+	}
+	isSelf := len(c.People) == 1 && c.People[0] == d.a.Person
+	if err := d.checkRecordPresence(c, isSelf); err != nil {
+		return err
+	}
+	if err := d.s.checkPresenceOpen(d.at); err != nil {
+		return err
+	}
+	sheet, sitting := d.s.Attendance, c.Sitting
+	if sitting > 0 && sitting <= len(d.s.Sittings) && (sitting < len(d.s.Sittings) || !d.s.inSitting()) {
+		sheet = d.s.Sittings[sitting-1].Attendance
+	} else {
+		sitting = 0
+	}
+	changed, err := d.filterPresenceChanges(sheet, d.s.EffectiveAttendance(sitting), sortedPeople(c.People), c)
+	if err != nil || len(changed) == 0 {
+		return err
+	}
+	if !isSelf && len(changed) == 1 {
+		d.onBehalf = changed[0]
+	}
+	d.emit("", PresenceRecorded{changed, c.As, sitting})
+	return nil
+}
+
+// checkRecordPresence checks the actor's permission: only a secretary may record for others, and anyone else may only
+// check in or leave.
+func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
+	secretary := d.s.People[d.a.Person].Has(Secretary)
+	switch {
+	case !secretary && !isSelf:
+		return refuse(NotAllowed, "people")
+	case !c.As.ValidForSitting():
+		return refuse(Invalid, "as")
+	case !secretary && c.As != attendance.Present && c.As != attendance.Left:
+		return refuse(NotAllowed, "as")
+	case len(c.People) > MaxParticipants:
+		return refuse(TooMany, "people")
+	case c.Sitting < 0 || c.Sitting > len(d.s.Sittings)+1:
+		return refuse(Invalid, "sitting")
+	}
+	return nil
+}
+
+// filterPresenceChanges returns the people whose recorded presence differs from the command, or who have voted since.
+// An ineligible person is an error if named alone, and is skipped otherwise.
+func (d *decision) filterPresenceChanges(sheet, there attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
+	for _, who := range people {
+		p, ok := d.s.People[who]
+		why := error(nil)
+		switch {
+		case !ok:
+			why = refuse(NotFound, "person")
+		case p.Has(Projector):
+			why = refuse(NotAllowed, "person")
+		case sheet.Latest(who).As == c.As && there.Latest(who).As == c.As || c.OnlyUnrecorded && len(sheet[who]) > 0:
+			continue
+		case len(sheet[who]) >= attendance.MaxPresences:
+			why = refuse(TooMany, "people")
+		}
+		if why == nil {
+			out = append(out, who)
+		} else if len(people) == 1 {
+			return nil, why
+		}
+	}
+	return out, nil
+}
+
+// EffectiveAttendance returns the attendance of a sitting (1-based; 0 means the current sitting, or else the next). It
+// adds everyone who voted in the room to the recorded entries, so that nobody whose ballot counts is listed as absent.
+// Such entries have no time. Votes missing from this State add nobody.
+func (s State) EffectiveAttendance(sitting int) attendance.Register {
+	if sitting == 0 && s.inSitting() {
+		sitting = len(s.Sittings)
+	}
+	if sitting < 1 || sitting > len(s.Sittings) {
+		return s.Attendance
+	}
+	sat := s.Sittings[sitting-1]
+	sheet := sat.Attendance
+	if sat.Ended.IsZero() {
+		sheet = s.Attendance
+	}
+	for _, v := range s.votesIn(sat) {
+		var missed []PersonID
+		for who := range v.Voted.All() {
+			last := sheet.Latest(who)
+			if last.As == "" || last.As == attendance.Absent && !last.At.After(v.Closed) || last.As == attendance.Left && !last.At.After(v.Opened) {
+				missed = append(missed, who)
+			}
+		}
+		sheet = sheet.With(attendance.Entry{As: attendance.Present}, missed...)
+	}
+	return sheet
+}
+
+// votesIn returns the closed in-room votes of a sitting, oldest first.
+func (s State) votesIn(sat Sitting) (out []Voting) {
+	for _, c := range s.Contents {
+		for _, v := range c.Votes {
+			if !v.Plan.InAdvance && !v.Closed.IsZero() && !v.Opened.Before(sat.Started) && (sat.Ended.IsZero() || !v.Opened.After(sat.Ended)) {
+				out = append(out, v)
+			}
+		}
+	}
+	slices.SortFunc(out, func(a, b Voting) int { return a.Opened.Compare(b.Opened) })
+	return out
+}
+
+func (s State) applyPresence(b PresenceRecorded, e Event) State {
+	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, ok := s.People[who]; return !ok })
+	m := attendance.Entry{As: b.As, At: e.At, By: e.By}
+	if b.Sitting <= 0 || b.Sitting > len(s.Sittings) {
+		s.Attendance = s.Attendance.With(m, people...)
+		return s
+	}
+	s.Sittings = slices.Clone(s.Sittings)
+	x := &s.Sittings[b.Sitting-1]
+	if !x.Ended.IsZero() && m.At.After(x.Ended) {
+		m.At = x.Ended // recorded after the sitting ended
+	}
+	x.Attendance = x.Attendance.With(m, people...)
+	return s
+}
+
+// recentAttendance returns the attendance without entries that are too old to belong to a sitting that starts at the
+// given time.
+func (s State) recentAttendance(at time.Time) attendance.Register {
+	return s.Attendance.Since(at.Add(-CheckInWindow))
+}
+
+// archiveAttendance moves the attendance to the sitting that is ending; the next one starts with an empty register.
+func (s State) archiveAttendance() State {
+	sheet := s.Attendance
+	s.Attendance = nil
+	if !s.inSitting() {
+		return s // they checked in for a sitting that was never opened
+	}
+	return s.withLastSitting(func(x *Sitting) { x.Attendance = sheet })
+}

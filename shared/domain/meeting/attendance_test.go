@@ -1,0 +1,247 @@
+package meeting_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+func checkIn(who ...meeting.PersonID) meeting.RecordPresence {
+	return meeting.RecordPresence{People: who, As: attendance.Present}
+}
+
+func committeeRule(t *testing.T) poll.Rule {
+	t.Helper()
+	r, ok := poll.BuiltinRule(poll.SetCommittee)
+	if !ok {
+		t.Fatal("no rule for committees")
+	}
+	return r
+}
+
+// With three members, the two-thirds quorum is two.
+func TestSittingRecordsQuorum(t *testing.T) {
+	w, rule := newPublishedMeeting(t), committeeRule(t)
+	w.must(t, chair, meeting.RecordPresence{As: attendance.Present})
+	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
+	w.must(t, delegate, checkIn())
+	if got := w.s.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.Met() {
+		t.Errorf("one member in the room, one on the telephone: %+v", got)
+	}
+	w.must(t, chair, meeting.OpenSitting{Rule: rule})
+	w.now = w.now.Add(5 * time.Minute)
+	w.must(t, member, checkIn())
+	if got := w.s.Quorum(rule); !got.Met() || got.Present != 2 {
+		t.Errorf("after the member came: %+v", got)
+	}
+	began := w.s.Sittings[0].Started
+	if !w.s.Attendance.IsLate(member, began) || w.s.Attendance.IsLate(chair, began) || w.s.Attendance.IsLate(vice, began) {
+		t.Error("the member alone came late")
+	}
+	w.must(t, member, meeting.RecordPresence{As: attendance.Left})
+	w.must(t, chair, meeting.EndSitting{})
+	s := w.s.Sittings[0]
+	if s.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || s.Rule.Set != poll.SetCommittee {
+		t.Errorf("the record of the opening is %+v, %+v", s.Quorum, s.Rule)
+	}
+	if got := s.Attendance.Latest(member); got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.s.Attendance) != 0 {
+		t.Errorf("the member's last mark is %+v, and the next sheet has %v", got, w.s.Attendance)
+	}
+}
+
+// Check-ins for a sitting that never opened are not added to the previous one.
+func TestAttendanceBelongsToItsSitting(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, member, checkIn())
+	w.must(t, chair, meeting.EndSitting{})
+	w.must(t, vice, checkIn())
+	w.must(t, chair, meeting.Close{})
+	if got := w.s.Sittings[0].Attendance; len(got) != 1 || len(w.s.Attendance) != 0 {
+		t.Errorf("the first sitting had %v, the next %v", got, w.s.Attendance)
+	}
+}
+
+func TestBulkPresenceIsIdempotent(t *testing.T) {
+	w := newPublishedMeeting(t)
+	w.must(t, member, checkIn())
+	all := checkIn(vice, chair, member, vice)
+	events := w.must(t, secretary, all)
+	want := []meeting.Body{meeting.PresenceRecorded{People: []meeting.PersonID{chair, vice}, As: attendance.Present}}
+	if len(events) != 1 || !cmp.Equal(want[0], events[0].Body) {
+		t.Errorf("of three, one of whom was there: %+v", events)
+	}
+	if again := w.must(t, secretary, all); len(again) != 0 {
+		t.Errorf("the same again: %+v", again)
+	}
+	if got := w.s.Attendance.Latest(member); got.By != member {
+		t.Errorf("the member's own word became %s's", got.By)
+	}
+	if e := w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent}); e[0].For != vice || w.s.Attendance.Latest(vice).As != attendance.Absent {
+		t.Errorf("for somebody else: %+v", e)
+	}
+}
+
+func TestPresenceRefused(t *testing.T) {
+	w := newPublishedMeeting(t)
+	for name, c := range map[string]struct {
+		who  meeting.PersonID
+		c    meeting.RecordPresence
+		want meeting.Code
+	}{
+		"somebody else":              {member, checkIn(vice), meeting.NotAllowed},
+		"oneself and somebody else":  {member, checkIn(member, vice), meeting.NotAllowed},
+		"oneself on the telephone":   {member, meeting.RecordPresence{As: attendance.Phone}, meeting.NotAllowed},
+		"oneself absent":             {member, meeting.RecordPresence{As: attendance.Absent}, meeting.NotAllowed},
+		"the screen":                 {screen, checkIn(), meeting.NotAllowed},
+		"of the screen":              {secretary, checkIn(screen), meeting.NotAllowed},
+		"of nobody":                  {secretary, checkIn("nobody"), meeting.NotFound},
+		"who is not in it":           {outsider, checkIn(), meeting.NotFound},
+		"no such presence":           {secretary, meeting.RecordPresence{As: "perhaps"}, meeting.Invalid},
+		"nothing":                    {secretary, meeting.RecordPresence{}, meeting.Invalid},
+		"no such sitting":            {secretary, meeting.RecordPresence{As: attendance.Present, Sitting: 2}, meeting.Invalid},
+		"more people than there are": {secretary, checkIn(slices.Repeat([]meeting.PersonID{vice}, meeting.MaxParticipants+1)...), meeting.TooMany},
+	} {
+		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
+			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
+		}
+	}
+	for n := range attendance.MaxPresences {
+		w.must(t, member, meeting.RecordPresence{As: []attendance.Presence{attendance.Present, attendance.Left}[n%2]})
+	}
+	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.TooMany {
+		t.Errorf("in and out for ever: %v", err)
+	}
+}
+
+func TestCheckInBeforeWindowIsRefused(t *testing.T) {
+	w := newPublishedMeeting(t)
+	w.now = start.Add(-meeting.CheckInWindow - time.Minute)
+	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.BadState || w.s.MayCheckIn(member, w.now) {
+		t.Errorf("too early: %v", err)
+	}
+	w.now = start.Add(-meeting.CheckInWindow)
+	if !w.s.MayCheckIn(member, w.now) || w.s.MayCheckIn(screen, w.now) {
+		t.Error("people, and no screens, may say that they are there")
+	}
+	w.must(t, member, checkIn())
+}
+
+// A delayed check-in applies to its own sitting, so nobody is wrongly present the next morning.
+func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
+	w, rule := newOpenMeeting(t), committeeRule(t)
+	w.must(t, chair, meeting.EndSitting{})
+	ended := w.s.Sittings[0].Ended
+	w.must(t, member, meeting.RecordPresence{As: attendance.Present, Sitting: 1})
+	w.must(t, secretary, checkIn(chair, vice)) // the secretary mistakes the next sitting's empty list for the old one
+	if got := w.s.Sittings[0].Attendance.Latest(member); got.As != attendance.Present || !got.At.Equal(ended) {
+		t.Errorf("the tap of the morning became %+v", got)
+	}
+	w.now = w.now.Add(20 * time.Hour)
+	w.must(t, chair, meeting.OpenSitting{Rule: rule})
+	if got := w.s.Sittings[1].Quorum.Present; got != 0 || len(w.s.Attendance) != 0 {
+		t.Errorf("%d members are there next morning, before anybody came: %v", got, w.s.Attendance)
+	}
+}
+
+// A delayed roll call overwrites nothing and skips ineligible people.
+func TestDelayedRollCallOverwritesNothing(t *testing.T) {
+	w := newPublishedMeeting(t)
+	all := meeting.RecordPresence{People: []meeting.PersonID{chair, vice, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}
+	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent})
+	w.must(t, secretary, all)
+	if got := w.s.Attendance.Latest(vice).As; got != attendance.Absent {
+		t.Errorf("who was noted absent became %s", got)
+	}
+	if w.s.Attendance.Latest(chair).As != attendance.Present || w.s.Attendance.Latest(member).As != attendance.Present {
+		t.Error("somebody who takes part no more spoils the roll call")
+	}
+}
+
+func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
+	w, rule := newPublishedMeeting(t), committeeRule(t)
+	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: vice}})
+	w.must(t, secretary, checkIn(chair, delegate))
+	if got := w.s.Quorum(rule).Present; got != 1 {
+		t.Errorf("%d are there, with a stand-in who has no vote", got)
+	}
+	rule.StandIns = true
+	if got := w.s.Quorum(rule).Present; got != 2 {
+		t.Errorf("%d are there, with a stand-in who votes", got)
+	}
+	w.must(t, secretary, checkIn(vice)) // both are present: they count once
+	if got := w.s.Quorum(rule).Present; got != 2 {
+		t.Errorf("%d are there, with the member and his stand-in", got)
+	}
+}
+
+func TestQuorumNeverExceedsMembers(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, nil)
+		for _, standIns := range []bool{false, true} {
+			q := w.s.Quorum(poll.Rule{Quorum: poll.Share{Num: 2, Den: 3}, StandIns: standIns})
+			if q.Present > q.Members || q.Needed > q.Members {
+				rt.Fatalf("%+v", q)
+			}
+		}
+		for who, marks := range w.s.Attendance {
+			if len(marks) == 0 || len(marks) > attendance.MaxPresences || !w.s.Exists() {
+				rt.Fatalf("%s has %d marks", who, len(marks))
+			}
+		}
+	})
+}
+
+// The minutes list both attendance and votes. They must agree without a presence event per ballot.
+func TestVotersCountAsPresent(t *testing.T) {
+	w := newMeetingWithOpenVote(t, live)
+	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
+	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
+	for _, who := range []meeting.PersonID{chair, vice, member} {
+		w.cast(t, who, live, 0)
+	}
+	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: live})
+	check := func(when string, sitting int, want map[meeting.PersonID]attendance.Presence) {
+		t.Helper()
+		sheet := w.s.EffectiveAttendance(sitting)
+		for who, as := range want {
+			if got := sheet.Latest(who).As; got != as {
+				t.Errorf("%s %s is %q instead of %q", when, who, got, as)
+			}
+		}
+		if len(sheet) != len(want) || sheet.IsLate(member, w.s.Sittings[0].Started) {
+			t.Errorf("%s the sheet is %v", when, sheet)
+		}
+	}
+	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, vice: attendance.Phone, member: attendance.Present})
+	if got := w.s.Quorum(committeeRule(t)).Present; got != 2 {
+		t.Errorf("%d members are there instead of 2", got)
+	}
+	w.now = w.now.Add(time.Minute)
+	w.must(t, member, meeting.RecordPresence{As: attendance.Left})
+	w.must(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
+	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, vice: attendance.Phone, member: attendance.Left}
+	check("what is said later holds:", 0, said)
+	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})
+	w.must(t, chair, meeting.EndSitting{})
+	check("of the sitting", 1, said)
+	if next := w.s.EffectiveAttendance(0); len(next) != 0 {
+		t.Errorf("the next sitting begins with %v", next)
+	}
+}
+
+// Only participation in a secret vote is known and used.
+func TestSecretVotersCountAsPresent(t *testing.T) {
+	w := newMeetingWithOpenVote(t, secret)
+	w.must(t, member, meeting.TakeBallot{Item: "alpha", Vote: secret})
+	w.must(t, chair, meeting.CloseVote{Item: "alpha", Vote: secret})
+	if sheet := w.s.EffectiveAttendance(0); sheet.Latest(member).As != attendance.Present || !sheet.Latest(member).At.IsZero() || len(sheet) != 1 {
+		t.Errorf("the sheet is %v", sheet)
+	}
+}

@@ -1,0 +1,332 @@
+package meeting_test
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+)
+
+// itemEventKinds are the event kinds of an item's stream. Kinds in none of these lists belong to the meeting stream.
+var itemEventKinds = append(floorEventKinds,
+	meeting.ConclusionRecorded{}.Kind(), meeting.ConclusionApproved{}.Kind(), meeting.ItemDetailsSet{}.Kind(), meeting.ItemReasonSet{}.Kind(), meeting.DocumentAttached{}.Kind(),
+	meeting.DocumentReplaced{}.Kind(), meeting.DocumentRetitled{}.Kind(), meeting.DocumentMoved{}.Kind(),
+	meeting.DocumentRemoved{}.Kind(), meeting.PresenterSet{}.Kind(), meeting.PresenterRequested{}.Kind(),
+	meeting.PresenterRequestCancelled{}.Kind(), meeting.PageShown{}.Kind(), meeting.FollowersRecalled{}.Kind(), meeting.FollowersHeld{}.Kind(),
+	meeting.InkOpened{}.Kind(), meeting.InkClosed{}.Kind(),
+	meeting.VotePrepared{}.Kind(), meeting.VoteRemoved{}.Kind(), meeting.VotePosed{}.Kind(), meeting.VoteOpened{}.Kind(),
+	meeting.VoterAdmitted{}.Kind(), meeting.VoterParticipated{}.Kind(), meeting.VoteCast{}.Kind(), meeting.VotersReminded{}.Kind(),
+	meeting.VoteExtended{}.Kind(), meeting.VoteHeldOpen{}.Kind(), meeting.VoteClosed{}.Kind(), meeting.VoteTallied{}.Kind(),
+	meeting.VoteCancelled{}.Kind(), meeting.VoteAnnounced{}.Kind(), meeting.VoteCorrected{}.Kind(),
+)
+
+// floorEventKinds are the floor event kinds, which also belong to the item's stream.
+var floorEventKinds = []string{
+	meeting.FloorRequested{}.Kind(), meeting.FloorRequestCancelled{}.Kind(), meeting.FloorRequestMoved{}.Kind(), meeting.FloorRequestsSorted{}.Kind(), meeting.FloorGiven{}.Kind(),
+	meeting.SpeechLimited{}.Kind(), meeting.SpeechEnded{}.Kind(), meeting.SpeakerListClosed{}.Kind(), meeting.FloorCleared{}.Kind(),
+	meeting.QuestionAsked{}.Kind(), meeting.QuestionStateSet{}.Kind(),
+}
+
+var sealedEventKinds = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCounted{}.Kind()}
+
+var secretariatEventKinds = []string{meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
+	meeting.SubmissionRequested{}.Kind(), meeting.SubmitterReminded{}.Kind(), meeting.Submitted{}.Kind(), meeting.SubmissionResolved{}.Kind()}
+
+// Service request events go to the meeting's secretariat stream and the requester's inbox. Announcements go to the
+// stream of their recipients.
+var (
+	serviceEventKinds     = []string{meeting.ServiceRequested{}.Kind(), meeting.ServiceStateSet{}.Kind()}
+	announcementEventKind = meeting.AnnouncementMade{}.Kind()
+	ofAbsence             = meeting.AbsenceExplained{}.Kind() // in the absence stream and in the person's
+)
+
+// An event in the wrong stream must change nothing, so that it cannot leak data.
+func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
+	s := newOpenMeeting(t).s
+	for _, kind := range meeting.EventKinds() {
+		rapid.Check(t, func(rt *rapid.T) {
+			e := drawEventOf(rt, kind)
+			for _, item := range []meeting.ItemID{"", "alpha"} {
+				for _, rides := range []string{"", "sealed", "desk", "box", "absence"} {
+					sealed := rides == "sealed"
+					e.Item, e.Sealed, e.Secretariat, e.To = item, sealed, rides == "desk", ""
+					e.Absence = rides == "absence"
+					if rides == "box" {
+						e.Item, e.To = "", member
+					}
+					called := slices.Contains(serviceEventKinds, kind)
+					switch {
+					case kind == ofAbsence && (e.Absence || e.To != ""):
+						continue
+					case kind == ofAbsence || e.Absence:
+					case kind == announcementEventKind && !e.Secretariat && !sealed, called && (e.To != "" || e.Secretariat && item == ""):
+						continue
+					case e.To != "" || called || kind == announcementEventKind:
+					case slices.Contains(secretariatEventKinds, kind) || e.Secretariat:
+						if slices.Contains(secretariatEventKinds, kind) && e.Secretariat {
+							continue
+						}
+					case slices.Contains(sealedEventKinds, kind):
+						if sealed {
+							continue
+						}
+					case slices.Contains(itemEventKinds, kind) == (item != "") && !sealed:
+						continue
+					}
+					wantEqualStates(rt, s, meeting.Apply(s, e))
+				}
+			}
+		})
+	}
+}
+
+// withMarkers replaces a command's item texts with recognizable markers, and returns them too.
+func withMarkers(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string) {
+	mark := func(what string) string { return fmt.Sprintf("mark-%s-%d-", what, n) }
+	details := func(b meeting.ItemDetails) meeting.ItemDetails {
+		return meeting.ItemDetails{Title: mark("title"), Unit: mark("unit"), Reporter: b.Reporter}
+	}
+	switch c := c.(type) {
+	case meeting.AddItem:
+		c.Details = details(c.Details)
+		return c, c.ID, []string{c.Details.Title, c.Details.Unit}
+	case meeting.ChangeItem:
+		c.Details = details(c.Details)
+		return c, c.ID, []string{c.Details.Title, c.Details.Unit}
+	case meeting.SetItemState:
+		c.Reason = mark("reason")
+		return c, c.Item, []string{c.Reason}
+	case meeting.AttachDocument:
+		c.Title, c.Type, c.Name = mark("document"), mark("type"), mark("file")
+		c.Pages, c.Bytes = 5, 5
+		return c, c.Item, []string{c.Title, c.Type, c.Name, c.Hash}
+	case meeting.ReplaceDocument:
+		c.Name, c.Pages, c.Bytes = mark("file"), 5, 5
+		return c, c.Item, []string{c.Name, c.Hash}
+	case meeting.Submit:
+		c.Name, c.Pages, c.Bytes = mark("paper"), 5, 5
+		return c, c.Item, []string{c.Name, c.Hash}
+	case meeting.ReturnSubmission:
+		c.Text = mark("returned")
+		return c, c.Item, []string{c.Text}
+	case meeting.PrepareVote:
+		c.Plan.Question = mark("question")
+		return c, c.Item, []string{c.Plan.Question}
+	case meeting.RecordConclusion:
+		c.Text = mark("conclusion")
+		return c, c.Item, []string{c.Text}
+	case meeting.AskQuestion:
+		c.Text = mark("asked")
+		return c, c.Item, []string{c.Text}
+	case meeting.TakeNote:
+		c.Text = mark("note")
+		return c, c.Item, []string{c.Text}
+	case meeting.EditNote:
+		c.Text = mark("note")
+		return c, c.Item, []string{c.Text}
+	case meeting.GiveRSVP:
+		c.Reason = mark("absence")
+		return c, "beta", []string{c.Reason}
+	case meeting.RequestService:
+		c.Type, c.Text = secretariat.Question, mark("call")
+		return c, "beta", []string{c.Text}
+	case meeting.Announce:
+		if c.Item == "" && c.To == "" {
+			return c, "", nil // addressed to everyone
+		}
+		c.Text = mark("notice")
+		return c, cmp.Or(c.Item, "beta"), []string{c.Text}
+	case meeting.CorrectManualTally:
+		c.Reason = mark("reason")
+		return c, c.Item, []string{c.Reason}
+	case meeting.CancelVote:
+		c.Reason = mark("reason")
+		return c, c.Item, []string{c.Reason}
+	case meeting.RetitleDocument:
+		c.Title, c.Type = mark("document"), mark("type")
+		return c, c.Item, []string{c.Title, c.Type}
+	}
+	return c, "", nil
+}
+
+// Once an item is restricted, neither the events nor the snapshot of the meeting stream contain its texts. They never
+// contain any item's reasons or documents.
+func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := drawMeeting(rt, t)
+		marks := map[meeting.ItemID][]string{"beta": {"Beta"}}
+		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
+			c, item, more := withMarkers(drawCommand(rt), n)
+			marks[item] = append(marks[item], more...)
+			events, err := w.do(drawActor(rt, w.s), c)
+			if err != nil {
+				continue
+			}
+			public, err := w.s.Snapshot()
+			if err != nil {
+				rt.Fatal(err)
+			}
+			for _, e := range events {
+				checkStream(rt, e)
+				if e.Item == "" && !e.Secretariat && !e.Absence && e.To == "" {
+					data, err := meeting.EncodeBody(e.Body)
+					if err != nil {
+						rt.Fatal(err)
+					}
+					public = append(public, data...)
+				}
+			}
+			checkPublic(rt, w.s, string(public), marks)
+		}
+	})
+}
+
+func checkStream(t rapid.TB, e meeting.Event) {
+	if kind := e.Body.Kind(); slices.Contains(serviceEventKinds, kind) {
+		if e.Item != "" || e.Secretariat == (e.To != "") {
+			t.Fatalf("%s in the stream of %q, to %q", kind, e.Item, e.To)
+		}
+		return
+	} else if kind == ofAbsence && e.Absence == (e.To != "") {
+		t.Fatalf("%s is not in exactly one private stream", kind)
+	} else if kind == announcementEventKind {
+		return
+	}
+	if ofLayer := slices.Contains(layerEventKinds, e.Body.Kind()); ofLayer != (e.Document != "") {
+		t.Fatalf("%s in the stream of %q, %q", e.Body.Kind(), e.Item, e.Document)
+	} else if ofLayer {
+		return
+	}
+	if ofDesk := slices.Contains(secretariatEventKinds, e.Body.Kind()); ofDesk != e.Secretariat {
+		t.Fatalf("%s at the desk: %v", e.Body.Kind(), e.Secretariat)
+	} else if ofDesk {
+		return
+	}
+	ofItem := slices.Contains(itemEventKinds, e.Body.Kind()) || slices.Contains(sealedEventKinds, e.Body.Kind())
+	if ofItem != (e.Item != "") || slices.Contains(sealedEventKinds, e.Body.Kind()) != e.Sealed {
+		t.Fatalf("%s in the stream of %q", e.Body.Kind(), e.Item)
+	}
+}
+
+func checkPublic(t rapid.TB, s meeting.State, public string, marks map[meeting.ItemID][]string) {
+	for id, all := range marks {
+		i := s.Items[id]
+		if i.Restricted && i.Details != (meeting.ItemDetails{}) {
+			t.Fatalf("the meeting knows %+v of the restricted %s", i.Details, id)
+		}
+		for _, m := range all {
+			ofText := strings.HasPrefix(m, "mark-title") || strings.HasPrefix(m, "mark-unit") || m == "Beta"
+			if (!ofText || i.Restricted) && strings.Contains(public, m) {
+				t.Fatalf("%s of %s (restricted: %v) is public: %s", m, id, i.Restricted, public)
+			}
+		}
+	}
+}
+
+// Readers of an item's stream get its details from there, whether or not it is restricted.
+func TestItemStreamContainsDetails(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, nil)
+		for id, i := range w.s.Items {
+			if w.s.Contents[id].Details.Title == "" {
+				rt.Fatalf("%s has no text in its own stream", id)
+			}
+			if !i.Restricted && i.Details != w.s.Contents[id].Details {
+				rt.Fatalf("%s: the meeting reads %+v, its stream %+v", id, i.Details, w.s.Contents[id].Details)
+			}
+		}
+	})
+}
+
+func TestItemVisibility(t *testing.T) {
+	names, states := phases(t)
+	var out strings.Builder
+	for _, id := range []meeting.ItemID{"alpha", "beta", "gamma"} {
+		writeTable(&out, string(id), names, func(who meeting.PersonID, phase string) string {
+			if states[phase].MaySee(who, id) {
+				return "sees"
+			}
+			return "-"
+		})
+	}
+	writeTable(&out, "the meeting", names, func(who meeting.PersonID, phase string) string {
+		if states[phase].MaySeeMeeting(who) {
+			return "sees"
+		}
+		return "-"
+	})
+	for _, id := range []meeting.ItemID{"", "alpha", "beta"} {
+		writeTable(&out, "notes on "+cmp.Or(string(id), "none"), names, func(who meeting.PersonID, phase string) string {
+			if states[phase].MaySeeSecretariat(who, id) {
+				return "sees"
+			}
+			return "-"
+		})
+	}
+	checkGolden(t, "audience.txt", out.String())
+}
+
+func TestGuestLosesAccessWhenItemEnds(t *testing.T) {
+	w := newOpenMeeting(t)
+	if !w.s.MaySee(invited, "alpha") {
+		t.Fatal("an invited guest does not see his item")
+	}
+	w.must(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	if w.s.MaySee(invited, "alpha") {
+		t.Error("a guest sees the item after its end")
+	}
+	if w.s.MaySee(invited, "gamma") || !w.s.MaySeeMeeting(invited) {
+		t.Error("a guest sees an item he is not invited to, or not even the meeting")
+	}
+}
+
+func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, nil)
+		for id, i := range w.s.Items {
+			for _, who := range allPeople {
+				_, takesPart := w.s.People[who]
+				sees := w.s.MaySee(who, id)
+				if sees && (!takesPart && who != roomProjector || i.Restricted && !slices.Contains(i.Audience, who)) {
+					rt.Fatalf("%s sees %s", who, id)
+				}
+			}
+		}
+	})
+}
+
+// A room projector shows what everyone may see. It gives no commands, has no vote and is on no list.
+func TestRoomProjectorIsReadOnly(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, func(_ *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
+			_, takesPart := before.People[roomProjector]
+			if who == roomProjector && !takesPart && len(events) > 0 {
+				rt.Fatalf("the wall did %s: %v", c.Kind(), events)
+			}
+		})
+		if _, takesPart := w.s.People[roomProjector]; takesPart {
+			return // a secretary has made it a participant
+		}
+		w.s.RoomProjectors = []meeting.PersonID{roomProjector}
+		sitting := w.s.Phase == meeting.Open || w.s.Phase == meeting.Paused
+		for id, i := range w.s.Items {
+			if sees := w.s.MaySee(roomProjector, id); sees != (sitting && !i.Restricted) {
+				rt.Fatalf("%s, restricted: %v: the wall sees %s: %v", w.s.Phase, i.Restricted, id, sees)
+			}
+			for _, v := range w.s.Contents[id].Votes {
+				if w.s.MayVote(roomProjector, id, v) {
+					rt.Fatalf("the wall votes on %s", v.ID)
+				}
+			}
+		}
+		if w.s.MaySeeMeeting(roomProjector) != (w.s.Exists() && w.s.Phase != meeting.Draft) || w.s.MayRSVP(roomProjector) || w.s.MayChair(roomProjector) {
+			rt.Fatalf("%s: the wall is taken for a person", w.s.Phase)
+		}
+	})
+}

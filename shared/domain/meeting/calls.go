@@ -1,0 +1,268 @@
+package meeting
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
+)
+
+// Commands for service requests to the secretariat, and for announcements.
+type (
+	// RequestService creates a service request with a client-chosen ID. It is a no-op if the actor has an identical
+	// request pending. Only a question has a text.
+	RequestService struct {
+		Call secretariat.ServiceRequestID `json:"call"`
+		Type secretariat.ServiceKind      `json:"type"`
+		Text string                       `json:"text,omitempty"`
+	}
+	// SetServiceState changes the state of a service request. A secretary marks it as seen or served; the requester
+	// may withdraw it.
+	SetServiceState struct {
+		Call  secretariat.ServiceRequestID `json:"call"`
+		State secretariat.ServiceState     `json:"state"`
+	}
+	// Announce sends an announcement to all participants, to the audience of Item, or to the person To.
+	Announce struct {
+		Notice secretariat.AnnouncementID `json:"notice"`
+		Item   ItemID                     `json:"item,omitempty"`
+		To     PersonID                   `json:"to,omitempty"`
+		Text   string                     `json:"text"`
+	}
+)
+
+// Service request events go to both the secretariat stream and the requester's inbox. An announcement goes to the
+// stream of its recipients.
+type (
+	// ServiceRequested adds a service request.
+	ServiceRequested struct {
+		Call   secretariat.ServiceRequestID `json:"call"`
+		Person PersonID                     `json:"person"`
+		Type   secretariat.ServiceKind      `json:"type"`
+		Text   string                       `json:"text,omitempty"`
+	}
+	// ServiceStateSet changes the state of a service request.
+	ServiceStateSet struct {
+		Call  secretariat.ServiceRequestID `json:"call"`
+		State secretariat.ServiceState     `json:"state"`
+	}
+	// AnnouncementMade adds an announcement.
+	AnnouncementMade struct {
+		Notice secretariat.AnnouncementID `json:"notice"`
+		Text   string                     `json:"text"`
+	}
+)
+
+// Kind implements Command.
+func (RequestService) Kind() string  { return "call.make" }
+func (SetServiceState) Kind() string { return "call.mark" }
+func (Announce) Kind() string        { return "notice.give" }
+
+// Kind implements Body. Event kinds are persisted and must never change.
+func (ServiceRequested) Kind() string { return "call.made" }
+func (ServiceStateSet) Kind() string  { return "call.marked" }
+func (AnnouncementMade) Kind() string { return "notice.given" }
+
+// MaySeeInbox reports whether who may read the inbox stream of the person of. Only its owner may.
+func (s State) MaySeeInbox(who, of PersonID) bool {
+	return who == of && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
+}
+
+// MayReceive reports whether the person may receive the event. It checks events of sealed, secretariat and inbox
+// streams, which not every actor may read, and returns true for all others.
+func (s State) MayReceive(who PersonID, e Event) bool {
+	switch {
+	case e.Sealed:
+		return false
+	case e.Secretariat:
+		return s.MaySeeSecretariat(who, e.Item)
+	case e.Absence:
+		return s.MaySeeAbsences(who)
+	case e.To != "":
+		return s.MaySeeInbox(who, e.To)
+	}
+	return true
+}
+
+// InboxSnapshot encodes the state of a person's inbox stream.
+func (s State) InboxSnapshot(of PersonID) ([]byte, error) { return json.Marshal(s.Inboxes[of]) }
+
+// RestoreInbox replaces a person's inbox with a snapshot.
+func (s State) RestoreInbox(of PersonID, snapshot []byte) (State, error) {
+	var b secretariat.Inbox
+	if err := json.Unmarshal(snapshot, &b); err != nil {
+		return s, err
+	}
+	return s.withInbox(of, b), nil
+}
+
+// EvictInbox removes a person's inbox from the state.
+func (s State) EvictInbox(of PersonID) State {
+	if _, ok := s.Inboxes[of]; ok {
+		s.Inboxes = maps.Clone(s.Inboxes)
+		delete(s.Inboxes, of)
+	}
+	return s
+}
+
+func (s State) withInbox(of PersonID, b secretariat.Inbox) State {
+	s.Inboxes = maps.Clone(s.Inboxes)
+	if s.Inboxes == nil {
+		s.Inboxes = map[PersonID]secretariat.Inbox{}
+	}
+	s.Inboxes[of] = b
+	return s
+}
+
+// applyInbox applies an event of an inbox stream.
+func (s State) applyInbox(e Event) State {
+	box := s.Inboxes[e.To]
+	switch b := e.Body.(type) {
+	case AnnouncementMade:
+		box.Announcements = box.Announcements.Add(e.toAnnouncement(b))
+	case ServiceRequested, ServiceStateSet:
+		box.ServiceRequests = e.applyToRequests(box.ServiceRequests)
+	case AbsenceExplained:
+		box.Absence = b.Reason
+	default:
+		return s
+	}
+	return s.withInbox(e.To, box)
+}
+
+func (e Event) toAnnouncement(b AnnouncementMade) secretariat.Announcement {
+	return secretariat.Announcement{ID: b.Notice, By: e.By, At: e.At, Text: b.Text}
+}
+
+// applyToRequests applies a service request event to the list.
+func (e Event) applyToRequests(all secretariat.ServiceRequests) secretariat.ServiceRequests {
+	switch b := e.Body.(type) {
+	case ServiceRequested:
+		return all.Add(secretariat.ServiceRequest{ID: b.Call, Person: b.Person, Kind: b.Type, Text: b.Text, Since: e.At})
+	case ServiceStateSet:
+		return all.SetState(b.Call, b.State, e.By)
+	}
+	return all
+}
+
+// decideService decides the service request and announcement commands.
+func (d *decision) decideService(c Command) error {
+	switch c := c.(type) {
+	case RequestService:
+		return d.requestService(c)
+	case SetServiceState:
+		return d.setServiceState(c)
+	case Announce:
+		return d.announce(c)
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+// emitServiceEvent emits the event to both the secretariat stream and the requester's inbox.
+func (d *decision) emitServiceEvent(of PersonID, b Body) {
+	d.emitSecretariat("", b)
+	d.emit("", b)
+	d.events[len(d.events)-1].To = of
+}
+
+func (d *decision) requestService(c RequestService) error {
+	who := d.a.Person
+	mine := d.s.Inboxes[who].ServiceRequests
+	minLen, maxLen := 0, 0
+	if c.Type == secretariat.Question {
+		minLen, maxLen = 1, secretariat.MaxServiceText
+	}
+	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
+	if !d.s.MaySeeInbox(who, who) {
+		return refuse(NotAllowed, c.Kind())
+	}
+	if err := d.s.checkPresenceOpen(d.at); err != nil {
+		return err
+	}
+	switch {
+	case !slices.Contains(secretariat.ServiceKinds, c.Type):
+		return refuse(Invalid, "type")
+	case !ok:
+		return refuse(Invalid, "text")
+	case !text.ValidID(string(c.Call)):
+		return refuse(Invalid, "call")
+	case slices.ContainsFunc(mine, func(o secretariat.ServiceRequest) bool {
+		return (o.IsPending() || o.ID == c.Call) && o.Kind == c.Type && o.Text == body
+	}):
+		return nil
+	}
+	if _, taken := d.s.Secretariat[""].ServiceRequests.Find(c.Call); taken {
+		return refuse(Exists, "call")
+	}
+	if mine.CountRecent(d.at) >= secretariat.MaxRecent || d.s.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
+		return refuse(TooMany, "calls")
+	}
+	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
+	return nil
+}
+
+func (d *decision) setServiceState(c SetServiceState) error {
+	call, there := d.s.Inboxes[d.a.Person].ServiceRequests.Find(c.Call)
+	serves := d.s.MaySeeSecretariat(d.a.Person, "")
+	if !there && serves {
+		call, there = d.s.Secretariat[""].ServiceRequests.Find(c.Call)
+	}
+	mine := there && call.Person == d.a.Person
+	switch {
+	case c.State != secretariat.Seen && c.State != secretariat.Served && c.State != secretariat.Withdrawn:
+		return refuse(Invalid, "state")
+	case !there && !serves:
+		return refuse(NotAllowed, c.Kind())
+	case !there:
+		return refuse(NotFound, "call")
+	case c.State == secretariat.Withdrawn && !mine, c.State != secretariat.Withdrawn && !serves:
+		return refuse(NotAllowed, c.Kind())
+	case !call.IsPending() || call.State == c.State:
+		return nil // already handled
+	}
+	d.emitServiceEvent(call.Person, ServiceStateSet(c))
+	return nil
+}
+
+func (d *decision) announce(c Announce) error {
+	if !d.s.People[d.a.Person].Has(Secretary) {
+		if err := d.requireChair(c); err != nil {
+			return err
+		}
+	}
+	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxAnnouncementText)
+	switch {
+	case d.s.Phase == Draft:
+		return refuse(BadState, string(Draft))
+	case !ok:
+		return refuse(Invalid, "text")
+	case !text.ValidID(string(c.Notice)):
+		return refuse(Invalid, "notice")
+	case c.Item != "" && c.To != "":
+		return refuse(Invalid, "to")
+	case c.Item != "" && !d.s.MaySee(d.a.Person, c.Item):
+		return refuse(NotFound, "item")
+	case c.To != "" && (d.s.People[c.To].Person == "" || d.s.IsProjector(c.To)):
+		return refuse(NotFound, "to")
+	}
+	all := d.s.Announcements
+	if c.Item != "" {
+		all = d.s.Contents[c.Item].Announcements
+	} else if c.To != "" {
+		all = d.s.Inboxes[c.To].Announcements
+	}
+	if old, there := all.Find(c.Notice); there {
+		if old.By == d.a.Person && old.Text == body {
+			return nil
+		}
+		return refuse(Exists, "notice")
+	}
+	if all.CountRecent(d.a.Person, d.at) >= secretariat.MaxRecent {
+		return refuse(TooMany, "notices")
+	}
+	d.emit(c.Item, AnnouncementMade{c.Notice, body})
+	d.events[len(d.events)-1].To = c.To
+	return nil
+}

@@ -1,0 +1,243 @@
+package meeting
+
+import (
+	"time"
+
+	"phonghop/shared/domain/poll"
+)
+
+// Command is a request to change a meeting. Kind has the form "noun.verb", in the imperative.
+type Command interface{ Kind() string }
+
+// Actor is the sender of a command. The server fills it in from the session.
+type Actor struct {
+	Person PersonID
+	// Admin is true if the person may create meetings in this room.
+	Admin bool
+	// Server marks the server's own commands, such as deadlines and tallies. It is never set for a connection.
+	Server bool
+	// Room is the room's current name, recorded for generated documents. Only the server sets it.
+	Room string
+}
+
+// Commands that prepare a meeting. Only its secretaries may give them.
+type (
+	// Create creates the meeting as a draft. Creator, which the server fills in from the roster, becomes its first
+	// secretary.
+	Create struct {
+		Description
+		Creator Participant `json:"creator,omitzero"`
+	}
+	// Describe replaces the description.
+	Describe struct {
+		Description
+	}
+	// SetParticipant adds or changes a participant. The server fills in name, position, unit and order from the
+	// roster.
+	SetParticipant struct {
+		Participant Participant `json:"participant"`
+	}
+	// RemoveParticipant removes a participant from the meeting.
+	RemoveParticipant struct {
+		Person PersonID `json:"person"`
+	}
+	// AddItem adds an agenda item. The client chooses the ID, which makes the command idempotent. With a Parent it is
+	// a sub-item; its audience is limited to that of a restricted parent unless Wider is set.
+	AddItem struct {
+		ID         ItemID      `json:"id"`
+		Parent     ItemID      `json:"parent,omitempty"`
+		Before     ItemID      `json:"before,omitempty"`
+		Type       ItemKind    `json:"type"`
+		Details    ItemDetails `json:"brief"`
+		Minutes    int         `json:"minutes,omitempty"`
+		Restricted bool        `json:"restricted,omitempty"`
+		Audience   []PersonID  `json:"audience,omitempty"`
+		Wider      bool        `json:"wider,omitempty"`
+	}
+	// ChangeItem replaces an item's type, details and planned duration.
+	ChangeItem struct {
+		ID      ItemID      `json:"id"`
+		Type    ItemKind    `json:"type"`
+		Details ItemDetails `json:"brief"`
+		Minutes int         `json:"minutes,omitempty"`
+	}
+	// MoveItem moves an item and its sub-items before another item, or to the end of the agenda or of Parent's
+	// sub-items. The parent cannot change after publication, because the numbers are fixed then.
+	MoveItem struct {
+		ID     ItemID `json:"id"`
+		Parent ItemID `json:"parent,omitempty"`
+		Before ItemID `json:"before,omitempty"`
+	}
+	// RemoveItem removes an item and its sub-items from a draft. After publication, items are withdrawn instead.
+	RemoveItem struct {
+		ID ItemID `json:"id"`
+	}
+	// RestoreItem restores an item that was removed from the draft, with its content.
+	RestoreItem struct {
+		ID     ItemID `json:"id"`
+		Parent ItemID `json:"parent,omitempty"`
+		Before ItemID `json:"before,omitempty"`
+	}
+	// SetAudience sets who may see an item. The actor stays in the audience of a restricted item, so that someone can
+	// always manage it. Sub-items of a restricted item are narrowed with it unless they are marked Wider.
+	SetAudience struct {
+		ID         ItemID     `json:"id"`
+		Restricted bool       `json:"restricted,omitempty"`
+		Audience   []PersonID `json:"audience,omitempty"`
+		Wider      bool       `json:"wider,omitempty"`
+	}
+	// AttachDocument adds an uploaded document to an item. The server fills
+	// in Name, Pages and Bytes from the content with that hash.
+	AttachDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Title    string     `json:"title"`
+		Type     string     `json:"type,omitempty"`
+		Hash     string     `json:"hash"`
+		Name     string     `json:"name,omitempty"`
+		Pages    int        `json:"pages,omitempty"`
+		Bytes    int64      `json:"bytes,omitempty"`
+	}
+	// ReplaceDocument adds a version to a document.
+	ReplaceDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Hash     string     `json:"hash"`
+		Name     string     `json:"name,omitempty"`
+		Pages    int        `json:"pages,omitempty"`
+		Bytes    int64      `json:"bytes,omitempty"`
+	}
+	// RetitleDocument changes the title and type of a document.
+	RetitleDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Title    string     `json:"title"`
+		Type     string     `json:"type,omitempty"`
+	}
+	// MoveDocument changes the order of an item's documents.
+	MoveDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Before   DocumentID `json:"before,omitempty"`
+	}
+	// RemoveDocument removes a document from an item. It is refused while the document is being presented.
+	RemoveDocument struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+	}
+	// Publish makes the meeting visible to its participants and fixes the item numbers.
+	Publish struct{}
+	// AllowActing grants or revokes a secretary's right to give the chair's commands.
+	AllowActing struct {
+		Person PersonID `json:"person"`
+		On     bool     `json:"on"`
+	}
+)
+
+// Commands that run a meeting. The presiding chair, or a secretary acting for the chair, may give them.
+type (
+	// OpenSitting starts a sitting. If Presiding is empty, the actor presides, or else the first chair by precedence.
+	// The server fills in Rule with the committee's quorum rule. Without a quorum the sitting still opens, and the
+	// record shows it.
+	OpenSitting struct {
+		Presiding PersonID  `json:"presiding,omitempty"`
+		Rule      poll.Rule `json:"rule,omitzero"`
+	}
+	// PauseSitting starts a break. Until is its planned end, at most MaxBreak ahead, or zero if unknown. During a
+	// break, the command changes the planned end.
+	PauseSitting struct {
+		Until time.Time `json:"until,omitzero"`
+		// Sitting is the 1-based number of the intended sitting (also in EndSitting and Close), so that a command
+		// queued offline does not apply to a later one. 0 means the current sitting.
+		Sitting int `json:"sitting,omitempty"`
+	}
+	// ResumeSitting ends the break.
+	ResumeSitting struct{}
+	// EndSitting ends the sitting and adjourns the meeting. With Undo it reverts the opening, provided that nothing
+	// has started in the sitting.
+	EndSitting struct {
+		Undo    bool `json:"undo,omitempty"`
+		Sitting int  `json:"sitting,omitempty"`
+	}
+	// Close ends the meeting.
+	Close struct {
+		Sitting int `json:"sitting,omitempty"`
+	}
+	// PassChair changes who presides. The current chair, the new chair or a secretary may give it.
+	PassChair struct {
+		To PersonID `json:"to"`
+		// ExpectedChair is who the sender believes is presiding. Empty skips the check.
+		ExpectedChair PersonID `json:"instead,omitempty"`
+	}
+	// SetItemState changes an item's state. Starting an item puts the running one into the state Previous (Done by
+	// default, or Suspended). Postponing and withdrawing require a Reason.
+	SetItemState struct {
+		Item     ItemID    `json:"item"`
+		To       ItemState `json:"to"`
+		Previous ItemState `json:"previous,omitempty"`
+		Reason   string    `json:"reason,omitempty"`
+		// ExpectedState and ExpectedCurrent are the item's state and the running item as the sender saw them, so that
+		// a stale command is refused. If ExpectedState is empty, neither is checked.
+		ExpectedState   ItemState `json:"was,omitempty"`
+		ExpectedCurrent ItemID    `json:"instead,omitempty"`
+	}
+	// RecallFollowers brings everyone back to the presented page.
+	RecallFollowers struct {
+		Item ItemID `json:"item"`
+	}
+)
+
+// Presentation commands.
+type (
+	// GivePresenter assigns the presenter. The chair or the current presenter may pass the role to anyone in the
+	// audience.
+	GivePresenter struct {
+		Item ItemID   `json:"item"`
+		To   PersonID `json:"to"`
+	}
+	// RequestPresenter asks to become the presenter.
+	RequestPresenter struct {
+		Item ItemID `json:"item"`
+	}
+	// CancelPresenterRequest withdraws the actor's own request to present. The chair may decline anyone's.
+	CancelPresenterRequest struct {
+		Item   ItemID   `json:"item"`
+		Person PersonID `json:"person"`
+	}
+	// ShowPage changes the presented page. Version 0 means the latest.
+	ShowPage struct {
+		Item ItemID `json:"item"`
+		PageRef
+	}
+)
+
+// Kind implements Command.
+func (Create) Kind() string                 { return "meeting.create" }
+func (Describe) Kind() string               { return "meeting.describe" }
+func (SetParticipant) Kind() string         { return "participant.set" }
+func (RemoveParticipant) Kind() string      { return "participant.remove" }
+func (AddItem) Kind() string                { return "item.add" }
+func (ChangeItem) Kind() string             { return "item.change" }
+func (MoveItem) Kind() string               { return "item.move" }
+func (RemoveItem) Kind() string             { return "item.remove" }
+func (RestoreItem) Kind() string            { return "item.restore" }
+func (SetAudience) Kind() string            { return "item.set_audience" }
+func (AttachDocument) Kind() string         { return "document.attach" }
+func (ReplaceDocument) Kind() string        { return "document.replace" }
+func (RetitleDocument) Kind() string        { return "document.retitle" }
+func (MoveDocument) Kind() string           { return "document.move" }
+func (RemoveDocument) Kind() string         { return "document.remove" }
+func (Publish) Kind() string                { return "meeting.publish" }
+func (AllowActing) Kind() string            { return "acting.allow" }
+func (OpenSitting) Kind() string            { return "sitting.open" }
+func (PauseSitting) Kind() string           { return "sitting.pause" }
+func (ResumeSitting) Kind() string          { return "sitting.resume" }
+func (EndSitting) Kind() string             { return "sitting.end" }
+func (Close) Kind() string                  { return "meeting.close" }
+func (PassChair) Kind() string              { return "chair.pass" }
+func (SetItemState) Kind() string           { return "item.set_state" }
+func (RecallFollowers) Kind() string        { return "followers.recall" }
+func (GivePresenter) Kind() string          { return "presenter.give" }
+func (RequestPresenter) Kind() string       { return "presenter.ask" }
+func (CancelPresenterRequest) Kind() string { return "presenter.drop" }
+func (ShowPage) Kind() string               { return "page.show" }

@@ -1,0 +1,410 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// Limits on a meeting's data, in runes unless noted.
+const (
+	MaxTitle        = 500
+	MaxName         = roster.MaxName
+	MaxKind         = 100
+	MaxPlace        = 300
+	MaxReason       = 1000
+	MaxItems        = 300  // items per meeting
+	MaxParticipants = 2000 // participants per meeting
+	MaxDocuments    = 200  // documents per item
+	MaxVersions     = 100  // versions per document
+	MaxMinutes      = 24 * 60
+	MaxPages        = 5000      // pages per document
+	MaxBytes        = 500 << 20 // bytes per document
+	MaxFileName     = 200
+)
+
+// Decide returns the events that result when actor a gives command c in state s at the given time, or a *Refusal. A
+// command that is already satisfied yields no events and no error. Decide has no side effects.
+func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
+	d := &decision{s: s, a: a, at: at}
+	err := d.decide(c)
+	if err != nil {
+		return nil, err
+	}
+	d.endSharedInk()
+	d.releaseFollowers()
+	d.resetProjectorView()
+	d.reconcileFloors()
+	d.handleDepartures()
+	d.reconcileGuests()
+	return d.events, nil
+}
+
+// decision collects the events of one command.
+type decision struct {
+	s        State
+	a        Actor
+	at       time.Time
+	onBehalf PersonID
+	events   []Event
+}
+
+func (d *decision) emit(item ItemID, b Body) {
+	d.events = append(d.events, Event{Item: item, By: d.a.Person, For: d.onBehalf, At: d.at, Body: b})
+}
+
+func (d *decision) decide(c Command) error {
+	if c, ok := c.(Create); ok {
+		return d.create(c)
+	}
+	if c, ok := c.(TakeOver); ok {
+		return d.takeOver(c)
+	}
+	if d.a.Server && d.s.Exists() {
+		return d.decideServerCommand(c)
+	}
+	if handled, err := d.checkPreconditions(c); handled {
+		return err
+	}
+	switch c := c.(type) {
+	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView:
+		return d.decideSitting(c)
+	case RecallFollowers, HoldFollowers, GivePresenter, RequestPresenter, CancelPresenterRequest, ShowPage:
+		return d.decidePresentation(c)
+	case PrepareVote, RemoveVote, PoseVote, OpenVote, CastVote, TakeBallot, RemindVoters, ExtendVote, CloseVote,
+		CancelVote, RepeatVote, EnterManualTally, CorrectManualTally, AnnounceVote:
+		return d.decideVote(c)
+	case AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer, LockLayer, HideLayer, OpenInk, CloseInk:
+		return d.decideInk(c)
+	case RequestFloor, CancelFloorRequest, MoveFloorRequest, SortFloorRequests, GiveFloor, LimitSpeech, EndSpeech, CloseSpeakerList:
+		return d.decideFloor(c)
+	case EnableQuestions, AskQuestion, WithdrawQuestion, CallQuestion, MarkQuestionAnswered:
+		return d.decideQuestion(c)
+	case RequestService, SetServiceState, Announce:
+		return d.decideService(c)
+	case AllowActing:
+		return d.allowActing(c)
+	case GiveRSVP, RemindInvited:
+		return d.decideRSVP(c)
+	case RecordPresence, SetGuestPresence:
+		return d.decidePresence(c)
+	case RecordConclusion, ApproveConclusion:
+		return d.decideConclusion(c)
+	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
+		return d.decideSubmission(c)
+	case SaveReadingPosition, BookmarkPage, MarkMeetingSeen: // only valid on the private notes stream
+		return refuse(UnknownKind, c.Kind())
+	default:
+		return d.decidePreparation(c)
+	}
+}
+
+// checkPreconditions handles the cases that do not depend on the command's own rules: an invisible, closed or
+// discarded meeting, or a projector as actor. If handled is true, err is the outcome of the command.
+func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
+	if d.isHiddenFromActor(c) {
+		return true, refuse(NotFound, "meeting")
+	}
+	if handled, err := d.decideIfClosed(c); handled {
+		return true, err
+	}
+	if _, backs := c.(Discard); d.s.IsDiscarded() && !backs {
+		return true, refuse(BadState, "discarded")
+	}
+	if d.s.isRoomProjector(d.a.Person) {
+		return true, refuse(NotAllowed, c.Kind()) // projectors are read-only
+	}
+	return false, nil
+}
+
+// isHiddenFromActor reports whether the meeting does not exist or the actor may not see it.
+func (d *decision) isHiddenFromActor(c Command) bool {
+	return !d.s.Exists() || !d.s.MaySeeMeeting(d.a.Person) && !d.isSubmitterCommand(c)
+}
+
+// decideIfClosed refuses commands on a closed meeting, except those on conclusions and on documents added after
+// closing. It also decides the secretaries' note commands, in every phase.
+func (d *decision) decideIfClosed(c Command) (handled bool, err error) {
+	switch c := c.(type) {
+	case TakeNote, EditNote, RemoveNote:
+		return true, d.decideNote(c)
+	case RecordConclusion, ApproveConclusion, AttachDocument:
+		return false, nil
+	case RetitleDocument:
+		if !d.isInRecord(c.Item, c.Document) {
+			return false, nil
+		}
+	case RemoveDocument:
+		if !d.isInRecord(c.Item, c.Document) {
+			return false, nil
+		}
+	case Close:
+		return d.s.Phase == Closed, nil
+	}
+	return d.s.Phase == Closed, refuse(BadState, string(Closed))
+}
+
+func (d *decision) create(c Create) error {
+	if !d.a.Admin {
+		return refuse(NotAllowed, "meeting.create")
+	}
+	desc, err := c.Description.normalize()
+	if err != nil {
+		return err
+	}
+	if d.s.Exists() {
+		if d.s.MaySeeMeeting(d.a.Person) && d.s.Description.equal(desc) {
+			return nil // a retry: already created
+		}
+		return refuse(Exists, "meeting")
+	}
+	c.Creator.Person = d.a.Person
+	c.Creator.Roles = []Role{Secretary}
+	who, err := c.Creator.normalize()
+	if err != nil {
+		return err
+	}
+	d.emit("", Created{desc})
+	d.emit("", ParticipantSet{who})
+	return nil
+}
+
+// decidePreparation decides the commands that only the meeting's secretaries may give.
+func (d *decision) decidePreparation(c Command) error {
+	if !d.s.People[d.a.Person].Has(Secretary) {
+		return refuse(NotAllowed, c.Kind())
+	}
+	switch c := c.(type) {
+	case Describe:
+		desc, err := c.Description.normalize()
+		if err != nil {
+			return err
+		}
+		if desc != d.s.Description {
+			d.emit("", Described{desc})
+		}
+		return nil
+	case SetParticipant:
+		return d.setParticipant(c.Participant)
+	case RemoveParticipant:
+		return d.removeParticipant(c.Person)
+	case Publish:
+		return d.publish()
+	case Discard:
+		return d.discard(c)
+	case ArrangeSeats:
+		return d.arrangeSeats(c)
+	case AssignSeat:
+		return d.assignSeat(c)
+	case AddItem, ChangeItem, MoveItem, RemoveItem, RestoreItem, SetAudience:
+		return d.decideAgenda(c)
+	case AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
+		return d.decideDocument(c)
+	default:
+		return refuse(UnknownKind, c.Kind())
+	}
+}
+
+func (d *decision) setParticipant(p Participant) error {
+	p, err := p.normalize()
+	if err != nil {
+		return err
+	}
+	old, exists := d.s.People[p.Person]
+	if exists && old.equal(p) {
+		return nil
+	}
+	if !exists && len(d.s.People) >= MaxParticipants {
+		return refuse(TooMany, "participants")
+	}
+	if p.StandInFor != "" {
+		if principal := d.s.People[p.StandInFor]; !principal.ExpectsRSVP() || p.StandInFor == p.Person || principal.Person == "" {
+			return refuse(Invalid, "stand_in_for")
+		}
+	}
+	if p.Chairman && d.s.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
+		return refuse(Exists, "chairman")
+	}
+	if old.Has(Secretary) && !p.Has(Secretary) && d.countSecretaries() == 1 {
+		return refuse(InUse, "last secretary")
+	}
+	if d.s.Presiding == p.Person && !p.Has(Chair) && d.s.inSitting() {
+		return refuse(InUse, "presiding")
+	}
+	if p.Has(Projector) {
+		d.revokePresenter(p.Person)
+	}
+	d.emit("", ParticipantSet{p})
+	return nil
+}
+
+func (d *decision) removeParticipant(who PersonID) error {
+	p, ok := d.s.People[who]
+	if !ok {
+		return nil
+	}
+	if p.Has(Secretary) && d.countSecretaries() == 1 {
+		return refuse(InUse, "last secretary")
+	}
+	if d.s.Presiding == who && d.s.inSitting() {
+		return refuse(InUse, "presiding")
+	}
+	for _, i := range d.s.Items {
+		if i.Restricted && len(i.Audience) == 1 && i.Audience[0] == who {
+			return refuse(InUse, "audience")
+		}
+	}
+	d.revokePresenter(who)
+	d.emit("", ParticipantRemoved{who})
+	return nil
+}
+
+// revokePresenter clears the presenter role and request, in the running item, of a participant who is removed or
+// becomes a projector. The events go to the item's stream, so that no stream depends on another.
+func (d *decision) revokePresenter(who PersonID) {
+	cur := d.s.Current
+	if cur == "" {
+		return
+	}
+	if d.s.Contents[cur].Presenter == who {
+		d.emit(cur, PresenterSet{})
+	}
+	if slices.Contains(d.s.Contents[cur].PresenterRequests, who) {
+		d.emit(cur, PresenterRequestCancelled{who})
+	}
+}
+
+func (d *decision) countSecretaries() int {
+	n := 0
+	for _, p := range d.s.People {
+		if p.Has(Secretary) {
+			n++
+		}
+	}
+	return n
+}
+
+// publish publishes the draft and fixes the item numbers.
+func (d *decision) publish() error {
+	if d.s.Phase != Draft {
+		return nil // already published
+	}
+	if d.s.firstChair() == "" {
+		return refuse(NoChair, "participants")
+	}
+	d.emit("", MeetingPublished{d.s.Numbers()})
+	return nil
+}
+
+func (s State) inSitting() bool { return s.Phase == Open || s.Phase == Paused }
+
+// equal compares two descriptions, treating times as instants.
+func (desc Description) equal(o Description) bool {
+	starts, ends := desc.Starts.Equal(o.Starts), desc.Ends.Equal(o.Ends)
+	o.Starts, o.Ends = desc.Starts, desc.Ends
+	return starts && ends && desc == o
+}
+
+func (desc Description) normalize() (Description, error) {
+	var err error
+	if desc.Title, err = cleanLine("title", desc.Title, 1, MaxTitle); err != nil {
+		return desc, err
+	}
+	if desc.Kind, err = cleanLine("kind", desc.Kind, 0, MaxKind); err != nil {
+		return desc, err
+	}
+	if desc.Place, err = cleanLine("place", desc.Place, 0, MaxPlace); err != nil {
+		return desc, err
+	}
+	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
+		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
+		return desc, refuse(Invalid, "starts, ends")
+	}
+	desc.Starts, desc.Ends = desc.Starts.UTC(), desc.Ends.UTC()
+	switch desc.Address {
+	case "":
+		desc.Address = Comrade
+	case Comrade, SirMadam, Deputy:
+	default:
+		return desc, refuse(Invalid, "address")
+	}
+	return desc, nil
+}
+
+// isPlausibleTime reports whether t is zero or in the years 2000 to 2199.
+func isPlausibleTime(t time.Time) bool {
+	return t.IsZero() || (t.Year() >= 2000 && t.Year() < 2200)
+}
+
+func (p Participant) normalize() (Participant, error) {
+	if !text.ValidID(string(p.Person)) {
+		return p, refuse(Invalid, "person")
+	}
+	var err error
+	if p.Name, err = cleanLine("name", p.Name, 1, MaxName); err != nil {
+		return p, err
+	}
+	if p.Position, err = cleanLine("position", p.Position, 0, roster.MaxPosition); err != nil {
+		return p, err
+	}
+	if p.Unit, err = cleanLine("unit", p.Unit, 0, roster.MaxUnit); err != nil {
+		return p, err
+	}
+	if p.Order < 0 || p.Order > roster.MaxOrder {
+		return p, refuse(Invalid, "order")
+	}
+	if p.StandInFor != "" && !text.ValidID(string(p.StandInFor)) {
+		return p, refuse(Invalid, "stand_in_for")
+	}
+	p.Roles = slices.Compact(slices.Sorted(slices.Values(p.Roles)))
+	if err := p.checkRoles(); err != nil {
+		return p, err
+	}
+	if len(p.Roles) == 0 {
+		p.Roles = nil
+	}
+	return p, nil
+}
+
+// checkRoles checks that the participant's roles are valid and compatible.
+func (p Participant) checkRoles() error {
+	for _, f := range p.Roles {
+		if !slices.Contains([]Role{Chair, Secretary, Guest, Projector}, f) {
+			return refuse(Invalid, "functions")
+		}
+	}
+	if len(p.Roles) > 1 && (p.Has(Projector) || p.Has(Guest) && (p.Has(Chair) || p.Has(Secretary))) {
+		return refuse(Invalid, "functions")
+	}
+	if p.Member && (p.Has(Projector) || p.Has(Guest) || p.StandInFor != "") {
+		return refuse(Invalid, "member")
+	}
+	if p.Chairman && !p.Member {
+		return refuse(Invalid, "chairman")
+	}
+	return nil
+}
+
+func (p Participant) equal(q Participant) bool {
+	return p.Person == q.Person && p.Name == q.Name && p.Position == q.Position && p.Unit == q.Unit &&
+		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
+		p.StandInFor == q.StandInFor && slices.Equal(p.Roles, q.Roles)
+}
+
+func cleanLine(field, s string, minLen, maxLen int) (string, error) {
+	out, ok := text.CleanLine(s, minLen, maxLen)
+	if !ok {
+		return "", refuse(Invalid, field)
+	}
+	return out, nil
+}
+
+func sortedPeople(who []PersonID) []PersonID {
+	if len(who) == 0 {
+		return nil
+	}
+	return slices.Compact(slices.SortedFunc(slices.Values(who), cmp.Compare[PersonID]))
+}

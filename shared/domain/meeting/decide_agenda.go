@@ -1,0 +1,206 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+func (d *decision) decideAgenda(c Command) error {
+	switch c := c.(type) {
+	case AddItem:
+		return d.addItem(c)
+	case ChangeItem:
+		return d.changeItem(c)
+	case MoveItem:
+		return d.moveItem(c)
+	case RemoveItem:
+		return d.removeItem(c)
+	case RestoreItem:
+		return d.restoreItem(c)
+	case SetAudience:
+		return d.setAudience(c)
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+func (d *decision) addItem(c AddItem) error {
+	if !text.ValidID(string(c.ID)) {
+		return refuse(Invalid, "id")
+	}
+	if old, ok := d.s.Items[c.ID]; ok {
+		details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
+		if err != nil {
+			return err
+		}
+		open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
+		if open || details != d.s.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
+			return refuse(Exists, "id")
+		}
+		return nil // a retry: already added
+	}
+	if _, ok := d.s.Contents[c.ID]; ok {
+		return refuse(Exists, "id") // the ID of a removed item, whose stream still exists
+	}
+	if len(d.s.Items) >= MaxItems {
+		return refuse(TooMany, "items")
+	}
+	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
+		return err
+	}
+	details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
+	if err != nil {
+		return err
+	}
+	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
+	if err != nil {
+		return err
+	}
+	e := ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: c.Type, Minutes: c.Minutes, Wider: c.Wider && c.Parent != ""}
+	if e.Restricted, e.Audience, err = d.limitToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
+		return err
+	}
+	if !e.Restricted {
+		e.Details = details
+	}
+	if d.s.Phase != Draft {
+		if e.Number = d.insertedNumber(c.Parent, c.Before); e.Number == "" {
+			return refuse(TooMany, "items at one number")
+		}
+	}
+	d.emit("", e)
+	d.emit(c.ID, ItemDetailsSet{details})
+	return nil
+}
+
+func (d *decision) cleanItem(kind ItemKind, b ItemDetails, minutes int) (ItemDetails, error) {
+	var err error
+	if b.Title, err = cleanLine("title", b.Title, 1, MaxTitle); err != nil {
+		return b, err
+	}
+	if b.Unit, err = cleanLine("unit", b.Unit, 0, roster.MaxUnit); err != nil {
+		return b, err
+	}
+	if _, ok := d.s.People[b.Reporter]; b.Reporter != "" && !ok {
+		return b, refuse(NotFound, "reporter")
+	}
+	if !slices.Contains([]ItemKind{ItemReport, ItemDiscussion, ItemDecision, ItemVote, ItemOther}, kind) {
+		return b, refuse(Invalid, "type")
+	}
+	if minutes < 0 || minutes > MaxMinutes {
+		return b, refuse(Invalid, "minutes")
+	}
+	return b, nil
+}
+
+// cleanAudience checks that the audience consists of participants, and sorts it. It adds those who must be in it: the
+// reporter, if still a participant, and the actor who restricts the item.
+func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter PersonID) ([]PersonID, error) {
+	if len(who) > MaxParticipants {
+		return nil, refuse(TooMany, "audience")
+	}
+	for _, id := range who {
+		if _, ok := d.s.People[id]; !ok {
+			return nil, refuse(NotFound, "audience")
+		}
+	}
+	who = slices.Clone(who)
+	if restricted {
+		who = append(who, d.a.Person)
+	}
+	if p, ok := d.s.People[reporter]; ok && (restricted || p.Has(Guest)) {
+		who = append(who, reporter)
+	}
+	return sortedPeople(who), nil
+}
+
+// visibleItem returns the item, or NotFound if the actor may not see it.
+func (d *decision) visibleItem(id ItemID) (AgendaItem, error) {
+	if !d.s.MaySee(d.a.Person, id) {
+		return AgendaItem{}, refuse(NotFound, "item")
+	}
+	return d.s.Items[id], nil
+}
+
+func (d *decision) changeItem(c ChangeItem) error {
+	item, err := d.visibleItem(c.ID)
+	if err != nil {
+		return err
+	}
+	details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
+	if err != nil {
+		return err
+	}
+	if d.s.ItemDetails(c.ID) == details && item.Kind == c.Type && item.Minutes == c.Minutes {
+		return nil
+	}
+	if r := details.Reporter; r != "" && r != d.s.ItemDetails(c.ID).Reporter && item.Restricted {
+		if _, _, err := d.limitToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
+			return err
+		}
+	}
+	e := ItemChanged{ID: c.ID, Type: c.Type, Minutes: c.Minutes}
+	if !item.Restricted {
+		e.Details = details
+	}
+	d.emit("", e)
+	d.emit(c.ID, ItemDetailsSet{details})
+	// Add a reporter who cannot see the item to its audience.
+	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.s.People[r].Has(Guest)) {
+		d.emit("", AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: sortedPeople(append(slices.Clone(item.Audience), r)), Wider: item.Wider, Details: e.Details})
+	}
+	return nil
+}
+
+func (d *decision) setAudience(c SetAudience) error {
+	item, err := d.visibleItem(c.ID)
+	if err != nil {
+		return err
+	}
+	details := d.s.ItemDetails(c.ID)
+	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
+	if err != nil {
+		return err
+	}
+	wider := c.Wider && item.Parent != ""
+	restricted, audience, err := d.limitToParent(item.Parent, wider, c.Restricted, audience)
+	if err != nil {
+		return err
+	}
+	if item.Restricted == restricted && item.Wider == wider && slices.Equal(item.Audience, audience) {
+		return nil
+	}
+	e := AudienceSet{ID: c.ID, Restricted: restricted, Audience: audience, Wider: wider}
+	if !restricted {
+		e.Details = details
+	}
+	d.emit("", e)
+	for _, id := range d.s.Children(c.ID) {
+		if !restricted {
+			break
+		}
+		if err := d.narrowAudience(d.s.Items[id], audience); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// moveBefore returns a copy of list with id placed before the given element, or at the end if before is empty.
+func moveBefore[T comparable](list []T, id, before T) []T {
+	var none T
+	out := make([]T, 0, len(list)+1)
+	for _, x := range list {
+		if x == before && before != none {
+			out = append(out, id)
+		}
+		if x != id {
+			out = append(out, x)
+		}
+	}
+	if before == none || !slices.Contains(list, before) {
+		out = append(out, id)
+	}
+	return out
+}

@@ -1,0 +1,222 @@
+package meeting
+
+import (
+	"encoding/hex"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
+)
+
+const maxVoteKey = 1024 // bytes of a base64 public key
+
+func seconds(n int) time.Duration { return time.Duration(n) * time.Second }
+
+// emitSealed emits an event to the item's sealed stream.
+func (d *decision) emitSealed(item ItemID, b Body) {
+	d.emit(item, b)
+	d.events[len(d.events)-1].Sealed = true
+}
+
+// decideOpenedVote decides the commands on a vote that has been opened.
+func (d *decision) decideOpenedVote(c Command) error {
+	switch c := c.(type) {
+	case RemindVoters:
+		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+		if err == nil && v.State != Polling {
+			err = refuse(BadState, string(v.State))
+		}
+		if err == nil {
+			d.emit(c.Item, VotersReminded{c.Vote})
+		}
+		return err
+	case ExtendVote:
+		return d.extendVote(c)
+	case CloseVote:
+		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+		if err != nil || v.State == PollClosed || v.State == Tallied || v.State == Announced {
+			return err
+		}
+		if v.State != Polling {
+			return refuse(BadState, string(v.State))
+		}
+		d.closeVote(d.s, c.Item, v, ClosedManually)
+		return nil
+	case CancelVote:
+		return d.cancelVote(c)
+	case AnnounceVote:
+		return d.announceVote(c)
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+func (d *decision) extendVote(c ExtendVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil {
+		return err
+	}
+	if v.State != Polling {
+		return refuse(BadState, string(v.State))
+	}
+	c.Until = c.Until.UTC()
+	if v.Deadline.Equal(c.Until) {
+		return nil
+	}
+	if !c.Until.IsZero() && (!c.Until.After(d.at) || c.Until.Sub(d.at) > MaxVoteDuration) {
+		return refuse(Invalid, "until")
+	}
+	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
+	return nil
+}
+
+// closeVote closes voting and tallies an open vote if s has all its ballots, which is always true on the server. A
+// secret vote is tallied by CountVote.
+func (d *decision) closeVote(s State, item ItemID, v Voting, why CloseCause) {
+	d.emit(item, VoteClosed{v.ID, why})
+	votes := poll.Votes{Named: v.Choices.Map()}
+	switch v.Plan.Poll.Mode {
+	case poll.Secret:
+		return
+	case poll.NamedAfterResult:
+		votes.Named = s.Sealed[item].Votes[v.ID].Choices.Map()
+	case poll.NamedLive:
+	}
+	for who := range v.Voted.All() {
+		if _, ok := votes.Named[who]; !ok {
+			return // a client does not have the other ballots
+		}
+	}
+	d.emitTally(item, v, VoteCounted{Vote: v.ID, Result: poll.Tally(v.Plan.Poll, v.Roll, votes)})
+	d.emit(item, VoteTallied{v.ID})
+}
+
+func (d *decision) cancelVote(c CancelVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == Cancelled {
+		return err
+	}
+	if v.State == Announced {
+		return refuse(BadState, string(v.State))
+	}
+	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
+	if !ok {
+		return refuse(Invalid, "reason")
+	}
+	if reason == "" {
+		return refuse(NeedsReason, "reason")
+	}
+	d.emit(c.Item, VoteCancelled{c.Vote, reason})
+	return nil
+}
+
+// announceVote publishes the result. Only the server has it, so a client cannot predict it.
+func (d *decision) announceVote(c AnnounceVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == Announced {
+		return err
+	}
+	if v.State != Tallied {
+		return refuse(BadState, string(v.State))
+	}
+	sealed := d.s.Sealed[c.Item].Votes[c.Vote]
+	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}
+	if v.Plan.Poll.Mode == poll.NamedAfterResult {
+		e.Choices = sealed.Choices.Map()
+	}
+	d.emit(c.Item, e)
+	return nil
+}
+
+func (d *decision) decideServerCommand(c Command) error {
+	switch c := c.(type) {
+	case EndVote:
+		return d.endVote(c)
+	case CountVote:
+		return d.countVote(c)
+	case ExtendVote:
+		d.extendAfterOutage(c)
+		return nil
+	case ReportChairConnection:
+		d.reportChairConnection(c)
+		return nil
+	case Reassign:
+		return d.reassign(c)
+	case MigrateReasons:
+		d.migrateReasons()
+		return nil
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+// extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never shortens it.
+func (d *decision) extendAfterOutage(c ExtendVote) {
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	if ok && v.State == Polling && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
+		d.emit(c.Item, VoteExtended{c.Vote, c.Until.UTC()})
+	}
+}
+
+func (d *decision) endVote(c EndVote) error {
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	if !ok || v.State != Polling {
+		return nil
+	}
+	if c.Full {
+		if v.Plan.AutoClose {
+			d.closeVote(d.s, c.Item, v, ClosedAllVoted)
+		}
+		return nil
+	}
+	if v.Deadline.IsZero() || d.at.Before(v.Deadline) {
+		return nil // extended in the meantime
+	}
+	if v.Plan.WaitForOffline && len(c.CutOff) > 0 {
+		if len(v.OfflineVoters) == 0 {
+			d.emit(c.Item, VoteHeldOpen{c.Vote, sortedPeople(c.CutOff)})
+		}
+		return nil
+	}
+	d.closeVote(d.s, c.Item, v, ClosedByDeadline)
+	return nil
+}
+
+func (d *decision) countVote(c CountVote) error {
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	if !ok || v.State != PollClosed || v.Plan.Poll.Mode != poll.Secret {
+		return nil
+	}
+	votes := poll.Votes{Taken: v.Voted.Len()}
+	e := VoteCounted{Vote: c.Vote}
+	list := slices.Clone(c.List)
+	poll.SortList(list)
+	for _, b := range list {
+		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
+		e.List = append(e.List, ListedBallot{hex.EncodeToString(b.Token[:]), b.Marks})
+	}
+	e.Result = poll.Tally(v.Plan.Poll, v.Roll, votes)
+	e.Digest = poll.Digest(c.Name, list)
+	d.emitTally(c.Item, v, e)
+	d.emit(c.Item, VoteTallied{c.Vote})
+	return nil
+}
+
+// checkVotesFinished refuses to end an item that has an open, untallied or unannounced vote, so that no result is
+// lost.
+func (d *decision) checkVotesFinished(item ItemID, ahead bool) error {
+	for _, v := range d.s.Contents[item].Votes {
+		if v.Plan.InAdvance == ahead && (v.State == Polling || v.State == PollClosed || v.State == Tallied) {
+			return refuse(InUse, "vote")
+		}
+	}
+	return nil
+}
+
+// cancelPrepared cancels the unopened votes of an item that will not take place.
+func (d *decision) cancelPrepared(item ItemID, reason string) {
+	for _, v := range d.s.Contents[item].Votes {
+		if v.State == Prepared || v.State == Posed {
+			d.emit(item, VoteCancelled{v.ID, reason})
+		}
+	}
+}

@@ -1,0 +1,250 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+
+	"phonghop/shared/domain/floor"
+)
+
+// decideFloor decides the commands on the speakers' list.
+func (d *decision) decideFloor(c Command) error {
+	switch c := c.(type) {
+	case RequestFloor:
+		return d.requestFloor(c)
+	case CancelFloorRequest:
+		return d.cancelFloorRequest(c)
+	case MoveFloorRequest:
+		return d.moveFloorRequest(c)
+	case SortFloorRequests:
+		return d.sortFloorRequests(c)
+	case GiveFloor:
+		return d.giveFloor(c)
+	case LimitSpeech:
+		return d.limitSpeech(c)
+	case EndSpeech:
+		return d.endSpeech(c)
+	case CloseSpeakerList:
+		if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+			return err
+		}
+		if d.s.Contents[c.Item].Floor.Closed != c.On {
+			d.emit(c.Item, SpeakerListClosed{c.On})
+		}
+		return nil
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+// requireChairOfRunningItem checks that the item is running and that the actor may give the chair's commands.
+func (d *decision) requireChairOfRunningItem(c Command, item ItemID) error {
+	if err := d.requireRunningItem(item); err != nil {
+		return err
+	}
+	return d.requireChair(c)
+}
+
+// requireMayRequestFor checks that the actor may manage the person's request to speak: their own, or anyone's as chair
+// or secretary.
+func (d *decision) requireMayRequestFor(c Command, who PersonID) error {
+	if who == d.a.Person {
+		return nil
+	}
+	if !d.s.MayChair(d.a.Person) && !d.s.People[d.a.Person].Has(Secretary) {
+		return refuse(NotAllowed, c.Kind())
+	}
+	d.onBehalf = who
+	return nil
+}
+
+func (d *decision) requestFloor(c RequestFloor) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
+		return err
+	}
+	who := cmp.Or(c.Person, d.a.Person)
+	if err := d.requireMayRequestFor(c, who); err != nil {
+		return err
+	}
+	f := d.s.Contents[c.Item].Floor
+	turn := f.QueuePosition(who)
+	switch {
+	case !c.Type.Valid():
+		return refuse(Invalid, "type")
+	case !d.s.maySpeak(who, c.Item) && who == d.a.Person:
+		return refuse(NotAllowed, c.Kind())
+	case !d.s.maySpeak(who, c.Item):
+		return refuse(NotFound, "person")
+	case f.Speech.Person == who || turn > 0 && f.Requests[turn-1].Kind == c.Type:
+		return nil
+	case f.Closed && c.Type != floor.PointOfOrder && !d.s.MayChair(d.a.Person):
+		return refuse(ListClosed, "floor")
+	case turn == 0 && len(f.Requests) >= floor.MaxRequests:
+		return refuse(TooMany, "floor")
+	}
+	ranks := d.speakerComparator(f.Sorted)
+	before := f.RemoveRequest(who).InsertBefore(c.Type, func(of PersonID) bool { return ranks(who, of) < 0 })
+	d.emit(c.Item, FloorRequested{who, c.Type, before})
+	return nil
+}
+
+func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
+		return err
+	}
+	if err := d.requireMayRequestFor(c, c.Person); err != nil {
+		return err
+	}
+	if d.s.Contents[c.Item].Floor.QueuePosition(c.Person) > 0 {
+		d.emit(c.Item, FloorRequestCancelled{c.Person})
+	}
+	return nil
+}
+
+func (d *decision) moveFloorRequest(c MoveFloorRequest) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
+	}
+	f := d.s.Contents[c.Item].Floor
+	switch {
+	case f.QueuePosition(c.Person) == 0:
+		return refuse(NotFound, "person")
+	case c.Before != "" && f.QueuePosition(c.Before) == 0:
+		return refuse(NotFound, "before")
+	case !slices.Equal(f.Requests, f.Move(c.Person, c.Before).Requests):
+		d.emit(c.Item, FloorRequestMoved{c.Person, c.Before})
+	}
+	return nil
+}
+
+func (d *decision) sortFloorRequests(c SortFloorRequests) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
+	}
+	if !c.By.Valid() {
+		return refuse(Invalid, "by")
+	}
+	f := d.s.Contents[c.Item].Floor
+	people := f.SortedPeople(d.speakerComparator(c.By))
+	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.Request, who PersonID) bool { return w.Person == who }) {
+		d.emit(c.Item, FloorRequestsSorted{c.By, people})
+	}
+	return nil
+}
+
+func (d *decision) giveFloor(c GiveFloor) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
+	}
+	content := d.s.Contents[c.Item]
+	switch {
+	case d.s.Phase != Open:
+		return refuse(BadState, string(d.s.Phase))
+	case !d.s.MaySee(c.To, c.Item) || !d.s.maySpeak(c.To, c.Item):
+		return refuse(NotFound, "to")
+	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
+		return refuse(Invalid, "seconds")
+	case c.IfWaiting && content.Floor.QueuePosition(c.To) == 0 && content.Floor.Speech.Person != c.To:
+		return refuse(BadState, "person does not wait any more")
+	}
+	if content.Floor.Speech.Person != c.To {
+		kind := floor.NewPoint
+		if turn := content.Floor.QueuePosition(c.To); turn > 0 {
+			kind = content.Floor.Requests[turn-1].Kind
+		}
+		d.emit(c.Item, FloorGiven{c.To, kind, c.Seconds})
+	}
+	if c.Present && content.Presenter != c.To {
+		d.emit(c.Item, PresenterSet{c.To})
+	}
+	return nil
+}
+
+func (d *decision) limitSpeech(c LimitSpeech) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
+	}
+	speech := d.s.Contents[c.Item].Floor.Speech
+	switch {
+	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
+		return refuse(Invalid, "seconds")
+	case c.Person == "" || speech.Person != c.Person:
+		return refuse(BadState, "person does not speak")
+	case speech.Seconds != c.Seconds:
+		d.emit(c.Item, SpeechLimited{c.Seconds})
+	}
+	return nil
+}
+
+func (d *decision) endSpeech(c EndSpeech) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
+		return err
+	}
+	if c.Person != d.a.Person {
+		if err := d.requireChair(c); err != nil {
+			return err
+		}
+	}
+	if c.Person != "" && d.s.Contents[c.Item].Floor.Speech.Person == c.Person {
+		d.emit(c.Item, SpeechEnded{})
+	}
+	return nil
+}
+
+// maySpeak reports whether the person is eligible to speak on the item, regardless of its state.
+func (s State) maySpeak(who PersonID, id ItemID) bool {
+	p, ok := s.People[who]
+	i := s.Items[id]
+	return ok && !p.Has(Projector) && (slices.Contains(i.Audience, who) || !i.Restricted && !p.Has(Guest))
+}
+
+// speakerComparator returns a function that compares two people by the given sorting.
+func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
+	switch by {
+	case floor.ByPrecedence:
+		return func(a, b PersonID) int { return cmp.Compare(d.s.People[a].Order, d.s.People[b].Order) }
+	case floor.ByLeastSpoken:
+		spoken := d.s.SpeakingStats(d.at)
+		return func(a, b PersonID) int { return cmp.Compare(spoken[a].Times, spoken[b].Times) }
+	}
+	return func(PersonID, PersonID) int { return 0 }
+}
+
+// reconcileFloors emits the floor events implied by the events so far. A speech ends in a break or when its item stops
+// running, the list is cleared when the item ends, and ineligible people are dropped. The events go to each item's
+// stream, so that no stream depends on another.
+func (d *decision) reconcileFloors() {
+	if !slices.ContainsFunc(d.events, mayAffectFloor) {
+		return
+	}
+	after := d.s
+	for _, e := range d.events {
+		after = Apply(after, e)
+	}
+	for _, id := range after.Agenda {
+		f := after.Contents[id].Floor
+		if f.Idle() {
+			continue
+		}
+		if after.Phase == Closed || after.Items[id].State.hasEnded() {
+			d.emit(id, FloorCleared{})
+			continue
+		}
+		if who := f.Speech.Person; who != "" && (after.Phase != Open || after.Current != id || !after.maySpeak(who, id)) {
+			d.emit(id, SpeechEnded{})
+		}
+		for _, w := range f.Requests {
+			if !after.maySpeak(w.Person, id) {
+				d.emit(id, FloorRequestCancelled{w.Person})
+			}
+		}
+	}
+}
+
+// mayAffectFloor reports whether the event can cost someone the floor.
+func mayAffectFloor(e Event) bool {
+	switch e.Body.(type) {
+	case ItemStateSet, SittingPaused, SittingEnded, MeetingClosed, ParticipantSet, ParticipantRemoved, AudienceSet:
+		return true
+	}
+	return false
+}

@@ -1,0 +1,400 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
+)
+
+func (d *decision) decideVote(c Command) error {
+	switch c := c.(type) {
+	case PrepareVote:
+		return d.prepareVote(c)
+	case RemoveVote:
+		return d.removeVote(c)
+	case RepeatVote:
+		return d.repeatVote(c)
+	case CastVote:
+		return d.castVote(c)
+	case TakeBallot:
+		return d.takeBallot(c)
+	case EnterManualTally:
+		return d.enterManualTally(c)
+	case CorrectManualTally:
+		return d.correctManualTally(c)
+	case PoseVote:
+		return d.poseVote(c)
+	case OpenVote:
+		return d.openVote(c)
+	default:
+		return d.decideOpenedVote(c)
+	}
+}
+
+// requireMayPrepareVote checks that the actor may see the item and prepare its votes.
+func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
+	if _, err := d.visibleItem(item); err != nil {
+		return err
+	}
+	if d.s.People[d.a.Person].Has(Secretary) {
+		return nil
+	}
+	return d.requireChair(c)
+}
+
+// requireMayRunVote returns the vote after checking that the actor may run it. Secretaries may run advance votes.
+func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting, error) {
+	if _, err := d.visibleItem(item); err != nil {
+		return Voting{}, err
+	}
+	v, ok := d.s.Contents[item].FindVote(id)
+	if !ok {
+		return v, refuse(NotFound, "vote")
+	}
+	if v.Plan.InAdvance && d.s.People[d.a.Person].Has(Secretary) {
+		return v, nil
+	}
+	return v, d.requireChair(c)
+}
+
+func (d *decision) prepareVote(c PrepareVote) error {
+	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
+		return err
+	}
+	if !text.ValidID(string(c.Vote)) {
+		return refuse(Invalid, "vote")
+	}
+	if i := d.s.Items[c.Item]; i.State == Postponed || i.State == Withdrawn {
+		return refuse(BadState, string(i.State))
+	}
+	plan, err := d.cleanPlan(c.Item, c.Plan)
+	if err != nil {
+		return err
+	}
+	content := d.s.Contents[c.Item]
+	if v, ok := content.FindVote(c.Vote); ok {
+		if v.Plan.equal(plan) {
+			return nil
+		}
+		if v.State != Prepared {
+			return refuse(BadState, string(v.State))
+		}
+	} else if len(content.Votes) >= MaxVotes {
+		return refuse(TooMany, "votes")
+	}
+	d.emit(c.Item, VotePrepared{Vote: c.Vote, Plan: plan})
+	return nil
+}
+
+func (d *decision) cleanPlan(item ItemID, p VotePlan) (VotePlan, error) {
+	var ok bool
+	if p.Question, ok = text.CleanParagraphs(p.Question, 1, MaxQuestion); !ok {
+		return p, refuse(Invalid, "question")
+	}
+	if p.Template != "" && !text.ValidID(p.Template) {
+		return p, refuse(Invalid, "template")
+	}
+	var what string
+	if p.Poll, what = p.Poll.Normalize(); what != "" {
+		return p, refuse(Invalid, what)
+	}
+	if err := d.checkAbout(item, p.About); err != nil {
+		return p, err
+	}
+	if err := d.checkElectors(p); err != nil {
+		return p, err
+	}
+	p.Named = sortedPeople(p.Named)
+	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
+		return p, refuse(Invalid, "seconds")
+	}
+	p.Until = p.Until.UTC()
+	if p.InAdvance && p.Poll.Mode == poll.Secret && p.AutoClose {
+		return p, refuse(Invalid, "auto_close") // closing on the last ballot would reveal when it was cast
+	}
+	return p, nil
+}
+
+func (d *decision) checkElectors(p VotePlan) error {
+	if p.Electors != Members && p.Electors != Everybody && p.Electors != Named {
+		return refuse(Invalid, "electors")
+	}
+	if (p.Electors == Named) != (len(p.Named) > 0) || len(p.Named) > MaxParticipants {
+		return refuse(Invalid, "named")
+	}
+	for _, who := range p.Named {
+		if _, ok := d.s.People[who]; !ok {
+			return refuse(NotFound, "named")
+		}
+	}
+	return nil
+}
+
+func (d *decision) checkAbout(item ItemID, at PageRef) error {
+	if at == (PageRef{}) {
+		return nil
+	}
+	doc, ok := d.s.Contents[item].Document(at.Document)
+	if !ok {
+		return refuse(NotFound, "document")
+	}
+	v, ok := doc.Version(at.Version)
+	if !ok {
+		return refuse(NotFound, "version")
+	}
+	if at.Page < 0 || at.Page > v.Pages {
+		return refuse(Invalid, "page")
+	}
+	return nil
+}
+
+func (d *decision) removeVote(c RemoveVote) error {
+	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
+		return err
+	}
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	if !ok {
+		return nil
+	}
+	if v.State != Prepared && v.State != Posed {
+		return refuse(BadState, string(v.State))
+	}
+	d.emit(c.Item, VoteRemoved{c.Vote})
+	return nil
+}
+
+// repeatVote prepares a copy of a vote. The original stays in the record.
+func (d *decision) repeatVote(c RepeatVote) error {
+	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
+		return err
+	}
+	content := d.s.Contents[c.Item]
+	v, ok := content.FindVote(c.Vote)
+	if !ok {
+		return refuse(NotFound, "vote")
+	}
+	if !text.ValidID(string(c.NewID)) || c.NewID == c.Vote {
+		return refuse(Invalid, "as")
+	}
+	if again, ok := content.FindVote(c.NewID); ok {
+		if again.RepeatOf == c.Vote {
+			return nil
+		}
+		return refuse(Exists, "as")
+	}
+	if v.State != PollClosed && v.State != Tallied && v.State != Announced && v.State != Cancelled {
+		return refuse(BadState, string(v.State))
+	}
+	if len(content.Votes) >= MaxVotes {
+		return refuse(TooMany, "votes")
+	}
+	plan := v.Plan
+	if c.Openly && plan.Poll.Mode == poll.Secret {
+		plan.Poll.Mode = poll.NamedLive
+	}
+	plan.Until = plan.Until.UTC()
+	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})
+	return nil
+}
+
+// checkVoteCanOpen checks that the vote can be posed or opened now.
+func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
+	if v.Plan.InAdvance {
+		if d.s.Phase == Draft {
+			return refuse(BadState, string(Draft))
+		}
+	} else {
+		if d.s.Phase != Open {
+			return refuse(BadState, string(d.s.Phase))
+		}
+		if d.s.Current != item {
+			return refuse(BadState, "item is not running")
+		}
+	}
+	if _, ok := d.s.Contents[item].ActiveVote(); ok {
+		return refuse(InUse, "vote")
+	}
+	if !v.Plan.InAdvance && d.s.itemWithOpenRoomVote() != "" {
+		return refuse(InUse, "vote")
+	}
+	return nil
+}
+
+// itemWithOpenRoomVote returns the item that has an open vote other than an advance vote, or "".
+func (s State) itemWithOpenRoomVote() ItemID {
+	for id, c := range s.Contents {
+		if v, ok := c.ActiveVote(); ok && !v.Plan.InAdvance {
+			return id
+		}
+	}
+	return ""
+}
+
+func (d *decision) poseVote(c PoseVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == Posed {
+		return err
+	}
+	if v.State != Prepared {
+		return refuse(BadState, string(v.State))
+	}
+	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+		return err
+	}
+	d.emit(c.Item, VotePosed{c.Vote})
+	return nil
+}
+
+func (d *decision) openVote(c OpenVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == Polling {
+		return err
+	}
+	if v.State != Prepared && v.State != Posed {
+		return refuse(BadState, string(v.State))
+	}
+	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
+		return err
+	}
+	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKey {
+		return refuse(Invalid, "absent, key")
+	}
+	e := VoteOpened{Vote: c.Vote, Roll: d.s.buildRoll(c.Item, v.Plan, c.Absent), About: d.resolveVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	if len(e.Roll.Voters) == 0 {
+		return refuse(NotFound, "voters")
+	}
+	if v.Plan.Seconds > 0 {
+		e.Deadline = d.at.Add(seconds(v.Plan.Seconds)).UTC()
+	} else if !e.Deadline.IsZero() && !d.at.Before(e.Deadline) {
+		return refuse(BadState, "until")
+	}
+	if v.Plan.Poll.Mode == poll.Secret {
+		e.Key = c.Key
+	}
+	d.emit(c.Item, e)
+	return nil
+}
+
+// resolveVersion replaces version 0 in a page reference with the document's latest version.
+func (d *decision) resolveVersion(item ItemID, at PageRef) PageRef {
+	doc, _ := d.s.Contents[item].Document(at.Document)
+	if v, ok := doc.Version(at.Version); ok {
+		at.Version = v.Number
+	}
+	return at
+}
+
+// requireMayCast returns the vote after checking that the person may cast a ballot in it now.
+func (d *decision) requireMayCast(item ItemID, id VoteID, who PersonID) (Voting, error) {
+	v, ok := d.s.Contents[item].FindVote(id)
+	if !ok {
+		return v, refuse(NotFound, "vote")
+	}
+	if v.State != Polling {
+		return v, refuse(BadState, string(v.State))
+	}
+	if !v.Deadline.IsZero() && !d.at.Before(v.Deadline) && !v.Plan.WaitForOffline {
+		return v, refuse(BadState, "late")
+	}
+	if !d.s.MayVote(who, item, v) {
+		return v, refuse(NotAllowed, "roll")
+	}
+	return v, nil
+}
+
+func (d *decision) admit(item ItemID, v Voting, who PersonID) {
+	if !v.Roll.MayVote(who) {
+		d.emit(item, VoterAdmitted{v.ID, who})
+	}
+}
+
+func (d *decision) castVote(c CastVote) error {
+	if _, err := d.visibleItem(c.Item); err != nil {
+		return err
+	}
+	who := d.a.Person
+	if c.Person != "" && c.Person != who {
+		if !d.s.People[who].Has(Secretary) {
+			return refuse(NotAllowed, "person")
+		}
+		who, d.onBehalf = c.Person, c.Person
+	}
+	v, ok := d.s.Contents[c.Item].FindVote(c.Vote)
+	if !ok {
+		return refuse(NotFound, "vote")
+	}
+	if v.Plan.Poll.Mode == poll.Secret {
+		return refuse(Invalid, "mode")
+	}
+	ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballot)
+	if what != "" {
+		return refuse(Invalid, what)
+	}
+	// Treat a repeated ballot as a no-op only if the actor may know it; otherwise they could guess another person's
+	// hidden choice.
+	knows := who == d.a.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
+	old, voted := d.s.Choice(c.Item, c.Vote, who)
+	if voted && knows && old.Equal(ballot) {
+		return nil
+	}
+	if _, err := d.requireMayCast(c.Item, c.Vote, who); err != nil {
+		return err
+	}
+	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
+		return refuse(Exists, "ballot")
+	}
+	d.admit(c.Item, v, who)
+	if v.Plan.Poll.Mode == poll.NamedLive {
+		d.emit(c.Item, VoteCast{c.Vote, who, ballot})
+	} else {
+		if !v.Voted.Has(who) {
+			d.emit(c.Item, VoterParticipated{c.Vote, who})
+		}
+		d.emitSealed(c.Item, BallotSealed{c.Vote, who, ballot})
+	}
+	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
+		d.autoClose(c.Item, c.Vote)
+	}
+	return nil
+}
+
+// autoClose closes a vote whose last ballot is among the events just decided.
+func (d *decision) autoClose(item ItemID, id VoteID) {
+	next := d.s
+	for _, e := range d.events {
+		next = Apply(next, e)
+	}
+	v, _ := next.Contents[item].FindVote(id)
+	// Attribute the closing to the server, not to the last voter.
+	by, onBehalf := d.a.Person, d.onBehalf
+	d.a.Person, d.onBehalf = "", ""
+	d.closeVote(next, item, v, ClosedAllVoted)
+	d.a.Person, d.onBehalf = by, onBehalf
+}
+
+// takeBallot records that the actor takes part in a secret vote. Whether they then cast the ballot is not known.
+func (d *decision) takeBallot(c TakeBallot) error {
+	if _, err := d.visibleItem(c.Item); err != nil {
+		return err
+	}
+	v, err := d.requireMayCast(c.Item, c.Vote, d.a.Person)
+	if err != nil {
+		return err
+	}
+	if v.Plan.Poll.Mode != poll.Secret {
+		return refuse(Invalid, "mode")
+	}
+	if !v.Voted.Has(d.a.Person) {
+		d.admit(c.Item, v, d.a.Person)
+		d.emit(c.Item, VoterParticipated{c.Vote, d.a.Person})
+	}
+	return nil
+}
+
+func (p VotePlan) equal(q VotePlan) bool {
+	same := p.Question == q.Question && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
+		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.InAdvance == q.InAdvance && p.AllowLate == q.AllowLate &&
+		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline
+	return same && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)
+}

@@ -1,0 +1,76 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/attendance"
+)
+
+// departures returns who leaves the room according to the events so far: guests of the running item and people who
+// leave the sitting. People marked absent are not included, because absences are entered in bulk and a mistake must
+// not cost anyone the floor.
+func (d *decision) departures() (out []PersonID) {
+	for _, e := range d.events {
+		switch b := e.Body.(type) {
+		case GuestPresenceSet:
+			if b.ID == d.s.Current && b.As == attendance.Left {
+				out = append(out, b.People...)
+			}
+		case PresenceRecorded:
+			if b.Sitting == 0 && b.As == attendance.Left {
+				out = append(out, b.People...)
+			}
+		}
+	}
+	return out
+}
+
+// handleDepartures takes the floor, the request to speak and the presenter role in the running item from people who
+// leave.
+func (d *decision) handleDepartures() {
+	cur := d.s.Current
+	f := d.s.Contents[cur].Floor
+	for _, who := range d.departures() {
+		if f.Speech.Person == who {
+			d.emit(cur, SpeechEnded{})
+		}
+		if f.QueuePosition(who) > 0 {
+			d.emit(cur, FloorRequestCancelled{who})
+		}
+		if who != d.s.Presiding {
+			d.returnPresenterToChair(d.s, who)
+		}
+	}
+	if !slices.ContainsFunc(d.events, mayAffectFloor) {
+		return
+	}
+	after := d.s
+	for _, e := range d.events {
+		after = Apply(after, e)
+	}
+	if who := after.Contents[cur].Presenter; who != "" && after.Current == cur && !after.maySpeak(who, cur) {
+		d.returnPresenterToChair(after, who) // they may no longer see the item
+	}
+}
+
+// returnPresenterToChair passes the presenter role in the running item from who to the chair and cancels who's request
+// to present. It uses s to check that the chair may see the item.
+func (d *decision) returnPresenterToChair(s State, who PersonID) {
+	cur := d.s.Current
+	if d.s.Contents[cur].Presenter == who {
+		to := d.s.Presiding
+		if to == who || !s.MaySee(to, cur) {
+			to = ""
+		}
+		d.emit(cur, PresenterSet{to})
+	}
+	if slices.Contains(d.s.Contents[cur].PresenterRequests, who) {
+		d.emit(cur, PresenterRequestCancelled{who})
+	}
+}
+
+// isPresenterFormerChair reports whether the item's presenter has that role only because they presided earlier.
+func (s State) isPresenterFormerChair(c Content) bool {
+	return c.Presenter != s.Presiding && c.Presenter != c.Details.Reporter &&
+		slices.ContainsFunc(s.Sittings, func(x Sitting) bool { return slices.Contains(x.Presided, c.Presenter) })
+}

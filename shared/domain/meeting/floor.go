@@ -1,0 +1,181 @@
+package meeting
+
+import (
+	"time"
+
+	"phonghop/shared/domain/floor"
+)
+
+// Commands on the speakers' list of the running item.
+type (
+	// RequestFloor asks to speak. Person is empty or the actor, or someone whose raised hand the chair or a secretary
+	// enters. A person has at most one request; a new one of another type replaces it.
+	RequestFloor struct {
+		Item   ItemID     `json:"item"`
+		Type   floor.Kind `json:"type"`
+		Person PersonID   `json:"person,omitempty"`
+	}
+	// CancelFloorRequest withdraws a request to speak.
+	CancelFloorRequest struct {
+		Item   ItemID   `json:"item"`
+		Person PersonID `json:"person"`
+	}
+	// MoveFloorRequest moves a request before another person's, or to the end.
+	MoveFloorRequest struct {
+		Item   ItemID   `json:"item"`
+		Person PersonID `json:"person"`
+		Before PersonID `json:"before,omitempty"`
+	}
+	// SortFloorRequests sorts the pending requests. Later requests are inserted in the same order.
+	SortFloorRequests struct {
+		Item ItemID        `json:"item"`
+		By   floor.Sorting `json:"by,omitempty"`
+	}
+	// GiveFloor gives someone the floor, with or without a request, and ends the current speech. Seconds limits the
+	// speech. With Present, the speaker also becomes the presenter.
+	GiveFloor struct {
+		Item    ItemID   `json:"item"`
+		To      PersonID `json:"to"`
+		Seconds int      `json:"seconds,omitempty"`
+		Present bool     `json:"present,omitempty"`
+		// IfWaiting refuses the command if the person is no longer on the list, so that a stale command interrupts
+		// nobody.
+		IfWaiting bool `json:"waits,omitempty"`
+	}
+	// LimitSpeech sets the time limit of the current speech, counted from its start. 0 means no limit.
+	LimitSpeech struct {
+		Item    ItemID   `json:"item"`
+		Person  PersonID `json:"person"`
+		Seconds int      `json:"seconds,omitempty"`
+	}
+	// EndSpeech ends a speech. The chair or the speaker may give it.
+	EndSpeech struct {
+		Item   ItemID   `json:"item"`
+		Person PersonID `json:"person"`
+	}
+	// CloseSpeakerList closes or reopens the list. A closed list accepts only points of order.
+	CloseSpeakerList struct {
+		Item ItemID `json:"item"`
+		On   bool   `json:"on"`
+	}
+)
+
+// Floor events, in the item's stream.
+type (
+	// FloorRequested adds a request to speak, before another person's or at the end.
+	FloorRequested struct {
+		Person PersonID   `json:"person"`
+		Type   floor.Kind `json:"type"`
+		Before PersonID   `json:"before,omitempty"`
+	}
+	// FloorRequestCancelled removes a request to speak.
+	FloorRequestCancelled struct {
+		Person PersonID `json:"person"`
+	}
+	// FloorRequestMoved moves a request before another person's, or to the end.
+	FloorRequestMoved struct {
+		Person PersonID `json:"person"`
+		Before PersonID `json:"before,omitempty"`
+	}
+	// FloorRequestsSorted puts the requests in the order of People.
+	FloorRequestsSorted struct {
+		By     floor.Sorting `json:"by,omitempty"`
+		People []PersonID    `json:"people,omitempty"`
+	}
+	// FloorGiven starts a speech and ends the previous one.
+	FloorGiven struct {
+		Person  PersonID   `json:"person"`
+		Type    floor.Kind `json:"type"`
+		Seconds int        `json:"seconds,omitempty"`
+	}
+	// SpeechLimited sets the time limit of the speech, counted from its start.
+	SpeechLimited struct {
+		Seconds int `json:"seconds,omitempty"`
+	}
+	// SpeechEnded ends the speech.
+	SpeechEnded struct{}
+	// SpeakerListClosed closes or reopens the speakers' list.
+	SpeakerListClosed struct {
+		On bool `json:"on"`
+	}
+	// FloorCleared ends the speech and empties the list when the item ends.
+	FloorCleared struct{}
+)
+
+// Kind implements Command.
+func (RequestFloor) Kind() string       { return "floor.ask" }
+func (CancelFloorRequest) Kind() string { return "floor.drop" }
+func (MoveFloorRequest) Kind() string   { return "floor.move" }
+func (SortFloorRequests) Kind() string  { return "floor.sort" }
+func (GiveFloor) Kind() string          { return "floor.give" }
+func (LimitSpeech) Kind() string        { return "floor.limit" }
+func (EndSpeech) Kind() string          { return "floor.end" }
+func (CloseSpeakerList) Kind() string   { return "floor.close" }
+
+// Kind implements Body. Event kinds are persisted and must never change.
+func (FloorRequested) Kind() string        { return "floor.asked" }
+func (FloorRequestCancelled) Kind() string { return "floor.dropped" }
+func (FloorRequestMoved) Kind() string     { return "floor.moved" }
+func (FloorRequestsSorted) Kind() string   { return "floor.sorted" }
+func (FloorGiven) Kind() string            { return "floor.given" }
+func (SpeechLimited) Kind() string         { return "floor.limited" }
+func (SpeechEnded) Kind() string           { return "floor.ended" }
+func (SpeakerListClosed) Kind() string     { return "floor.closed" }
+func (FloorCleared) Kind() string          { return "floor.cleared" }
+
+// floorBodies returns the floor and question events, for the codec.
+func floorBodies() []Body {
+	return []Body{
+		FloorRequested{}, FloorRequestCancelled{}, FloorRequestMoved{}, FloorRequestsSorted{}, FloorGiven{}, SpeechLimited{}, SpeechEnded{}, SpeakerListClosed{}, FloorCleared{},
+		QuestionsEnabled{}, QuestionAsked{}, QuestionStateSet{},
+	}
+}
+
+// floorCommands returns the floor and question commands, for the codec.
+func floorCommands() []Command {
+	return []Command{
+		RequestFloor{}, CancelFloorRequest{}, MoveFloorRequest{}, SortFloorRequests{}, GiveFloor{}, LimitSpeech{}, EndSpeech{}, CloseSpeakerList{},
+		EnableQuestions{}, AskQuestion{}, WithdrawQuestion{}, CallQuestion{}, MarkQuestionAnswered{},
+	}
+}
+
+// applyFloor applies a floor or question event.
+func (c Content) applyFloor(e Event) (Content, bool) {
+	switch b := e.Body.(type) {
+	case FloorRequested:
+		c.Floor = c.Floor.AddRequest(floor.Request{Person: b.Person, Kind: b.Type, Since: e.At}, b.Before)
+	case FloorRequestCancelled:
+		c.Floor = c.Floor.RemoveRequest(b.Person)
+	case FloorRequestMoved:
+		c.Floor = c.Floor.Move(b.Person, b.Before)
+	case FloorRequestsSorted:
+		c.Floor = c.Floor.Sort(b.By, b.People)
+	case FloorGiven:
+		c.Floor = c.Floor.Give(floor.Speech{Person: b.Person, Kind: b.Type, Since: e.At, Seconds: b.Seconds})
+	case SpeechLimited:
+		c.Floor = c.Floor.Limit(b.Seconds)
+	case SpeechEnded:
+		c.Floor = c.Floor.End(e.At)
+	case SpeakerListClosed:
+		c.Floor.Closed = b.On
+	case QuestionAsked:
+		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At})
+	case QuestionStateSet:
+		c.Floor = c.Floor.SetQuestionState(b.Question, b.State)
+	case FloorCleared:
+		c.Floor = c.Floor.Clear(e.At)
+	default:
+		return c, false
+	}
+	return c, true
+}
+
+// SpeakingStats returns how often and how long each person has spoken on the day of now, over the items loaded in this
+// State.
+func (s State) SpeakingStats(now time.Time) map[PersonID]floor.SpeakingStats {
+	out := map[PersonID]floor.SpeakingStats{}
+	for _, c := range s.Contents {
+		c.Floor.AddStats(now, out)
+	}
+	return out
+}

@@ -1,0 +1,83 @@
+package meeting_test
+
+import (
+	"reflect"
+	"slices"
+
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+)
+
+// drawFloor generates floor values, mostly valid ones.
+func drawFloor(t *rapid.T, typ reflect.Type, field string) (v any) {
+	switch typ {
+	case reflect.TypeFor[floor.Kind]():
+		v = rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.NewPoint, floor.Reply, floor.PointOfOrder, "odd", ""}).Draw(t, field)
+	case reflect.TypeFor[floor.Sorting]():
+		v = rapid.SampledFrom([]floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken, "odd"}).Draw(t, field)
+	case reflect.TypeFor[floor.QuestionID]():
+		v = rapid.SampledFrom([]floor.QuestionID{"", "q1", "q1", "q2", "q2", "no such"}).Draw(t, field)
+	case reflect.TypeFor[floor.QuestionState]():
+		v = rapid.SampledFrom([]floor.QuestionState{floor.Asked, floor.Called, floor.Answered, floor.Withdrawn, "odd"}).Draw(t, field)
+	}
+	return v
+}
+
+// floorSamples returns one valid command of each kind on alpha's floor, where the member speaks and the guest waits.
+func floorSamples() []meeting.Command {
+	return []meeting.Command{
+		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint},
+		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Person: vice},
+		meeting.CancelFloorRequest{Item: "alpha", Person: invited},
+		meeting.MoveFloorRequest{Item: "alpha", Person: invited},
+		meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence},
+		meeting.GiveFloor{Item: "alpha", To: delegate, Seconds: 300},
+		meeting.LimitSpeech{Item: "alpha", Person: member, Seconds: 600},
+		meeting.EndSpeech{Item: "alpha", Person: member},
+		meeting.CloseSpeakerList{Item: "alpha", On: true},
+		meeting.EnableQuestions{},
+		meeting.AskQuestion{Item: "alpha", Question: "new", To: vice, Text: "Vì sao chậm?"},
+		meeting.AskQuestion{Item: "alpha", Question: "new", To: member, Text: "Vì sao chậm?"},
+		meeting.WithdrawQuestion{Item: "alpha", Question: "q1"},
+		meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300},
+		meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"},
+	}
+}
+
+// floorViolation returns the first floor invariant that the state violates, or "".
+func floorViolation(s meeting.State) string {
+	for id, c := range s.Contents {
+		f, waits := c.Floor, map[meeting.PersonID]bool{}
+		if who := f.Speech.Person; who != "" {
+			if s.Phase != meeting.Open || s.Current != id {
+				return "somebody speaks while the item does not run"
+			}
+			waits[who] = true
+		}
+		for _, w := range f.Requests {
+			waits[w.Person] = true
+		}
+		n := len(f.Requests)
+		if f.Speech.Person != "" {
+			n++
+		}
+		if len(waits) != n {
+			return "somebody waits twice, or speaks and waits"
+		}
+		for who := range waits {
+			i, p := s.Items[id], s.People[who]
+			if p.Person == "" || p.Has(meeting.Projector) {
+				return "the floor has somebody who does not take part"
+			}
+			if !slices.Contains(i.Audience, who) && (i.Restricted || p.Has(meeting.Guest)) {
+				return "the floor has somebody of another audience"
+			}
+		}
+		if i := s.Items[id]; n > 0 && (i.State == meeting.Done || i.State == meeting.Postponed || i.State == meeting.Withdrawn) {
+			return "somebody waits on an item that is over"
+		}
+	}
+	return ""
+}

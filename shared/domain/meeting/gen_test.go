@@ -1,0 +1,265 @@
+package meeting_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+)
+
+// Test participants. All take part except the outsider and the room's projector.
+const (
+	secretary     = meeting.PersonID("secretary")
+	typist        = meeting.PersonID("typist") // a second secretary
+	chair         = meeting.PersonID("chair")  // the Chairman
+	vice          = meeting.PersonID("vice")   // may preside too
+	member        = meeting.PersonID("member")
+	delegate      = meeting.PersonID("delegate")
+	invited       = meeting.PersonID("invited")
+	guest         = meeting.PersonID("guest") // invited to nothing
+	screen        = meeting.PersonID("screen")
+	roomProjector = meeting.PersonID("wall")
+	outsider      = meeting.PersonID("outsider")
+)
+
+var allPeople = []meeting.PersonID{secretary, typist, chair, vice, member, delegate, invited, guest, screen, roomProjector, outsider}
+
+var itemIDs = []meeting.ItemID{"alpha", "beta", "gamma", "delta"}
+
+var documentIDs = []meeting.DocumentID{"report", "annex", "draft"}
+
+var start = time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC)
+
+func hash(c string) string { return strings.Repeat(c, 64) }
+
+func participants() []meeting.Participant {
+	return []meeting.Participant{
+		{Person: typist, Name: "Thư ký Hai", Roles: []meeting.Role{meeting.Secretary}},
+		{Person: chair, Name: "Chủ tịch", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}},
+		{Person: vice, Name: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}},
+		{Person: member, Name: "Ủy viên", Order: 3, Member: true},
+		{Person: delegate, Name: "Đại biểu", Order: 4},
+		{Person: invited, Name: "Khách mời", Order: 5, Roles: []meeting.Role{meeting.Guest}},
+		{Person: guest, Name: "Khách khác", Order: 6, Roles: []meeting.Role{meeting.Guest}},
+		{Person: screen, Name: "Màn hình chung", Roles: []meeting.Role{meeting.Projector}},
+	}
+}
+
+// fixture is a meeting with its event history.
+type fixture struct {
+	s      meeting.State
+	events []meeting.Event
+	now    time.Time
+}
+
+// do decides a command and applies its events, as the server does.
+func (w *fixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
+	w.now = w.now.Add(time.Second)
+	events, err := meeting.Decide(w.s, actor(who), c, w.now)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range events {
+		w.s = meeting.Apply(w.s, e)
+	}
+	w.events = append(w.events, events...)
+	return events, nil
+}
+
+// must is like do, but fails the test on a refusal.
+func (w *fixture) must(t testing.TB, who meeting.PersonID, c meeting.Command) []meeting.Event {
+	t.Helper()
+	events, err := w.do(who, c)
+	if err != nil {
+		t.Fatalf("%s by %s: %v", c.Kind(), who, err)
+	}
+	return events
+}
+
+func actor(who meeting.PersonID) meeting.Actor {
+	return meeting.Actor{Person: who, Admin: who == secretary}
+}
+
+// newDraftMeeting returns a draft with participants and an agenda: alpha is open to all and to the guest "invited",
+// beta is restricted to the secretary, the vice and the member, and gamma is open to all but guests.
+func newDraftMeeting(t testing.TB) *fixture {
+	w := &fixture{now: start}
+	w.s.RoomProjectors = []meeting.PersonID{roomProjector}
+	w.must(t, secretary, meeting.Create{
+		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: start, Ends: start.Add(8 * time.Hour)},
+		Creator:     meeting.Participant{Name: "Thư ký Một"},
+	})
+	for _, p := range participants() {
+		w.must(t, secretary, meeting.SetParticipant{Participant: p})
+	}
+	w.must(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
+		Audience: []meeting.PersonID{invited}})
+	w.must(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecision, Restricted: true,
+		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{vice}})
+	w.must(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
+	for _, item := range []meeting.ItemID{"alpha", "beta"} {
+		w.must(t, secretary, meeting.AttachDocument{Item: item, Document: "report", Hash: hash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
+		w.must(t, secretary, meeting.AttachDocument{Item: item, Document: "annex", Hash: hash("b"), Name: "b.pdf", Pages: 3, Bytes: 100})
+	}
+	prepareVotes(t, w)
+	return w
+}
+
+// newOpenMeeting returns the same meeting in its first sitting, with alpha running.
+func newOpenMeeting(t testing.TB) *fixture {
+	w := newDraftMeeting(t)
+	w.must(t, secretary, meeting.Publish{})
+	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.must(t, chair, meeting.OpenSitting{})
+	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	return w
+}
+
+// drawMeeting generates a meeting in a random phase.
+func drawMeeting(t *rapid.T, tb testing.TB) *fixture {
+	switch rapid.IntRange(0, 3).Draw(t, "start") {
+	case 0:
+		return &fixture{now: start}
+	case 1:
+		return newDraftMeeting(tb)
+	default:
+		return newOpenMeeting(tb)
+	}
+}
+
+// drawActor generates an actor, preferring privileged ones.
+func drawActor(t *rapid.T, s meeting.State) meeting.PersonID {
+	if s.Presiding != "" && rapid.Bool().Draw(t, "presiding") {
+		return s.Presiding
+	}
+	return rapid.SampledFrom(append([]meeting.PersonID{secretary, secretary, typist, chair}, allPeople...)).Draw(t, "actor")
+}
+
+// drawCommand generates a command of any kind, with mostly valid fields.
+func drawCommand(t *rapid.T) meeting.Command {
+	kind := rapid.SampledFrom(meeting.CommandKinds()).Draw(t, "kind")
+	return commandOf(kind, func(typ reflect.Type) reflect.Value { return draw(t, typ, "") })
+}
+
+// drawEvent generates an arbitrary event of any stream.
+func drawEvent(t *rapid.T) meeting.Event {
+	return drawEventOf(t, rapid.SampledFrom(meeting.EventKinds()).Draw(t, "kind"))
+}
+
+func drawEventOf(t *rapid.T, kind string) meeting.Event {
+	e := meeting.Event{
+		By: rapid.SampledFrom(allPeople).Draw(t, "by"),
+		At: start.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
+	}
+	e.Body = bodyOf(kind, func(typ reflect.Type) reflect.Value { return draw(t, typ, "") })
+	if rapid.Bool().Draw(t, "of an item") {
+		e.Item = rapid.SampledFrom(itemIDs).Draw(t, "item")
+	}
+	e.Secretariat = slices.Contains(secretariatEventKinds, kind) || slices.Contains(serviceEventKinds, kind) && e.Item == ""
+	if e.Item == "" && !e.Secretariat && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
+		e.To = rapid.SampledFrom(allPeople).Draw(t, "to")
+	}
+	return e
+}
+
+func commandOf(kind string, value func(reflect.Type) reflect.Value) meeting.Command {
+	empty, err := meeting.DecodeCommand(fmt.Appendf(nil, `{"kind":%q}`, kind))
+	if err != nil {
+		panic(err)
+	}
+	return value(reflect.TypeOf(empty)).Interface().(meeting.Command)
+}
+
+func bodyOf(kind string, value func(reflect.Type) reflect.Value) meeting.Body {
+	empty, err := meeting.DecodeBody(fmt.Appendf(nil, `{"kind":%q,"v":1}`, kind))
+	if err != nil {
+		panic(err)
+	}
+	return value(reflect.TypeOf(empty)).Interface().(meeting.Body)
+}
+
+// draw generates a value of the type, using the field name to pick plausible values.
+func draw(t *rapid.T, typ reflect.Type, field string) reflect.Value {
+	if pick := drawKnown(t, typ, field); pick.IsValid() {
+		return pick
+	}
+	v := reflect.New(typ).Elem()
+	switch typ.Kind() {
+	case reflect.Struct:
+		for i := range typ.NumField() {
+			v.Field(i).Set(draw(t, typ.Field(i).Type, typ.Field(i).Name))
+		}
+	case reflect.Slice:
+		for range rapid.IntRange(0, 3).Draw(t, field) {
+			v = reflect.Append(v, draw(t, typ.Elem(), field))
+		}
+	case reflect.Map:
+		v = reflect.MakeMap(typ)
+		for range rapid.IntRange(0, 3).Draw(t, field) {
+			v.SetMapIndex(draw(t, typ.Key(), field), draw(t, typ.Elem(), field))
+		}
+	case reflect.Bool:
+		v.SetBool(rapid.Bool().Draw(t, field))
+	case reflect.Int, reflect.Int64:
+		v.SetInt(int64(rapid.SampledFrom([]int{0, 1, 1, 2, 3, 3, 5, -1, 9000}).Draw(t, field)))
+	case reflect.String:
+		v.SetString(rapid.SampledFrom([]string{"", "Một", "Hai", "Ba", "x\u202e\x00y"}).Draw(t, field))
+	default:
+		panic("no generator for " + typ.String())
+	}
+	return v
+}
+
+func drawKnown(t *rapid.T, typ reflect.Type, field string) reflect.Value {
+	var v any
+	switch typ {
+	case reflect.TypeFor[meeting.PersonID]():
+		v = rapid.SampledFrom(append([]meeting.PersonID{"", ""}, allPeople...)).Draw(t, field)
+	case reflect.TypeFor[meeting.ItemID]():
+		v = rapid.SampledFrom(append([]meeting.ItemID{"", "no such"}, append(itemIDs, itemIDs...)...)).Draw(t, field)
+	case reflect.TypeFor[meeting.DocumentID]():
+		v = rapid.SampledFrom(append([]meeting.DocumentID{""}, append(documentIDs, documentIDs...)...)).Draw(t, field)
+	case reflect.TypeFor[meeting.ItemKind]():
+		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.ItemReport, meeting.ItemDiscussion, meeting.ItemDecision, meeting.ItemVote}).Draw(t, field)
+	case reflect.TypeFor[meeting.ItemState]():
+		v = rapid.SampledFrom([]meeting.ItemState{"", meeting.Waiting, meeting.Running, meeting.Running, meeting.Suspended,
+			meeting.Done, meeting.Postponed, meeting.Withdrawn, "odd"}).Draw(t, field)
+	case reflect.TypeFor[meeting.Role]():
+		v = rapid.SampledFrom([]meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector, "odd"}).Draw(t, field)
+	case reflect.TypeFor[attendance.Presence]():
+		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.Phone, attendance.Called, attendance.Called, "odd"}).Draw(t, field)
+	case reflect.TypeFor[seating.Shape]():
+		v = rapid.SampledFrom([]seating.Shape{seating.None, seating.U, seating.U, seating.Round, seating.Hall, "odd"}).Draw(t, field)
+	case reflect.TypeFor[meeting.FormOfAddress]():
+		v = rapid.SampledFrom([]meeting.FormOfAddress{"", meeting.Comrade, meeting.Deputy, "odd"}).Draw(t, field)
+	case reflect.TypeFor[time.Time]():
+		v = rapid.SampledFrom([]time.Time{{}, start, start.Add(time.Hour)}).Draw(t, field)
+	default:
+		if v := drawFloor(t, typ, field); v != nil {
+			return reflect.ValueOf(v)
+		}
+		if v := drawSecretariat(t, typ, field); v != nil {
+			return reflect.ValueOf(v)
+		}
+		if v := drawVote(t, typ, field); v != nil {
+			return reflect.ValueOf(v)
+		}
+		switch field {
+		case "Due":
+			v = rapid.SampledFrom([]string{"2026-11-20", "2026-11-23", "20/11/2026"}).Draw(t, field)
+		case "Hash":
+			v = rapid.SampledFrom([]string{hash("a"), hash("b"), hash("c"), "short"}).Draw(t, field)
+		default:
+			return reflect.Value{}
+		}
+	}
+	return reflect.ValueOf(v)
+}

@@ -1,0 +1,99 @@
+package meeting_test
+
+import (
+	"testing"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
+	for name, c := range map[string]struct {
+		who  meeting.PersonID
+		goes func(w *fixture)
+	}{
+		"a guest is dismissed": {invited, func(w *fixture) { w.must(t, chair, setGuestPresence("alpha", attendance.Left, invited)) }},
+		"all guests are":       {invited, func(w *fixture) { w.must(t, chair, setGuestPresence("alpha", attendance.Left)) }},
+		"a member leaves":      {member, func(w *fixture) { w.must(t, member, meeting.RecordPresence{As: attendance.Left}) }},
+		"a secretary notes it": {member, func(w *fixture) {
+			w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present})
+			w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left})
+		}},
+	} {
+		w := newOpenMeeting(t)
+		w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
+		w.must(t, c.who, meeting.RequestPresenter{Item: "alpha"})
+		w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: c.who, Present: true})
+		w.must(t, delegate, requestFloor("", floor.NewPoint))
+		c.goes(w)
+		a := w.s.Contents["alpha"]
+		if a.Floor.Speech.Person != "" || a.Presenter != chair || len(a.Floor.History) != 1 {
+			t.Errorf("%s: %q speaks and %q presents, %d speeches", name, a.Floor.Speech.Person, a.Presenter, len(a.Floor.History))
+		}
+		wantWaiting(t, w, delegate)
+	}
+}
+
+func TestLeavingCancelsFloorRequest(t *testing.T) {
+	w := newMeetingWithSpeaker(t) // the member and the guest wait
+	w.must(t, secretary, setGuestPresence("alpha", attendance.Present))
+	w.must(t, invited, meeting.RequestPresenter{Item: "alpha"})
+	w.must(t, chair, setGuestPresence("alpha", attendance.Left))
+	wantWaiting(t, w, member)
+	if wishes := w.s.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
+		t.Errorf("%v ask to present", wishes)
+	}
+	for _, as := range []attendance.Presence{attendance.Phone, attendance.Absent} { // absent may be a mistake in a bulk entry
+		w.must(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member, delegate}, As: as})
+		wantWaiting(t, w, member)
+		if w.s.Contents["alpha"].Floor.Speech.Person != delegate {
+			t.Errorf("who is noted as %s lost the floor", as)
+		}
+	}
+	w.must(t, member, meeting.RecordPresence{As: attendance.Left})
+	wantWaiting(t, w)
+}
+
+// A chair who has left stays the presenter until a new chair takes over.
+func TestPresenterRolePassesWithChair(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, chair, meeting.RecordPresence{As: attendance.Left})
+	w.must(t, vice, meeting.PassChair{To: vice})
+	if got := w.s.Contents["alpha"].Presenter; got != vice {
+		t.Errorf("%q presents", got)
+	}
+}
+
+func TestLosingAccessRevokesPresenter(t *testing.T) {
+	for name, change := range map[string]meeting.Command{ // the chair becomes presenter if they may see the item
+		"a guest who is invited no more": meeting.SetAudience{ID: "alpha"},
+		"closed doors":                   meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair, secretary}},
+		"not for the chair either":       meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{secretary, member}},
+	} {
+		w := newOpenMeeting(t)
+		w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: invited})
+		w.must(t, secretary, change)
+		want := chair
+		if !w.s.MaySee(chair, "alpha") {
+			want = ""
+		}
+		if got := w.s.Contents["alpha"].Presenter; got != want {
+			t.Errorf("%s: %q presents, not %q", name, got, want)
+		}
+	}
+}
+
+// The morning's chair presented an item that continues under another chair in the afternoon.
+func TestNextSittingsChairBecomesPresenter(t *testing.T) {
+	for presenter, want := range map[meeting.PersonID]meeting.PersonID{chair: vice, member: member} {
+		w := newOpenMeeting(t)
+		w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: presenter})
+		w.must(t, chair, meeting.EndSitting{})
+		w.must(t, vice, meeting.OpenSitting{})
+		w.must(t, vice, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+		if got := w.s.Contents["alpha"].Presenter; got != want {
+			t.Errorf("%q presented in the morning, %q in the afternoon, want %q", presenter, got, want)
+		}
+	}
+}

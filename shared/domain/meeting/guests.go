@@ -1,0 +1,169 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/attendance"
+)
+
+// SetGuestPresence calls guests in to the running item, records that they are present, or dismisses them. The chair
+// may do all three; secretaries and a called guest may only record presence. It can be repeated as guests come and go.
+type SetGuestPresence struct {
+	Item ItemID `json:"item"`
+	// People is a subset of the item's guests. Empty means all.
+	People []PersonID          `json:"people,omitempty"`
+	As     attendance.Presence `json:"as"` // Called, Present or Left
+}
+
+// GuestPresenceSet records the presence of an item's guests, in the meeting stream. It names only people whom that
+// stream already lists in the item's audience.
+type GuestPresenceSet struct {
+	ID     ItemID              `json:"id"`
+	People []PersonID          `json:"people"` // sorted
+	As     attendance.Presence `json:"as"`
+}
+
+// Kind implements Command.
+func (SetGuestPresence) Kind() string { return "guests.note" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (GuestPresenceSet) Kind() string { return "guests.noted" }
+
+// GuestsOf returns the guests invited to the item, sorted by ID.
+func (s State) GuestsOf(item ItemID) (out []PersonID) {
+	for _, who := range s.Items[item].Audience {
+		if s.People[who].Has(Guest) {
+			out = append(out, who)
+		}
+	}
+	return out
+}
+
+func isCalledOrPresent(as attendance.Presence) bool {
+	return as == attendance.Called || as == attendance.Present
+}
+
+// decidePresence decides the attendance commands for a sitting and for an item's guests.
+func (d *decision) decidePresence(c Command) error {
+	switch c := c.(type) {
+	case RecordPresence:
+		return d.recordPresence(c)
+	case SetGuestPresence:
+		return d.setGuestPresence(c)
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+func (d *decision) setGuestPresence(c SetGuestPresence) error {
+	item, ok := d.s.Items[c.Item]
+	if !ok {
+		return refuse(NotFound, "item")
+	}
+	isSelf := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.a.Person
+	if err := d.checkSetGuestPresence(c, isSelf); err != nil {
+		return err
+	}
+	runs := d.s.Current == c.Item && d.s.inSitting()
+	if isSelf && len(item.Guests[d.a.Person]) > 0 && !runs {
+		return nil // stale: the item has ended
+	}
+	changed, err := d.filterGuestChanges(item, c)
+	switch {
+	case err != nil || len(changed) == 0:
+		return err
+	case !runs:
+		return refuse(BadState, "item is not running")
+	case isSelf && !isCalledOrPresent(item.Guests.Latest(d.a.Person).As):
+		return refuse(BadState, "not called")
+	}
+	d.emit("", GuestPresenceSet{c.Item, changed, c.As})
+	return nil
+}
+
+func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error {
+	secretary := c.As == attendance.Present && d.s.People[d.a.Person].Has(Secretary)
+	if !isSelf && !secretary {
+		if err := d.requireChair(c); err != nil {
+			return err
+		}
+	}
+	switch {
+	case c.As != attendance.Left && !isCalledOrPresent(c.As):
+		return refuse(Invalid, "as")
+	case len(c.People) > MaxParticipants:
+		return refuse(TooMany, "people")
+	}
+	return nil
+}
+
+// filterGuestChanges returns the guests whose presence the command changes. A person who is not a guest of the item is
+// an error if named alone, and is skipped otherwise.
+func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
+	guests, people := d.s.GuestsOf(c.Item), sortedPeople(c.People)
+	if len(people) == 0 {
+		people = guests
+	}
+	for _, who := range people {
+		last, why := item.Guests.Latest(who).As, error(nil)
+		switch {
+		case !slices.Contains(guests, who):
+			why = refuse(NotFound, "person")
+		case last == c.As, c.As == attendance.Called && last == attendance.Present, c.As == attendance.Left && !isCalledOrPresent(last):
+			continue
+		case c.As != attendance.Left && len(item.Guests[who]) >= attendance.MaxPresences:
+			why = refuse(TooMany, "people")
+		}
+		if why == nil {
+			out = append(out, who)
+		} else if len(people) == 1 {
+			return nil, why
+		}
+	}
+	return out, nil
+}
+
+// reconcileGuests dismisses the guests of an item that ends for any reason, and people who are no longer its guests.
+// Guests of the next item keep their state, so they are not sent out and called in again.
+func (d *decision) reconcileGuests() {
+	cur := d.s.Current
+	if len(d.s.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectFloor) {
+		return
+	}
+	after := d.s
+	for _, e := range d.events {
+		after = Apply(after, e)
+	}
+	var leave []PersonID
+	stay := map[attendance.Presence][]PersonID{}
+	still, next := after.GuestsOf(cur), after.GuestsOf(after.Current)
+	for who := range d.s.Items[cur].Guests {
+		as := d.s.Items[cur].Guests.Latest(who).As
+		if !isCalledOrPresent(as) || after.Current == cur && slices.Contains(still, who) {
+			continue
+		}
+		leave = append(leave, who)
+		there := after.Items[after.Current].Guests[who]
+		if after.Current != cur && slices.Contains(next, who) && len(there) < attendance.MaxPresences {
+			stay[as] = append(stay[as], who)
+		}
+	}
+	if len(leave) > 0 {
+		d.emit("", GuestPresenceSet{cur, sortedPeople(leave), attendance.Left})
+	}
+	for _, as := range []attendance.Presence{attendance.Called, attendance.Present} {
+		if len(stay[as]) > 0 {
+			d.emit("", GuestPresenceSet{after.Current, sortedPeople(stay[as]), as})
+		}
+	}
+}
+
+// applyGuests records guest presence, ignoring unknown people.
+func (s State) applyGuests(b GuestPresenceSet, e Event) State {
+	i, ok := s.Items[b.ID]
+	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, known := s.Person(who); return !known })
+	if !ok || len(people) == 0 {
+		return s
+	}
+	i.Guests = i.Guests.With(attendance.Entry{As: b.As, At: e.At, By: e.By}, people...)
+	return s.withItem(i)
+}

@@ -1,0 +1,310 @@
+package meeting
+
+import (
+	"encoding/json"
+	"errors"
+	"maps"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/text"
+)
+
+// LayerID identifies the shared annotation layer of one document of an item. Each layer has its own stream, which the
+// item's audience may read.
+type LayerID struct {
+	Item     ItemID
+	Document DocumentID
+}
+
+// Commands on shared annotation layers. Document identifies the document across versions; each stroke records the
+// version it was drawn on.
+type (
+	// AddStroke adds a finished stroke. The client chooses the stroke's ID, which makes the command idempotent.
+	AddStroke struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Stroke   ink.Stroke `json:"stroke"`
+	}
+	// EraseStrokes erases the actor's own strokes. The chair may erase anyone's.
+	EraseStrokes struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		IDs      []string   `json:"ids"`
+	}
+	// ReplaceStrokes atomically replaces some of the actor's own strokes with new ones.
+	ReplaceStrokes struct {
+		Item     ItemID       `json:"item"`
+		Document DocumentID   `json:"document"`
+		IDs      []string     `json:"ids"`
+		Strokes  []ink.Stroke `json:"strokes"`
+	}
+	// ClearLayer erases all strokes of a page, or of all pages if Page is 0.
+	ClearLayer struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		Page     int        `json:"page,omitempty"`
+	}
+	// LockLayer sets whether only the chair may annotate.
+	LockLayer struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		On       bool       `json:"on"`
+	}
+	// HideLayer sets whether the layer is hidden from everyone.
+	HideLayer struct {
+		Item     ItemID     `json:"item"`
+		Document DocumentID `json:"document"`
+		On       bool       `json:"on"`
+	}
+	// OpenInk lets everyone in the running item's audience annotate, until the item ends.
+	OpenInk struct {
+		Item ItemID `json:"item"`
+	}
+	// CloseInk restricts annotating to the presenter again.
+	CloseInk struct {
+		Item ItemID `json:"item"`
+	}
+)
+
+// Events of an item's stream. The events of a layer's stream are defined in package ink.
+type (
+	// InkOpened lets everyone in the item's audience annotate.
+	InkOpened struct{}
+	// InkClosed restricts annotating to the presenter.
+	InkClosed struct{}
+)
+
+// Kind implements Command. Kinds are part of the protocol and the log, and must never change.
+func (AddStroke) Kind() string      { return "stroke.add" }
+func (EraseStrokes) Kind() string   { return "strokes.erase" }
+func (ReplaceStrokes) Kind() string { return "strokes.replace" }
+func (ClearLayer) Kind() string     { return "layer.clear" }
+func (LockLayer) Kind() string      { return "layer.lock" }
+func (HideLayer) Kind() string      { return "layer.hide" }
+func (OpenInk) Kind() string        { return "ink.open" }
+func (CloseInk) Kind() string       { return "ink.close" }
+func (InkOpened) Kind() string      { return "ink.opened" }
+func (InkClosed) Kind() string      { return "ink.closed" }
+
+func inkBodies() []Body {
+	out := []Body{InkOpened{}, InkClosed{}}
+	for _, b := range ink.Bodies() {
+		out = append(out, b)
+	}
+	return out
+}
+
+// MayAnnotate reports whether the person may draw on the item's shared layers now. The presenter of the running item
+// may, as may someone acting for a presenting chair, and after OpenInk the whole audience. A layer may still be
+// locked.
+func (s State) MayAnnotate(who PersonID, id ItemID) bool {
+	if s.Current != id || !s.inSitting() || !s.MaySee(who, id) || s.IsProjector(who) {
+		return false
+	}
+	c := s.Contents[id]
+	if c.InkOpen || c.Presenter == who {
+		return true
+	}
+	onBehalf, ok := s.chairAuthority(who)
+	return ok && onBehalf != "" && c.Presenter == onBehalf
+}
+
+// decideInk decides the commands on shared layers.
+func (d *decision) decideInk(c Command) error {
+	switch c := c.(type) {
+	case OpenInk:
+		return d.setSharedInk(c, c.Item, true)
+	case CloseInk:
+		return d.setSharedInk(c, c.Item, false)
+	case ClearLayer:
+		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) { return l.Clear(c.Page) })
+	case LockLayer:
+		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
+			return eventIf(l.Locked != c.On, ink.LayerLocked{On: c.On})
+		})
+	case HideLayer:
+		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
+			return eventIf(l.Hidden != c.On, ink.LayerHidden{On: c.On})
+		})
+	case EraseStrokes:
+		return d.eraseStrokes(c)
+	case AddStroke:
+		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
+			return l.Add(on, c.Stroke, string(d.a.Person))
+		})
+	case ReplaceStrokes:
+		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
+			return l.Replace(on, c.IDs, c.Strokes, string(d.a.Person))
+		})
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+func eventIf(yes bool, b ink.Body) (ink.Body, error) {
+	if !yes {
+		return nil, nil //nolint:nilnil // already satisfied
+	}
+	return b, nil
+}
+
+func (d *decision) setSharedInk(c Command, item ItemID, on bool) error {
+	if err := d.requireRunningItem(item); err != nil {
+		return err
+	}
+	if err := d.requireChair(c); err != nil {
+		return err
+	}
+	if d.s.Contents[item].InkOpen == on {
+		return nil
+	}
+	if on {
+		d.emit(item, InkOpened{})
+	} else {
+		d.emit(item, InkClosed{})
+	}
+	return nil
+}
+
+// layerDocument returns the document of a layer.
+func (d *decision) layerDocument(id LayerID) (Document, error) {
+	_, doc, err := d.document(id.Item, id.Document)
+	return doc, err
+}
+
+// decideChairLayerCommand decides a layer command that only the chair may give.
+func (d *decision) decideChairLayerCommand(c Command, id LayerID, decide func(ink.Layer) (ink.Body, error)) error {
+	if _, err := d.layerDocument(id); err != nil {
+		return err
+	}
+	if err := d.requireChair(c); err != nil {
+		return err
+	}
+	b, err := decide(d.s.Layers[id])
+	return d.emitInk(id, b, err)
+}
+
+// eraseStrokes lets people erase their own strokes even when they may no longer annotate. Only the chair may change a
+// locked or hidden layer.
+func (d *decision) eraseStrokes(c EraseStrokes) error {
+	id := LayerID{c.Item, c.Document}
+	if _, err := d.layerDocument(id); err != nil {
+		return err
+	}
+	layer := d.s.Layers[id]
+	onBehalf, chairs := d.s.chairAuthority(d.a.Person)
+	if !chairs && (layer.Locked || layer.Hidden) {
+		return refuse(BadState, "layer")
+	}
+	b, err := layer.Remove(c.IDs, string(d.a.Person), chairs)
+	if erased, ok := b.(ink.StrokesErased); ok && chairs {
+		for _, id := range erased.IDs {
+			if s, _ := layer.Stroke(id); s.Author != string(d.a.Person) {
+				d.onBehalf = onBehalf
+			}
+		}
+	}
+	return d.emitInk(id, b, err)
+}
+
+// decideDrawing decides a command that adds strokes.
+func (d *decision) decideDrawing(c Command, id LayerID, decide func(ink.Layer, ink.PageBounds) (ink.Body, error)) error {
+	doc, err := d.layerDocument(id)
+	if err != nil {
+		return err
+	}
+	if !d.s.MayAnnotate(d.a.Person, id.Item) {
+		if d.s.Current != id.Item || !d.s.inSitting() {
+			return refuse(BadState, "item is not running")
+		}
+		return refuse(NotAllowed, c.Kind())
+	}
+	layer := d.s.Layers[id]
+	if _, chairs := d.s.chairAuthority(d.a.Person); (layer.Locked || layer.Hidden) && !chairs {
+		return refuse(BadState, "layer")
+	}
+	b, err := decide(layer, ink.PageBounds{Pages: func(version int) (int, bool) {
+		if version < 1 {
+			return 0, false
+		}
+		v, ok := doc.Version(version)
+		return v.Pages, ok
+	}})
+	return d.emitInk(id, b, err)
+}
+
+// emitInk emits the event decided by package ink, or converts its error to a refusal.
+func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
+	var refused *ink.Refusal
+	switch {
+	case errors.As(err, &refused):
+		return refuse(Code(refused.Code), refused.What)
+	case err != nil:
+		return err
+	case b != nil:
+		d.events = append(d.events, Event{Item: id.Item, Document: id.Document, By: d.a.Person, For: d.onBehalf, At: d.at, Body: b})
+	}
+	return nil
+}
+
+// endSharedInk ends shared annotation when the item ends. The event goes to the item's stream, so that no stream
+// depends on another.
+func (d *decision) endSharedInk() {
+	cur := d.s.Current
+	if cur == "" || !d.s.Contents[cur].InkOpen {
+		return
+	}
+	if d.endsItem(cur) {
+		d.emit(cur, InkClosed{})
+	}
+}
+
+// valid reports whether both IDs are well-formed.
+func (s LayerID) valid() bool {
+	return text.ValidID(string(s.Item)) && text.ValidID(string(s.Document))
+}
+
+// HasLayerDocument reports whether the layer's document exists in this State.
+func (s State) HasLayerDocument(id LayerID) bool {
+	_, ok := s.Contents[id.Item].Document(id.Document)
+	return ok
+}
+
+// LayerSnapshot encodes the state of one layer's stream.
+func (s State) LayerSnapshot(id LayerID) ([]byte, error) { return json.Marshal(s.Layers[id]) }
+
+// RestoreLayer replaces one layer with a snapshot.
+func (s State) RestoreLayer(id LayerID, snapshot []byte) (State, error) {
+	var l ink.Layer
+	if err := json.Unmarshal(snapshot, &l); err != nil {
+		return s, err
+	}
+	return s.withLayer(id, l), nil
+}
+
+// EvictLayer removes a layer that is no longer subscribed to.
+func (s State) EvictLayer(id LayerID) State {
+	if _, ok := s.Layers[id]; !ok {
+		return s
+	}
+	s.Layers = maps.Clone(s.Layers)
+	delete(s.Layers, id)
+	return s
+}
+
+func (s State) withLayer(id LayerID, l ink.Layer) State {
+	s.Layers = maps.Clone(s.Layers)
+	if s.Layers == nil {
+		s.Layers = map[LayerID]ink.Layer{}
+	}
+	s.Layers[id] = l
+	return s
+}
+
+// applyLayer applies an event of a layer's stream.
+func (s State) applyLayer(e Event) State {
+	id := LayerID{e.Item, e.Document}
+	if !id.valid() {
+		return s
+	}
+	return s.withLayer(id, s.Layers[id].Apply(e.Body, string(e.By), e.At))
+}

@@ -1,0 +1,291 @@
+package meeting_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/domain/secretariat"
+)
+
+// samples returns one valid command of each kind.
+func samples() []meeting.Command {
+	file := func(item meeting.ItemID) meeting.AttachDocument {
+		return meeting.AttachDocument{Item: item, Document: "draft", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}
+	}
+	return append([]meeting.Command{
+		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
+		meeting.TakeOver{By: meeting.Participant{Name: "Thư ký"}},
+		meeting.Discard{Reason: "Lập trùng"},
+		meeting.Describe{Description: meeting.Description{Title: "Phiên họp bất thường"}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}},
+		meeting.RemoveParticipant{Person: guest},
+		meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}},
+		meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha khác"}},
+		meeting.MoveItem{ID: "alpha"},
+		meeting.RemoveItem{ID: "alpha"},
+		meeting.RestoreItem{ID: "alpha"},
+		meeting.SetAudience{ID: "alpha"},
+		file("alpha"),
+		meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
+		meeting.RetitleDocument{Item: "alpha", Document: "report", Title: "Tờ trình"},
+		meeting.MoveDocument{Item: "alpha", Document: "report"},
+		meeting.RemoveDocument{Item: "alpha", Document: "annex"},
+		meeting.Publish{},
+		meeting.AllowActing{Person: secretary, On: true},
+		meeting.OpenSitting{},
+		meeting.PauseSitting{},
+		meeting.ResumeSitting{},
+		meeting.EndSitting{},
+		meeting.Close{},
+		meeting.PassChair{To: vice},
+		meeting.SetItemState{Item: "gamma", To: meeting.Running},
+		meeting.SetProjectorView{Show: meeting.ProjectorAgenda},
+		meeting.RecallFollowers{Item: "alpha"},
+		meeting.HoldFollowers{Item: "alpha", On: true},
+		meeting.GivePresenter{Item: "alpha", To: delegate},
+		meeting.RequestPresenter{Item: "alpha"},
+		meeting.CancelPresenterRequest{Item: "alpha", Person: invited},
+		meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 3}},
+		meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "Đi công tác"},
+		meeting.RemindInvited{},
+		meeting.RecordPresence{People: []meeting.PersonID{invited}, As: attendance.Present},
+		meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true},
+		meeting.AssignSeat{Person: invited},
+		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
+		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invited}, As: attendance.Present},
+	}, slices.Concat(floorSamples(), conclusionSamples(), noteSamples(), submissionSamples(), serviceSamples(), voteSamples(live))...)
+}
+
+// restrictedItemSamples returns the item commands, applied to the restricted item.
+func restrictedItemSamples() []meeting.Command {
+	return []meeting.Command{
+		meeting.ChangeItem{ID: "beta", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Beta khác"}},
+		meeting.MoveItem{ID: "beta"},
+		meeting.SetAudience{ID: "beta"},
+		meeting.AttachDocument{Item: "beta", Document: "draft", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
+		meeting.RetitleDocument{Item: "beta", Document: "report", Title: "Tờ trình"},
+		meeting.RemoveDocument{Item: "beta", Document: "annex"},
+		meeting.SetItemState{Item: "beta", To: meeting.Suspended},
+		meeting.SetItemState{Item: "beta", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"},
+		meeting.RecallFollowers{Item: "beta"},
+		meeting.HoldFollowers{Item: "beta", On: true},
+		meeting.GivePresenter{Item: "beta", To: vice},
+		meeting.RequestPresenter{Item: "beta"},
+		meeting.CancelPresenterRequest{Item: "beta", Person: vice},
+		meeting.ShowPage{Item: "beta", PageRef: meeting.PageRef{Document: "report", Page: 3}},
+		meeting.RequestFloor{Item: "beta", Type: floor.NewPoint},
+		meeting.GiveFloor{Item: "beta", To: member},
+		meeting.SetGuestPresence{Item: "beta", As: attendance.Called},
+		meeting.Announce{Item: "beta", Notice: "w2", Text: "Còn 5 phút"},
+		meeting.TakeNote{Item: "beta", Note: "n2", Text: "Đồng ý"},
+		meeting.EditNote{Item: "beta", Note: "n1", Text: "Không đồng ý"},
+		meeting.RemoveNote{Item: "beta", Note: "n1"},
+		meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 2"},
+		meeting.ApproveConclusion{Item: "beta", Number: 1},
+		meeting.RequestSubmission{Item: "beta", From: member, Due: "2026-11-20"},
+		meeting.Submit{Item: "beta", Submission: "p2", Hash: hash("b"), Name: "b.pdf", Pages: 2, Bytes: 10},
+		meeting.WithdrawSubmission{Item: "beta", Submission: "p1"},
+		meeting.AcceptSubmission{Item: "beta", Submission: "p1", Document: "draft"},
+		meeting.ReturnSubmission{Item: "beta", Submission: "p1", Text: "Thiếu phụ lục"},
+		meeting.PrepareVote{Item: "beta", Vote: "new", Plan: plan(poll.NamedLive)},
+		meeting.OpenVote{Item: "beta", Vote: secret},
+		meeting.CastVote{Item: "beta", Vote: live, Ballot: ballotFor(0)},
+		meeting.CastVote{Item: "beta", Vote: live, Ballot: ballotFor(0), Person: member},
+	}
+}
+
+// phases returns the meeting states in which every command is tried.
+func phases(t *testing.T) (names []string, states map[string]meeting.State) {
+	states = map[string]meeting.State{}
+	note := func(name string, s meeting.State) {
+		names = append(names, name)
+		states[name] = s
+	}
+	note("none", meeting.State{})
+	w := newDraftMeeting(t)
+	requestSubmissions(t, w)
+	note("draft", w.s)
+	w.must(t, secretary, meeting.Publish{})
+	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	note("published", w.s)
+	w.must(t, chair, meeting.OpenSitting{})
+	w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+	w.must(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
+	w.must(t, invited, meeting.RequestPresenter{Item: "alpha"})
+	w.must(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
+	w.must(t, invited, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
+	w.must(t, secretary, meeting.EnableQuestions{On: true})
+	w.must(t, invited, meeting.AskQuestion{Item: "alpha", Question: "q1", To: vice, Text: "Bao giờ xong?"})
+	w.must(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.Called})
+	w.must(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
+	w.must(t, invited, meeting.RequestService{Call: "c1", Type: secretariat.Water})
+	w.must(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
+	note("open", w.s)
+	w.must(t, chair, meeting.PauseSitting{}) // it ends the speech
+	w.must(t, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
+	note("paused", w.s)
+	w.must(t, chair, meeting.EndSitting{})
+	note("adjourned", w.s)
+	w.must(t, chair, meeting.Close{})
+	note("closed", w.s)
+	return names, states
+}
+
+func outcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
+	events, err := meeting.Decide(s, actor(who), c, start)
+	switch {
+	case err != nil:
+		return string(refusalCode(err))
+	case len(events) == 0:
+		return "="
+	}
+	return fmt.Sprintf("ok%d", len(events))
+}
+
+// The permission matrix by command, actor and phase. In the open meeting the chair presides, the member presents, and
+// the typist, but not the secretary, may act for the chair. "okN" means N events and "=" a no-op.
+func TestPermissionMatrix(t *testing.T) {
+	var out strings.Builder
+	names, states := phases(t)
+	seen := []string{}
+	for _, c := range append(samples(), inkSamples()...) {
+		seen = append(seen, c.Kind())
+		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
+		writeTable(&out, c.Kind(), names, func(who meeting.PersonID, phase string) string {
+			got := outcome(states[phase], who, c)
+			if want, rule := generalRuleOutcome(who, phase, c); want != "" && got != want {
+				t.Errorf("%s by %s, %s: %s, want %s %s", c.Kind(), who, phase, got, want, rule)
+			}
+			return got
+		})
+	}
+	slices.Sort(seen)
+	seen = slices.Compact(seen)
+	if all := meeting.CommandKinds(); !slices.Equal(seen, all) {
+		t.Errorf("a kind of command without a line in the table:\n%v\n%v", seen, all)
+	}
+	checkGolden(t, "permissions.txt", out.String())
+}
+
+// Permissions on a restricted item (audience: secretary, vice and member, but not the chair) while it waits and while
+// it runs.
+func TestRestrictedItemPermissions(t *testing.T) {
+	waiting := newOpenMeeting(t)
+	running := newOpenMeeting(t)
+	waiting.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secret, Plan: plan(poll.Secret)})
+	running.must(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
+	running.must(t, chair, meeting.PassChair{To: vice})
+	for _, w := range []*fixture{waiting, running} {
+		w.must(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
+		w.must(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
+		w.must(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
+		w.must(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: hash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
+	}
+	states := map[string]meeting.State{"waits": waiting.s, "runs": running.s}
+	running.must(t, secretary, meeting.PrepareVote{Item: "beta", Vote: live, Plan: plan(poll.NamedLive)})
+	running.must(t, vice, meeting.OpenVote{Item: "beta", Vote: live})
+	states["votes"] = running.s
+	var out strings.Builder
+	for _, c := range restrictedItemSamples() {
+		writeTable(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
+			return outcome(states[phase], who, c)
+		})
+	}
+	checkGolden(t, "restricted.txt", out.String())
+}
+
+// specPermission returns who may give the command according to the tables in SPEC.md.
+func specPermission(t *testing.T, kind string) string {
+	t.Helper()
+	spec, err := os.ReadFile("../../protocol/SPEC.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(spec)) {
+		if cells := strings.Split(line, " | "); len(cells) == 4 && cells[0] == "| `"+kind+"`" {
+			return cells[2]
+		}
+	}
+	t.Errorf("SPEC.md does not say who may give %s", kind)
+	return ""
+}
+
+// generalRuleOutcome returns the outcome required by a SPEC.md rule that covers all commands, and that rule's ID. If
+// none applies, the outcome depends on the command.
+func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (want, rule string) {
+	secretaries := []meeting.PersonID{secretary, typist}
+	_, creates := c.(meeting.Create)
+	_, closes := c.(meeting.Close)
+	switch {
+	case creates:
+		return map[bool]string{true: "", false: string(meeting.NotAllowed)}[who == secretary], "[H6]"
+	case phase == "none", who == outsider:
+		return string(meeting.NotFound), "[C8]"
+	case c.Kind() == meeting.TakeOver{}.Kind() && phase != "draft":
+		return map[bool]string{true: "=", false: string(meeting.NotAllowed)}[who == secretary], "[C35]"
+	case phase == "draft" && who == delegate && slices.Contains(submitterCommandKinds, c.Kind()):
+		return "ok1", "[C34]"
+	case phase == "draft" && !slices.Contains(secretaries, who):
+		return string(meeting.NotFound), "[A2]"
+	case phase == "closed" && closes:
+		return "=", "[C12]"
+	case slices.Contains(noteCommandKinds, c.Kind()) && phase != "draft":
+		return "", "[C30]"
+	case phase == "closed" && slices.Contains(allowedAfterClose, c.Kind()):
+		return "", "[C33]"
+	case phase == "closed":
+		return string(meeting.BadState), "[C12]"
+	}
+	return "", ""
+}
+
+func writeTable(out *strings.Builder, title string, columns []string, cell func(who meeting.PersonID, column string) string) {
+	fmt.Fprintf(out, "%-20s", title)
+	for _, c := range columns {
+		fmt.Fprintf(out, " %-12s", c)
+	}
+	out.WriteByte('\n')
+	for _, who := range allPeople {
+		fmt.Fprintf(out, "  %-18s", who)
+		for _, c := range columns {
+			fmt.Fprintf(out, " %-12s", cell(who, c))
+		}
+		out.WriteByte('\n')
+	}
+	out.WriteByte('\n')
+}
+
+func checkGolden(t *testing.T, name, got string) {
+	t.Helper()
+	lines := strings.Split(got, "\n")
+	for i := range lines {
+		lines[i] = strings.TrimRight(lines[i], " ")
+	}
+	got = strings.Join(lines, "\n")
+	path := filepath.Join("testdata", name)
+	if *update {
+		writeGolden(t, path, []byte(got))
+	}
+	want, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(want) != got {
+		wants := strings.Split(string(want), "\n")
+		for i, line := range lines {
+			if i >= len(wants) || wants[i] != line {
+				t.Fatalf("%s, line %d: (go test -update writes it)\ngot  %s\nwant %s", path, i+1, line, wants[min(i, len(wants)-1)])
+			}
+		}
+		t.Fatalf("%s has lines more", path)
+	}
+}

@@ -1,0 +1,109 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/seating"
+)
+
+// ProjectorView is what the projectors show during a sitting.
+type ProjectorView string
+
+// Views that the chair can select. ProjectorAuto shows the running item's vote or presented page, and the agenda
+// between items.
+const (
+	ProjectorAuto   ProjectorView = ""
+	ProjectorAgenda ProjectorView = "agenda"
+	ProjectorPage   ProjectorView = "page"  // the presented page, even during a vote
+	ProjectorSeats  ProjectorView = "seats" // the seating plan, if there is one
+	ProjectorTitle  ProjectorView = "title" // only the meeting's title
+	// ProjectorConclusion shows the running item's conclusion, so that the room can read it before approval.
+	ProjectorConclusion ProjectorView = "conclusion"
+)
+
+// MaxBreak is the maximum planned length of a break.
+const MaxBreak = 48 * time.Hour
+
+type (
+	// SetProjectorView selects what the projectors show until the next item, vote on the running item, or break
+	// starts. The chair gives it during a sitting.
+	SetProjectorView struct {
+		Show ProjectorView `json:"show,omitempty"`
+	}
+	// ProjectorViewSet sets what the projectors show. Empty means ProjectorAuto.
+	ProjectorViewSet struct {
+		Show ProjectorView `json:"show,omitempty"`
+	}
+)
+
+// Kind implements Command.
+func (SetProjectorView) Kind() string { return "wall.choose" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (ProjectorViewSet) Kind() string { return "wall.chosen" }
+
+func (d *decision) setProjectorView(c SetProjectorView) error {
+	if !slices.Contains([]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion}, c.Show) {
+		return refuse(Invalid, "show")
+	}
+	if c.Show == ProjectorSeats && d.s.Seating.Shape == seating.None {
+		return refuse(NotFound, "seats")
+	}
+	if _, written := d.s.Contents[d.s.Current].Conclusion(); c.Show == ProjectorConclusion && written == 0 {
+		return refuse(NotFound, "conclusion")
+	}
+	if d.s.Phase != Open {
+		return refuse(BadState, string(d.s.Phase))
+	}
+	if d.s.ProjectorView != c.Show {
+		d.emit("", ProjectorViewSet(c))
+	}
+	return nil
+}
+
+// resetProjectorView returns to ProjectorAuto when something starts that the room should see. Otherwise a forgotten
+// selection would hide it.
+func (d *decision) resetProjectorView() {
+	if d.s.ProjectorView != ProjectorAuto && slices.ContainsFunc(d.events, d.resetsProjectorView) {
+		d.emit("", ProjectorViewSet{})
+	}
+}
+
+// resetsProjectorView reports whether the event starts something that ProjectorAuto shows. Votes on other items do not
+// count, nor do written opinions before their result is announced.
+func (d *decision) resetsProjectorView(e Event) bool {
+	switch b := e.Body.(type) {
+	case ItemStateSet:
+		return b.State == Running
+	case VotePosed:
+		return e.Item == d.s.Current
+	case VoteOpened:
+		v, _ := d.s.Contents[e.Item].FindVote(b.Vote)
+		return e.Item == d.s.Current && !v.Plan.InAdvance
+	case VoteAnnounced:
+		return e.Item == d.s.Current
+	case SeatsArranged:
+		return d.s.ProjectorView == ProjectorSeats && b.Shape == seating.None
+	case SittingPaused, SittingEnded, MeetingClosed:
+		return true
+	}
+	return false
+}
+
+// pause starts a break or changes its planned end. A planned end that has already passed, because the command was
+// delayed, is ignored.
+func (d *decision) pause(c PauseSitting) error {
+	if !isPlausibleTime(c.Until) || c.Until.Sub(d.at) > MaxBreak {
+		return refuse(Invalid, "until")
+	}
+	paused := SittingPaused{}
+	if c.Until.After(d.at) {
+		paused.Until = c.Until.UTC()
+	}
+	if d.s.Phase == Paused && !paused.Until.IsZero() && !paused.Until.Equal(d.s.Resumes) {
+		d.emit("", paused)
+		return nil
+	}
+	return d.changePhase(Open, Paused, paused)
+}

@@ -1,0 +1,361 @@
+package meeting_test
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// fingerprint serializes a state for comparison.
+func fingerprint(t rapid.TB, s meeting.State) string {
+	t.Helper()
+	snapshot, err := s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	contents, err := json.Marshal(s.Contents)
+	if err != nil {
+		t.Fatal(err)
+	}
+	sealed, err := json.Marshal(s.Sealed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	desks, err := json.Marshal(s.Secretariat)
+	if err != nil {
+		t.Fatal(err)
+	}
+	boxes, err := json.Marshal(s.Inboxes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(boxes) + string(snapshot) + "\n" + string(contents) + "\n" + string(sealed) + "\n" + string(desks)
+}
+
+// runRandomCommands runs random commands by random actors and calls watch after each.
+func runRandomCommands(t *rapid.T, tb testing.TB, watch func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *fixture {
+	w := drawMeeting(t, tb)
+	for range rapid.IntRange(1, 60).Draw(t, "commands") {
+		who, c := drawActor(t, w.s), drawCommand(t)
+		before := w.s
+		events, err := w.do(who, c)
+		if watch != nil {
+			watch(w, before, who, c, events, err)
+		}
+	}
+	return w
+}
+
+func TestReplayOfTheLogEqualsTheLiveState(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, nil)
+		var again meeting.State
+		for _, e := range w.events {
+			again = meeting.Apply(again, roundTrip(rt, e))
+		}
+		wantEqualStates(rt, w.s, again)
+	})
+}
+
+// roundTrip encodes and decodes the event's body.
+func roundTrip(t rapid.TB, e meeting.Event) meeting.Event {
+	t.Helper()
+	data, err := meeting.EncodeBody(e.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if e.Body, err = meeting.DecodeBody(data); err != nil {
+		t.Fatal(err)
+	}
+	return e
+}
+
+func wantEqualStates(t rapid.TB, want, got meeting.State) {
+	t.Helper()
+	if w, g := fingerprint(t, want), fingerprint(t, got); w != g {
+		t.Fatalf("states differ\nwant %s\ngot  %s", w, g)
+	}
+}
+
+func TestStreamsApplyIndependently(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, nil)
+		type stream struct {
+			item    meeting.ItemID
+			sealed  bool
+			desk    bool
+			to      meeting.PersonID
+			absence bool
+		}
+		streams := map[stream]meeting.State{}
+		for _, e := range w.events {
+			at := stream{e.Item, e.Sealed, e.Secretariat, e.To, e.Absence}
+			streams[at] = meeting.Apply(streams[at], e)
+		}
+		want, _ := w.s.Snapshot()
+		got, _ := streams[stream{}].Snapshot()
+		if len(w.events) > 0 && string(want) != string(got) {
+			rt.Fatalf("the meeting's stream alone\nwant %s\ngot  %s", want, got)
+		}
+		want, _ = w.s.AbsenceSnapshot()
+		if got, _ = streams[stream{absence: true}].AbsenceSnapshot(); string(want) != string(got) {
+			rt.Fatalf("the absence stream alone\nwant %s\ngot  %s", want, got)
+		}
+		for _, who := range allPeople {
+			want, _ := w.s.InboxSnapshot(who)
+			got, _ := streams[stream{to: who}].InboxSnapshot(who)
+			if string(want) != string(got) {
+				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", who, want, got)
+			}
+		}
+		for _, id := range append([]meeting.ItemID{""}, itemIDs...) {
+			want, _ := w.s.ItemSnapshot(id)
+			got, _ := streams[stream{item: id}].ItemSnapshot(id)
+			if string(want) != string(got) {
+				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", id, want, got)
+			}
+			want, _ = w.s.SealedSnapshot(id)
+			got, _ = streams[stream{item: id, sealed: true}].SealedSnapshot(id)
+			if string(want) != string(got) {
+				rt.Fatalf("the sealed stream of %s alone\nwant %s\ngot  %s", id, want, got)
+			}
+			want, _ = w.s.SecretariatSnapshot(id)
+			got, _ = streams[stream{item: id, desk: true}].SecretariatSnapshot(id)
+			if string(want) != string(got) {
+				rt.Fatalf("the secretaries' stream of %s alone\nwant %s\ngot  %s", id, want, got)
+			}
+		}
+	})
+}
+
+func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := runRandomCommands(rt, t, nil)
+		cut := rapid.IntRange(0, len(w.events)).Draw(rt, "cut")
+		var s meeting.State
+		for _, e := range w.events[:cut] {
+			s = meeting.Apply(s, e)
+		}
+		var restored meeting.State
+		snapshot, err := s.Snapshot()
+		if err != nil {
+			rt.Fatal(err)
+		}
+		if restored, err = restored.RestoreMeeting(snapshot); err != nil {
+			rt.Fatal(err)
+		}
+		for id := range s.Contents {
+			item, err := s.ItemSnapshot(id)
+			if err != nil {
+				rt.Fatal(err)
+			}
+			if restored, err = restored.RestoreItem(id, item); err != nil {
+				rt.Fatal(err)
+			}
+		}
+		for id := range s.Secretariat {
+			sealed, err := s.SecretariatSnapshot(id)
+			if err != nil {
+				rt.Fatal(err)
+			}
+			if restored, err = restored.RestoreSecretariat(id, sealed); err != nil {
+				rt.Fatal(err)
+			}
+		}
+		for who := range s.Inboxes {
+			sealed, err := s.InboxSnapshot(who)
+			if err != nil {
+				rt.Fatal(err)
+			}
+			if restored, err = restored.RestoreInbox(who, sealed); err != nil {
+				rt.Fatal(err)
+			}
+		}
+		for id := range s.Sealed {
+			sealed, err := s.SealedSnapshot(id)
+			if err != nil {
+				rt.Fatal(err)
+			}
+			if restored, err = restored.RestoreSealed(id, sealed); err != nil {
+				rt.Fatal(err)
+			}
+		}
+		for _, e := range w.events[cut:] {
+			restored = meeting.Apply(restored, e)
+		}
+		wantEqualStates(rt, w.s, restored)
+	})
+}
+
+var codes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
+	meeting.Exists, meeting.Changed, meeting.ListClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse, meeting.UnknownKind}
+
+func TestRefusedCommandsLeaveNoTrace(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		w := drawMeeting(rt, t)
+		for range 60 {
+			who, c := drawActor(rt, w.s), drawCommand(rt)
+			before := fingerprint(rt, w.s)
+			events, err := meeting.Decide(w.s, actor(who), c, w.now)
+			if after := fingerprint(rt, w.s); before != after {
+				rt.Fatalf("Decide changed the state\nbefore %s\nafter  %s", before, after)
+			}
+			var refusal *meeting.Refusal
+			if err != nil && (events != nil || !errors.As(err, &refusal) || !slices.Contains(codes, refusal.Code)) {
+				rt.Fatalf("%s by %s: events %v, error %v", c.Kind(), who, events, err)
+			}
+			for _, e := range events {
+				w.s = meeting.Apply(w.s, e)
+			}
+		}
+	})
+}
+
+// selfRevokingKinds are the commands by which an actor can give up the right to give them, so that a repeat is
+// refused. A real resend never reaches Decide: the server answers it from its receipt.
+var selfRevokingKinds = []string{
+	meeting.PassChair{}.Kind(), meeting.GivePresenter{}.Kind(), meeting.AllowActing{}.Kind(),
+	meeting.SetParticipant{}.Kind(), meeting.RemoveParticipant{}.Kind(),
+}
+
+// nonIdempotentKinds are the commands that emit an event every time.
+var nonIdempotentKinds = []string{meeting.RecallFollowers{}.Kind(), meeting.RemindVoters{}.Kind()}
+
+func TestCommandsAreIdempotent(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		runRandomCommands(rt, t, func(w *fixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
+			if err != nil || slices.Contains(nonIdempotentKinds, c.Kind()) {
+				return
+			}
+			again, err := meeting.Decide(w.s, actor(who), c, w.now)
+			if err != nil && len(events) > 0 && slices.Contains(selfRevokingKinds, c.Kind()) {
+				return
+			}
+			if err != nil || len(again) > 0 {
+				rt.Fatalf("%s by %s, repeated: %d events, error %v", c.Kind(), who, len(again), err)
+			}
+		})
+	})
+}
+
+func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		var s meeting.State
+		if rapid.Bool().Draw(rt, "from an open meeting") {
+			s = newOpenMeeting(t).s
+		}
+		type memory struct {
+			s    meeting.State
+			text string
+		}
+		all := []memory{{s, fingerprint(rt, s)}}
+		for range rapid.IntRange(1, 60).Draw(rt, "events") {
+			// Continuing from an earlier state creates branches, as prediction does. Branches must not affect each
+			// other.
+			from := all[rapid.IntRange(max(0, len(all)-4), len(all)-1).Draw(rt, "from")].s
+			next := meeting.Apply(from, drawEvent(rt))
+			all = append(all, memory{next, fingerprint(rt, next)})
+		}
+		for i, m := range all {
+			if now := fingerprint(rt, m.s); now != m.text {
+				rt.Fatalf("state %d was changed afterwards\nfrom %s\nto   %s", i, m.text, now)
+			}
+		}
+	})
+}
+
+func TestApplySkipsUnknownEvents(t *testing.T) {
+	s := newOpenMeeting(t).s
+	body, err := meeting.DecodeBody([]byte(`{"kind":"floor.given","v":3,"data":{"person":"chair"}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Body: body}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{Body: body, Item: "alpha"}))
+	wantEqualStates(t, s, meeting.Apply(s, meeting.Event{}))
+}
+
+func TestInvariants(t *testing.T) {
+	rapid.Check(t, func(rt *rapid.T) {
+		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+			if what := firstViolation(before, w.s); what != "" {
+				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, fingerprint(rt, w.s))
+			}
+		})
+	})
+}
+
+// firstViolation returns the first invariant that the state violates, or "".
+func firstViolation(before, s meeting.State) string {
+	if !s.Exists() {
+		return ""
+	}
+	running, secretaries := 0, 0
+	numbers := map[string]bool{}
+	for id, i := range s.Items {
+		if i.State == meeting.Running {
+			running++
+			if s.Current != id {
+				return "the running item is not the current one"
+			}
+		}
+		if !i.RunningSince.IsZero() && (i.State != meeting.Running || s.Phase != meeting.Open) {
+			return "a clock runs while nothing does"
+		}
+		if old := before.Items[id].Number; old != "" && old != i.Number {
+			return "a number shifted"
+		}
+		if s.Phase != meeting.Draft && (i.Number == "" || numbers[i.Number]) {
+			return "an item without a number of its own"
+		}
+		numbers[i.Number] = true
+		if i.Restricted && len(i.Audience) == 0 {
+			return "a restricted item without audience"
+		}
+		for _, p := range i.Audience {
+			if _, ok := s.People[p]; !ok {
+				return "an audience with somebody who does not take part"
+			}
+		}
+	}
+	for _, p := range s.People {
+		if p.Has(meeting.Secretary) {
+			secretaries++
+		}
+	}
+	switch {
+	case running > 1 || (running == 0) != (s.Current == ""):
+		return "running items and the current one disagree"
+	case len(s.Agenda) != len(s.Items):
+		return "agenda and items disagree"
+	case secretaries == 0:
+		return "nobody prepares the meeting"
+	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].Has(meeting.Chair):
+		return "presided by somebody who may not preside"
+	}
+	return cmp.Or(permissionViolation(s), floorViolation(s), guestViolation(s), seatingViolation(s))
+}
+
+func permissionViolation(s meeting.State) string {
+	for _, p := range s.Acting {
+		if !s.People[p].Has(meeting.Secretary) {
+			return "somebody acts for the chair who is no secretary"
+		}
+	}
+	for id, p := range s.People {
+		presides := id == s.Presiding && p.Has(meeting.Chair)
+		if s.MayChair(id) && !presides && !slices.Contains(s.Acting, id) {
+			return string(id) + " has the chair's commands and no function"
+		}
+	}
+	if s.MayChair(outsider) && s.People[outsider].Person == "" {
+		return "an outsider has the chair's commands"
+	}
+	return ""
+}

@@ -1,0 +1,222 @@
+package meeting
+
+import (
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/text"
+)
+
+// Commands on formal questions (chất vấn).
+type (
+	// EnableQuestions sets whether the meeting accepts questions. By default only councils do, that is, meetings whose
+	// form of address is Deputy.
+	EnableQuestions struct {
+		On bool `json:"on"`
+	}
+	// AskQuestion puts a question on the running item to a participant. The client chooses the ID.
+	AskQuestion struct {
+		Item     ItemID           `json:"item"`
+		Question floor.QuestionID `json:"question"`
+		To       PersonID         `json:"to"`
+		Text     string           `json:"text"`
+	}
+	// WithdrawQuestion withdraws the actor's own unanswered question. The chair may withdraw anyone's.
+	WithdrawQuestion struct {
+		Item     ItemID           `json:"item"`
+		Question floor.QuestionID `json:"question"`
+	}
+	// CallQuestion calls for a question to be answered now. The addressee gets the floor; if they already have it, the
+	// time limit restarts from now.
+	CallQuestion struct {
+		Item     ItemID           `json:"item"`
+		Question floor.QuestionID `json:"question"`
+		Seconds  int              `json:"seconds,omitempty"`
+	}
+	// MarkQuestionAnswered marks a question as answered. It ends the addressee's speech unless they were also called
+	// to answer another question.
+	MarkQuestionAnswered struct {
+		Item     ItemID           `json:"item"`
+		Question floor.QuestionID `json:"question"`
+	}
+)
+
+// Question events. The first is in the meeting stream, the others in the item's stream.
+type (
+	// QuestionsEnabled sets whether questions are accepted.
+	QuestionsEnabled struct {
+		On bool `json:"on"`
+	}
+	// QuestionAsked adds a question.
+	QuestionAsked struct {
+		Question floor.QuestionID `json:"question"`
+		Asker    PersonID         `json:"asker"`
+		To       PersonID         `json:"to"`
+		Text     string           `json:"text"`
+	}
+	// QuestionStateSet changes the state of a question.
+	QuestionStateSet struct {
+		Question floor.QuestionID    `json:"question"`
+		State    floor.QuestionState `json:"state"`
+	}
+)
+
+// Kind implements Command.
+func (EnableQuestions) Kind() string      { return "questions.use" }
+func (AskQuestion) Kind() string          { return "question.ask" }
+func (WithdrawQuestion) Kind() string     { return "question.withdraw" }
+func (CallQuestion) Kind() string         { return "question.call" }
+func (MarkQuestionAnswered) Kind() string { return "question.settle" }
+
+// Kind implements Body. Event kinds are persisted and must never change.
+func (QuestionsEnabled) Kind() string { return "questions.used" }
+func (QuestionAsked) Kind() string    { return "question.asked" }
+func (QuestionStateSet) Kind() string { return "question.marked" }
+
+// Toggle is an optional on/off setting. The empty value means the default.
+type Toggle string
+
+// Values of a Toggle.
+const (
+	ToggleOn  Toggle = "on"
+	ToggleOff Toggle = "off"
+)
+
+// AcceptsQuestions reports whether the meeting accepts questions.
+func (s State) AcceptsQuestions() bool {
+	return s.Questions == ToggleOn || s.Questions == "" && s.Address == Deputy
+}
+
+func (s State) withQuestionsEnabled(on bool) State {
+	if s.Questions = ToggleOff; on {
+		s.Questions = ToggleOn
+	}
+	return s
+}
+
+func (d *decision) decideQuestion(c Command) error {
+	switch c := c.(type) {
+	case EnableQuestions:
+		if !d.s.People[d.a.Person].Has(Secretary) {
+			if err := d.requireChair(c); err != nil {
+				return err
+			}
+		}
+		if d.s.AcceptsQuestions() != c.On {
+			d.emit("", QuestionsEnabled(c))
+		}
+		return nil
+	case AskQuestion:
+		return d.askQuestion(c)
+	case WithdrawQuestion:
+		return d.withdrawQuestion(c)
+	case CallQuestion:
+		return d.callQuestion(c)
+	case MarkQuestionAnswered:
+		return d.markQuestionAnswered(c)
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+func (d *decision) askQuestion(c AskQuestion) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
+		return err
+	}
+	body, ok := text.CleanParagraphs(c.Text, 1, floor.MaxQuestionText)
+	f := d.s.Contents[c.Item].Floor
+	old, there := f.Question(c.Question)
+	switch {
+	case !d.s.maySpeak(d.a.Person, c.Item):
+		return refuse(NotAllowed, c.Kind())
+	case !text.ValidID(string(c.Question)):
+		return refuse(Invalid, "question")
+	case !ok:
+		return refuse(Invalid, "text")
+	case there && old.Asker == d.a.Person && old.To == c.To && old.Text == body:
+		return nil
+	case there:
+		return refuse(Exists, "question")
+	case !d.s.AcceptsQuestions():
+		return refuse(BadState, "questions")
+	case c.To == d.a.Person || !d.s.maySpeak(c.To, c.Item):
+		return refuse(NotFound, "to")
+	case f.AskedBy(d.a.Person) >= floor.MaxQuestionsPerPerson || f.Unanswered() >= floor.MaxQuestions:
+		return refuse(TooMany, "questions")
+	}
+	d.emit(c.Item, QuestionAsked{c.Question, d.a.Person, c.To, body})
+	return nil
+}
+
+// findQuestion returns a question of the running item.
+func (d *decision) findQuestion(item ItemID, id floor.QuestionID) (floor.Question, error) {
+	if err := d.requireRunningItem(item); err != nil {
+		return floor.Question{}, err
+	}
+	q, ok := d.s.Contents[item].Floor.Question(id)
+	if !ok {
+		return q, refuse(NotFound, "question")
+	}
+	return q, nil
+}
+
+// setQuestionState changes the state of an open question. Answered and withdrawn questions cannot change.
+func (d *decision) setQuestionState(item ItemID, q floor.Question, to floor.QuestionState) error {
+	switch {
+	case q.State == to:
+		return nil
+	case !q.Open():
+		return refuse(BadState, string(q.State))
+	}
+	d.emit(item, QuestionStateSet{q.ID, to})
+	return nil
+}
+
+func (d *decision) withdrawQuestion(c WithdrawQuestion) error {
+	q, err := d.findQuestion(c.Item, c.Question)
+	if err != nil {
+		return err
+	}
+	if q.Asker != d.a.Person {
+		if err := d.requireChair(c); err != nil {
+			return err
+		}
+	}
+	return d.setQuestionState(c.Item, q, floor.Withdrawn)
+}
+
+func (d *decision) callQuestion(c CallQuestion) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
+	}
+	q, err := d.findQuestion(c.Item, c.Question)
+	if err != nil {
+		return err
+	}
+	if err := d.setQuestionState(c.Item, q, floor.Called); err != nil {
+		return err
+	}
+	if err := d.giveFloor(GiveFloor{Item: c.Item, To: q.To, Seconds: c.Seconds}); err != nil {
+		return err
+	}
+	speech := d.s.Contents[c.Item].Floor.Speech
+	if speech.Person != q.To || q.State == floor.Called {
+		return nil
+	}
+	if limit := speech.ExtendedLimit(d.at, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
+		d.emit(c.Item, SpeechLimited{limit})
+	}
+	return nil
+}
+
+func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
+	}
+	q, err := d.findQuestion(c.Item, c.Question)
+	if err != nil {
+		return err
+	}
+	f := d.s.Contents[c.Item].Floor
+	if q.State == floor.Called && f.Speech.Person == q.To && !f.AnswersAnother(q) {
+		d.emit(c.Item, SpeechEnded{})
+	}
+	return d.setQuestionState(c.Item, q, floor.Answered)
+}

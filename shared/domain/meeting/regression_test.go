@@ -1,0 +1,123 @@
+package meeting_test
+
+import (
+	"errors"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// refusalCode returns the code of a refusal, or "" for any other error.
+func refusalCode(err error) meeting.Code {
+	var r *meeting.Refusal
+	if errors.As(err, &r) {
+		return r.Code
+	}
+	return ""
+}
+
+func TestStateBranchesDoNotSharePresenterRequests(t *testing.T) {
+	ask := func(s meeting.State, who meeting.PersonID) meeting.State {
+		return meeting.Apply(s, meeting.Event{Item: "alpha", Body: meeting.PresenterRequested{Person: who}})
+	}
+	s := ask(ask(ask(newOpenMeeting(t).s, "a"), "b"), "c")
+	predicted := ask(s, member)
+	ask(s, delegate) // the server's event in the meantime
+	if got := predicted.Contents["alpha"].PresenterRequests[3]; got != member {
+		t.Errorf("the predicted wish became %s's", got)
+	}
+}
+
+func TestFormerSecretaryCannotActForChair(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: typist, Name: "Thư ký Hai"}})
+	if _, err := w.do(typist, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
+		t.Errorf("a former secretary pauses the sitting: %v", err)
+	}
+	// Regaining the role does not restore the authorization.
+	w.must(t, secretary, meeting.SetParticipant{Participant: participants()[0]})
+	if _, err := w.do(typist, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
+		t.Errorf("a secretary whose leave to act had ended pauses the sitting: %v", err)
+	}
+}
+
+func TestPresidingPersonWhoMayNoLongerPreside(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, chair, meeting.EndSitting{})
+	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Nguyên Chủ tịch"}})
+	if _, err := w.do(chair, meeting.Close{}); refusalCode(err) != meeting.NotAllowed {
+		t.Errorf("a delegate who presided once closes the meeting: %v", err)
+	}
+	if _, err := w.do(chair, meeting.OpenSitting{}); refusalCode(err) != meeting.NotAllowed {
+		t.Errorf("a delegate who presided once opens a sitting: %v", err)
+	}
+}
+
+func TestRemovedItemsIDIsNotUsedAgain(t *testing.T) {
+	w := newDraftMeeting(t)
+	w.must(t, secretary, meeting.RemoveItem{ID: "alpha"})
+	if w.s.MaySee(secretary, "alpha") {
+		t.Error("a removed item is seen")
+	}
+	// Its stream still exists, with its documents.
+	_, err := w.do(secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
+	if refusalCode(err) != meeting.Exists {
+		t.Errorf("the id was taken again: %v", err)
+	}
+}
+
+func TestMovingADocumentToItsOwnPlace(t *testing.T) {
+	w := newDraftMeeting(t)
+	for _, c := range []meeting.MoveDocument{
+		{Item: "alpha", Document: "annex"},
+		{Item: "alpha", Document: "report", Before: "annex"},
+		{Item: "alpha", Document: "report", Before: "report"},
+	} {
+		if events := w.must(t, secretary, c); len(events) > 0 {
+			t.Errorf("%+v: %d events", c, len(events))
+		}
+	}
+	if events := w.must(t, secretary, meeting.MoveDocument{Item: "alpha", Document: "annex", Before: "report"}); len(events) != 1 {
+		t.Errorf("a real move: %d events", len(events))
+	}
+}
+
+func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
+	w := newOpenMeeting(t)
+	s, err := w.s.RestoreItem("gamma", []byte(`{"brief":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	events, err := meeting.Decide(s, actor(chair), meeting.SetItemState{Item: "gamma", To: meeting.Running}, start)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range events {
+		s = meeting.Apply(s, e)
+	}
+	s = meeting.Apply(s, meeting.Event{Item: "gamma", Body: meeting.DocumentReplaced{Document: "report", Hash: hash("c"), Pages: 2}})
+	if d, _ := s.Contents["gamma"].Document("report"); d.Latest().Number != 1 {
+		t.Errorf("the first version became %d", d.Latest().Number)
+	}
+}
+
+func TestOrderOfPrecedenceIsBounded(t *testing.T) {
+	w := newDraftMeeting(t)
+	for _, order := range []int{-1, 1_000_001} {
+		p := participants()[4]
+		p.Order = order
+		if _, err := w.do(secretary, meeting.SetParticipant{Participant: p}); refusalCode(err) != meeting.Invalid {
+			t.Errorf("order %d: %v", order, err)
+		}
+	}
+}
+
+func TestRemovedReporterIsNotAddedToAudience(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, meeting.RemoveParticipant{Person: member}) // beta's reporter
+	w.must(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{chair}})
+	w.must(t, secretary, meeting.SetParticipant{Participant: participants()[3]})
+	if w.s.MaySee(member, "beta") {
+		t.Error("taking part again opened a restricted item")
+	}
+}

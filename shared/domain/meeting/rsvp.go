@@ -1,0 +1,228 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// MaxRSVPReason is the maximum length of the reason for an absence, in runes.
+const MaxRSVPReason = 300
+
+// MinReminderInterval is the minimum time between two reminders; an earlier one is a no-op.
+const MinReminderInterval = time.Minute
+
+// RSVPReply is an invitee's reply to the invitation.
+type RSVPReply string
+
+// Replies to an invitation.
+const (
+	Coming   RSVPReply = "coming"
+	Absent   RSVPReply = "absent"
+	StandsIn RSVPReply = "stand_in" // a stand-in attends instead
+)
+
+// RSVP is a person's last word on the invitation. Everybody in the meeting may know it, except for its reason.
+type RSVP struct {
+	Reply RSVPReply `json:"reply"`
+	// Reason is one line. It is private and in no snapshot: use State.AnswerOf.
+	Reason string `json:"-"`
+	// Name and Position describe the stand-in.
+	Name     string `json:"name,omitempty"`
+	Position string `json:"position,omitempty"`
+	// At is the time of the response. By is who entered it: the invitee or a secretary.
+	At time.Time `json:"at"`
+	By PersonID  `json:"by"`
+}
+
+// RSVP commands.
+type (
+	// GiveRSVP records whether a person will attend. Invitees respond for themselves (Person is empty or the actor),
+	// or a secretary responds for them. The response can change until the meeting is closed. Invitees who decline must
+	// give a reason; a stand-in needs a name.
+	GiveRSVP struct {
+		Person   PersonID  `json:"person,omitempty"`
+		Reply    RSVPReply `json:"reply"`
+		Reason   string    `json:"reason,omitempty"`
+		Name     string    `json:"name,omitempty"`
+		Position string    `json:"position,omitempty"`
+	}
+	// RemindInvited reminds the invitees who have not responded.
+	RemindInvited struct{}
+)
+
+// RSVP events, in the meeting stream.
+type (
+	// RSVPGiven replaces a person's answer. Only events of earlier versions have a Reason; they must not be sent to
+	// clients.
+	RSVPGiven struct {
+		Person   PersonID  `json:"person"`
+		Reply    RSVPReply `json:"reply"`
+		Reason   string    `json:"reason,omitempty"`
+		Name     string    `json:"name,omitempty"`
+		Position string    `json:"position,omitempty"`
+	}
+	// InvitedReminded records a reminder to the invitees who had not responded.
+	InvitedReminded struct{}
+)
+
+// Kind implements Command.
+func (GiveRSVP) Kind() string { return "answer.give" }
+
+// Kind implements Command.
+func (RemindInvited) Kind() string { return "answer.remind" }
+
+// Kind implements Body.
+func (RSVPGiven) Kind() string { return "answer.given" }
+
+// Kind implements Body.
+func (InvitedReminded) Kind() string { return "answer.reminded" }
+
+// ExpectsRSVP reports whether the participant is expected to respond to the invitation. Everyone is, except
+// projectors, stand-ins, and secretaries who are neither members nor chairs.
+func (p Participant) ExpectsRSVP() bool {
+	return !p.Has(Projector) && p.StandInFor == "" && (p.Member || !p.Has(Secretary) || p.Has(Chair))
+}
+
+// MayRSVP reports whether the person can respond to their own invitation now.
+func (s State) MayRSVP(who PersonID) bool {
+	p, ok := s.People[who]
+	return ok && p.ExpectsRSVP() && s.Phase != Draft && s.Phase != Closed && s.Exists()
+}
+
+// PendingRSVPs returns the sorted IDs of the invitees who have not responded.
+func (s State) PendingRSVPs() []PersonID {
+	var out []PersonID
+	for id, p := range s.People {
+		if _, answered := s.RSVPs[id]; !answered && p.ExpectsRSVP() {
+			out = append(out, id)
+		}
+	}
+	return sortedPeople(out)
+}
+
+// decideRSVP decides the RSVP commands. A closed meeting accepts none.
+func (d *decision) decideRSVP(c Command) error {
+	secretary := d.s.People[d.a.Person].Has(Secretary)
+	switch c := c.(type) {
+	case GiveRSVP:
+		return d.giveRSVP(c, secretary)
+	case RemindInvited:
+		switch {
+		case !secretary:
+			return refuse(NotAllowed, c.Kind())
+		case d.s.Phase == Draft:
+			return refuse(BadState, string(Draft))
+		case len(d.s.PendingRSVPs()) > 0 && d.at.Sub(d.s.Reminded) >= MinReminderInterval:
+			d.emit("", InvitedReminded{})
+		}
+		return nil
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+func (d *decision) giveRSVP(c GiveRSVP, secretary bool) error {
+	if c.Person == "" {
+		c.Person = d.a.Person
+	}
+	isSelf := c.Person == d.a.Person
+	p, ok := d.s.People[c.Person]
+	switch {
+	case !isSelf && !secretary:
+		return refuse(NotAllowed, c.Kind())
+	case !ok:
+		return refuse(NotFound, "person")
+	case !p.ExpectsRSVP():
+		return refuse(NotAllowed, "person")
+	case d.s.Phase == Draft:
+		return refuse(BadState, string(Draft))
+	}
+	c, err := c.normalize()
+	if err != nil {
+		return err
+	}
+	if c.Reply == Absent && c.Reason == "" && isSelf {
+		return refuse(NeedsReason, "reason")
+	}
+	old := d.s.AnswerOf(c.Person)
+	if old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
+		return nil
+	}
+	if !isSelf {
+		d.onBehalf = c.Person
+	}
+	d.emit("", RSVPGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
+	if c.Reason != d.s.privateReason(c.Person) {
+		d.explainAbsence(c.Person, c.Reason)
+	}
+	return nil
+}
+
+// normalize validates the text fields and clears those that do not apply to the reply.
+func (c GiveRSVP) normalize() (GiveRSVP, error) {
+	var ok bool
+	var err error
+	switch c.Reply {
+	case Coming:
+		c.Reason, c.Name, c.Position = "", "", ""
+		return c, nil
+	case Absent:
+		c.Name, c.Position = "", ""
+	case StandsIn:
+		if c.Name, err = cleanLine("name", c.Name, 1, MaxName); err != nil {
+			return c, err
+		}
+		if c.Position, err = cleanLine("position", c.Position, 0, roster.MaxPosition); err != nil {
+			return c, err
+		}
+	default:
+		return c, refuse(Invalid, "reply")
+	}
+	if c.Reason, ok = text.CleanLine(c.Reason, 0, MaxRSVPReason); !ok {
+		return c, refuse(Invalid, "reason")
+	}
+	return c, nil
+}
+
+// applyRSVP applies an RSVP event.
+func (s State) applyRSVP(e Event) State {
+	switch b := e.Body.(type) {
+	case RSVPGiven:
+		if _, ok := s.People[b.Person]; !ok {
+			return s
+		}
+		s.RSVPs = maps.Clone(s.RSVPs)
+		if s.RSVPs == nil {
+			s.RSVPs = map[PersonID]RSVP{}
+		}
+		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Reason: b.Reason, Name: b.Name, Position: b.Position, At: e.At, By: e.By}
+	case InvitedReminded:
+		s.Reminded = e.At
+	}
+	return s
+}
+
+// withoutRSVP deletes the RSVP of a participant who is removed from the meeting.
+func (s State) withoutRSVP(who PersonID) State {
+	if _, ok := s.RSVPs[who]; ok {
+		s.RSVPs = maps.Clone(s.RSVPs)
+		delete(s.RSVPs, who)
+		if len(s.RSVPs) == 0 {
+			s.RSVPs = nil
+		}
+	}
+	return s
+}
+
+// StandInOf returns the participant who stands in for the person, if any.
+func (s State) StandInOf(who PersonID) (Participant, bool) {
+	for _, id := range slices.Sorted(maps.Keys(s.People)) {
+		if p := s.People[id]; p.StandInFor == who && who != "" {
+			return p, true
+		}
+	}
+	return Participant{}, false
+}

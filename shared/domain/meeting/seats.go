@@ -1,0 +1,155 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/text"
+)
+
+// Seating commands. Only the meeting's secretaries may give them.
+type (
+	// ArrangeSeats sets the seating layout. People keep their seat numbers unless ByPrecedence reseats everyone. Seats
+	// 0 means one seat per participant. An empty Shape removes the plan.
+	ArrangeSeats struct {
+		Shape        seating.Shape `json:"shape,omitempty"`
+		Seats        int           `json:"seats,omitempty"`
+		ByPrecedence bool          `json:"by_precedence,omitempty"`
+	}
+	// AssignSeat assigns a seat to a person; seat 0 unseats them. ExpectedOccupant is who the sender saw on that seat,
+	// and gets Person's former seat. The command is refused if the occupant has changed.
+	AssignSeat struct {
+		Person           PersonID `json:"person"`
+		Seat             int      `json:"seat,omitempty"`
+		ExpectedOccupant PersonID `json:"instead,omitempty"`
+	}
+)
+
+// Events of the meeting's stream.
+type (
+	// SeatsArranged replaces the whole seating plan.
+	SeatsArranged struct {
+		seating.Plan
+	}
+	// SeatAssigned moves a person to a seat, swapping with its occupant if there is one, or unseats them.
+	SeatAssigned struct {
+		Person PersonID `json:"person"`
+		Seat   int      `json:"seat,omitempty"`
+	}
+)
+
+// Kind implements Command.
+func (ArrangeSeats) Kind() string { return "seats.arrange" }
+
+// Kind implements Command.
+func (AssignSeat) Kind() string { return "seat.give" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (SeatsArranged) Kind() string { return "seats.arranged" }
+
+// Kind implements Body. The value is persisted and must never change.
+func (SeatAssigned) Kind() string { return "seat.given" }
+
+// Precedence returns all participants except projectors in seating order: the presiding chair, the members, then
+// everyone else, each group by precedence.
+func (s State) Precedence() []PersonID {
+	first := s.Presiding
+	if !s.inSitting() || first == "" {
+		first = s.firstChair()
+	}
+	people := make([]Participant, 0, len(s.People))
+	for _, p := range s.People {
+		if !p.Has(Projector) {
+			people = append(people, p)
+		}
+	}
+	text.SortPeople(people, func(p Participant) (int, string, string) { return p.Order, p.Name, string(p.Person) })
+	rank := func(p Participant) int {
+		switch {
+		case p.Person == first:
+			return 0
+		case p.Member:
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(people, func(a, b Participant) int { return rank(a) - rank(b) })
+	out := make([]PersonID, len(people))
+	for i, p := range people {
+		out[i] = p.Person
+	}
+	return out
+}
+
+// BySeat returns the participants in seat order, followed by those without a seat.
+func (s State) BySeat() []PersonID {
+	out := slices.DeleteFunc(slices.Clone(s.Seating.People), func(who PersonID) bool { return who == "" })
+	for _, who := range s.Precedence() {
+		if s.Seating.SeatOf(who) == 0 {
+			out = append(out, who)
+		}
+	}
+	return out
+}
+
+func (d *decision) arrangeSeats(c ArrangeSeats) error {
+	now := d.s.Seating
+	if c.Shape == seating.None {
+		c.Seats = 0
+	} else if c.Shape.Capacity() == 0 {
+		return refuse(Invalid, "shape")
+	}
+	people := now.People
+	if c.ByPrecedence {
+		people = d.s.Precedence()
+	}
+	if c.Seats == 0 && c.Shape != seating.None {
+		c.Seats = max(1, len(d.s.Precedence()), len(people))
+	}
+	switch {
+	case c.Seats < 0:
+		return refuse(Invalid, "seats")
+	case c.Seats > c.Shape.Capacity():
+		return refuse(TooMany, "seats")
+	}
+	if next := seating.New(c.Shape, c.Seats, people); !next.Equal(now) {
+		d.emit("", SeatsArranged{next})
+	}
+	return nil
+}
+
+func (d *decision) assignSeat(c AssignSeat) error {
+	p, ok := d.s.People[c.Person]
+	switch {
+	case !ok:
+		return refuse(NotFound, "person")
+	case p.Has(Projector):
+		return refuse(NotAllowed, "person")
+	case d.s.Seating.SeatOf(c.Person) == c.Seat:
+		return nil
+	case c.Seat < 0 || c.Seat > d.s.Seating.Seats:
+		return refuse(NotFound, "seat")
+	case c.Seat > 0 && d.s.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
+		return refuse(Exists, "seat")
+	}
+	d.emit("", SeatAssigned{c.Person, c.Seat})
+	return nil
+}
+
+func (s State) applySeats(b Body) State {
+	switch b := b.(type) {
+	case SeatsArranged:
+		people := slices.Clone(b.People)
+		for i, who := range people {
+			if p, ok := s.People[who]; !ok || p.Has(Projector) {
+				people[i] = ""
+			}
+		}
+		s.Seating = seating.New(b.Shape, b.Seats, people)
+	case SeatAssigned:
+		if p, ok := s.People[b.Person]; ok && !p.Has(Projector) {
+			s.Seating = s.Seating.Assign(b.Person, b.Seat)
+		}
+	}
+	return s
+}

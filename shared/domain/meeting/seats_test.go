@@ -1,0 +1,161 @@
+package meeting_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+)
+
+var horseshoe = meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true}
+
+// One command seats the chair at the head, then the members, then everyone else.
+func TestArrangeSeatsByPrecedence(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, horseshoe)
+	p := w.s.Seating
+	if p.Occupant(1) != chair || len(p.People) != p.Seats || p.SeatOf(screen) != 0 || p.SeatOf(guest) == 0 {
+		t.Fatalf("seated: %+v", p)
+	}
+	for i, who := range p.People[2:] {
+		if w.s.People[who].Member && !w.s.People[p.People[i+1]].Member {
+			t.Errorf("%s, a member, sits below %s", who, p.People[i+1])
+		}
+	}
+	w.must(t, chair, meeting.PassChair{To: vice})
+	w.must(t, secretary, horseshoe)
+	if w.s.Seating.Occupant(1) != vice {
+		t.Errorf("after the chair was passed on, %s sits at the head", w.s.Seating.Occupant(1))
+	}
+}
+
+// A new layout keeps the seat numbers. A smaller one leaves the last people unseated.
+func TestSeatNumbersSurviveLayoutChange(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, horseshoe)
+	was := w.s.Seating
+	w.must(t, typist, meeting.ArrangeSeats{Shape: seating.Hall, Seats: 40})
+	if now := w.s.Seating; now.Shape != seating.Hall || now.Seats != 40 || !slices.Equal(now.People, was.People) {
+		t.Errorf("from %+v to %+v", was, now)
+	}
+	w.must(t, typist, meeting.ArrangeSeats{Shape: seating.Rows, Seats: 2})
+	if now := w.s.Seating; !slices.Equal(now.People, was.People[:2]) {
+		t.Errorf("two seats have %v", now.People)
+	}
+	w.must(t, typist, meeting.ArrangeSeats{})
+	if !w.s.Seating.Equal(seating.Plan{}) {
+		t.Errorf("no plan is %+v", w.s.Seating)
+	}
+}
+
+func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, horseshoe)
+	seat := w.s.Seating.SeatOf(delegate)
+	w.must(t, secretary, meeting.RemoveParticipant{Person: delegate})
+	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}})
+	if w.s.Seating.Occupant(seat) != "" || w.s.Seating.SeatOf("late") != 0 {
+		t.Errorf("seat %d of %+v", seat, w.s.Seating)
+	}
+	if all := w.s.BySeat(); len(all) != len(w.s.Precedence()) || all[0] != chair || all[len(all)-1] != "late" {
+		t.Errorf("by seat: %v", all)
+	}
+	w.must(t, secretary, meeting.AssignSeat{Person: "late", Seat: seat})
+	w.must(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
+	if w.s.Seating.Occupant(seat) != "" {
+		t.Error("a big screen keeps the seat that it had as a person")
+	}
+}
+
+// The later of two concurrent assignments is refused, so nobody loses a seat unnoticed.
+func TestConcurrentSeatAssignment(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 9})
+	w.must(t, secretary, meeting.AssignSeat{Person: chair, Seat: 1})
+	if _, err := w.do(typist, meeting.AssignSeat{Person: vice, Seat: 1}); refusalCode(err) != meeting.Exists {
+		t.Errorf("a seat that was free as the typist saw it: %v", err)
+	}
+	w.must(t, typist, meeting.AssignSeat{Person: vice, Seat: 2})
+	change := meeting.AssignSeat{Person: vice, Seat: 1, ExpectedOccupant: chair}
+	w.must(t, typist, change)
+	if p := w.s.Seating; p.Occupant(1) != vice || p.Occupant(2) != chair {
+		t.Errorf("after two changed places: %+v", p)
+	}
+	if again := w.must(t, typist, change); len(again) > 0 {
+		t.Errorf("sent again: %+v", again)
+	}
+}
+
+func TestSeatsRefused(t *testing.T) {
+	w := newOpenMeeting(t)
+	w.must(t, secretary, horseshoe)
+	for name, c := range map[string]struct {
+		who  meeting.PersonID
+		c    meeting.Command
+		want meeting.Code
+	}{
+		"by the chair":          {chair, meeting.AssignSeat{Person: chair, Seat: 2}, meeting.NotAllowed},
+		"by a member, his own":  {member, meeting.AssignSeat{Person: member}, meeting.NotAllowed},
+		"a room like no other":  {secretary, meeting.ArrangeSeats{Shape: "star"}, meeting.Invalid},
+		"fewer than none":       {secretary, meeting.ArrangeSeats{Shape: seating.U, Seats: -1}, meeting.Invalid},
+		"a table for a village": {secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 61}, meeting.TooMany},
+		"more than a hall":      {secretary, meeting.ArrangeSeats{Shape: seating.Hall, Seats: seating.MaxSeats + 1}, meeting.TooMany},
+		"a seat for nobody":     {secretary, meeting.AssignSeat{Person: "nobody", Seat: 1}, meeting.NotFound},
+		"a seat for a screen":   {secretary, meeting.AssignSeat{Person: screen, Seat: 1}, meeting.NotAllowed},
+		"a seat that is none":   {secretary, meeting.AssignSeat{Person: chair, Seat: 99}, meeting.NotFound},
+		"a seat before all":     {secretary, meeting.AssignSeat{Person: chair, Seat: -1}, meeting.NotFound},
+	} {
+		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
+			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
+		}
+	}
+}
+
+// The maximum number of participants fits in a hall, in one event.
+func TestAFullHall(t *testing.T) {
+	s := newOpenMeeting(t).s
+	s.People = map[meeting.PersonID]meeting.Participant{secretary: s.People[secretary], chair: s.People[chair]}
+	for n := len(s.People); n < meeting.MaxParticipants; n++ {
+		id := meeting.PersonID(fmt.Sprint("p", n))
+		s.People[id] = meeting.Participant{Person: id, Name: "Đại biểu", Order: n}
+	}
+	events, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.Hall, ByPrecedence: true}, start)
+	if err != nil || len(events) != 1 {
+		t.Fatalf("%d events, %v", len(events), err)
+	}
+	s = meeting.Apply(s, roundTrip(t, events[0]))
+	for who := range s.People {
+		if s.Seating.SeatOf(who) == 0 {
+			t.Fatalf("%s has no seat", who)
+		}
+	}
+	if _, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true}, start); refusalCode(err) != meeting.TooMany {
+		t.Errorf("all at one table: %v", err)
+	}
+}
+
+func TestProjectorShowsSeatsOnlyWithPlan(t *testing.T) {
+	w, seats := newOpenMeeting(t), meeting.SetProjectorView{Show: meeting.ProjectorSeats}
+	if _, err := w.do(chair, seats); refusalCode(err) != meeting.NotFound {
+		t.Errorf("without a plan: %v", err)
+	}
+	w.must(t, secretary, horseshoe)
+	if w.must(t, chair, seats); w.s.ProjectorView != meeting.ProjectorSeats {
+		t.Errorf("the wall shows %q", w.s.ProjectorView)
+	}
+}
+
+// seatingViolation checks that every seated person is a participant and has only one seat.
+func seatingViolation(s meeting.State) string {
+	for i, who := range s.Seating.People {
+		if p, ok := s.People[who]; who != "" && (!ok || p.Has(meeting.Projector) || s.Seating.SeatOf(who) != i+1) {
+			return "a seat has somebody who takes no part, or has another"
+		}
+	}
+	if len(s.Seating.People) > s.Seating.Seats || s.Seating.Seats > s.Seating.Shape.Capacity() {
+		return "more seats than the room has"
+	}
+	return ""
+}

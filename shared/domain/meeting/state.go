@@ -1,0 +1,416 @@
+// Package meeting is the state machine for a meeting's life cycle. Its main types are State, Command and Event.
+//
+// Decide turns a command into events or refuses it; Apply applies an event to a state. The server uses them to decide,
+// and the client to predict results and enable buttons. The package is pure: it has no clock, randomness or I/O.
+//
+// A meeting has one stream that all participants may read, and one stream per agenda item that only the item's
+// audience may read. An Event with an empty Item belongs to the meeting stream. A State built without an item's stream
+// lacks that item's Content.
+package meeting
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/seating"
+	"phonghop/shared/domain/secretariat"
+)
+
+// IDs consist of 1 to 64 characters from [A-Za-z0-9_-].
+type (
+	// PersonID identifies a person on the room's roster.
+	PersonID = roster.PersonID
+	// ItemID identifies an agenda item within its meeting.
+	ItemID string
+	// DocumentID identifies a document within its item, across versions.
+	DocumentID string
+)
+
+// Phase is a stage in a meeting's life cycle.
+type Phase string
+
+// Meeting phases. A draft is visible only to its secretaries.
+const (
+	Draft     Phase = "draft"
+	Published Phase = "published"
+	Open      Phase = "open"      // a sitting is in progress
+	Paused    Phase = "paused"    // a break within a sitting
+	Adjourned Phase = "adjourned" // between two sittings
+	Closed    Phase = "closed"
+)
+
+// ItemState is the state of an agenda item.
+type ItemState string
+
+// The states of an agenda item.
+const (
+	Waiting   ItemState = "waiting"
+	Running   ItemState = "running"
+	Suspended ItemState = "suspended"
+	Done      ItemState = "done"
+	Postponed ItemState = "postponed" // to a later meeting, with a reason
+	Withdrawn ItemState = "withdrawn" // removed from the agenda, with a reason
+)
+
+// ItemKind is the purpose of an agenda item.
+type ItemKind string
+
+// The kinds of agenda item.
+const (
+	ItemReport     ItemKind = "report"
+	ItemDiscussion ItemKind = "discuss"
+	ItemDecision   ItemKind = "decide"
+	ItemVote       ItemKind = "vote"
+	ItemOther      ItemKind = "other"
+)
+
+// FormOfAddress is how the UI addresses participants.
+type FormOfAddress string
+
+// The forms of address: đồng chí; ông, bà; đại biểu.
+const (
+	Comrade  FormOfAddress = "comrade"
+	SirMadam FormOfAddress = "sir_madam"
+	Deputy   FormOfAddress = "deputy"
+)
+
+// Role is a participant's role in one meeting. A participant can have several; one without any is a delegate.
+type Role string
+
+// Meeting roles.
+const (
+	Chair     Role = "chair"     // may preside
+	Secretary Role = "secretary" // prepares the meeting and, if authorized, acts for the chair
+	Guest     Role = "guest"     // invited to specific items
+	Projector Role = "projector" // a shared display in the room
+)
+
+// Description holds a meeting's general information, without its agenda and participants.
+type Description struct {
+	Title   string        `json:"title"`
+	Kind    string        `json:"kind,omitempty"` // e.g. "Phiên họp thường kỳ"
+	Place   string        `json:"place,omitempty"`
+	Starts  time.Time     `json:"starts,omitzero"` // planned, UTC
+	Ends    time.Time     `json:"ends,omitzero"`   // planned, UTC
+	Address FormOfAddress `json:"address,omitempty"`
+}
+
+// Participant is a person's membership in one meeting. Names are copied from the roster when the participant is set,
+// so later roster changes do not alter the record.
+type Participant struct {
+	Person   PersonID `json:"person"`
+	Name     string   `json:"name"`
+	Position string   `json:"position,omitempty"`
+	Unit     string   `json:"unit,omitempty"`
+	// Order is the order of precedence; smaller comes first.
+	Order int    `json:"order,omitempty"`
+	Roles []Role `json:"functions,omitempty"`
+	// Member is true if the person is on the committee's roll and votes.
+	Member bool `json:"member,omitempty"`
+	// Chairman marks the committee's Chairman, whose vote breaks ties. This is independent of who presides.
+	Chairman bool `json:"chairman,omitempty"`
+	// StandInFor is the absent participant whom this person represents. A stand-in may speak, and votes only if the
+	// vote's rule allows it.
+	StandInFor PersonID `json:"stand_in_for,omitempty"`
+}
+
+// Has reports whether the participant has the role.
+func (p Participant) Has(f Role) bool { return slices.Contains(p.Roles, f) }
+
+// ItemDetails holds an item's title, unit and reporter. For a restricted item it appears only in the item's stream.
+type ItemDetails struct {
+	Title    string   `json:"title"`
+	Unit     string   `json:"unit,omitempty"`
+	Reporter PersonID `json:"reporter,omitempty"`
+}
+
+// AgendaItem is the part of an item that all participants may see.
+type AgendaItem struct {
+	ID ItemID `json:"id"`
+	// Number is fixed at publication ("1", "7a"). Before that it is empty, and the position in the agenda gives the
+	// number.
+	Number string   `json:"number,omitempty"`
+	Kind   ItemKind `json:"kind"`
+	// Parent is the parent item, or empty for a top-level item.
+	Parent ItemID `json:"parent,omitempty"`
+	// Details is empty for a restricted item.
+	Details    ItemDetails `json:"brief,omitzero"`
+	Minutes    int         `json:"minutes,omitempty"` // planned duration
+	Restricted bool        `json:"restricted,omitempty"`
+	// Audience lists the only people who may see a restricted item, or the guests invited to any other item. It is
+	// sorted.
+	Audience []PersonID `json:"audience,omitempty"`
+	// Wider allows this sub-item's audience to exceed that of its restricted parent.
+	Wider bool      `json:"wider,omitempty"`
+	State ItemState `json:"state"`
+	// Spent is the time used before RunningSince, or in total if the timer is stopped.
+	Spent        time.Duration `json:"spent,omitempty"`
+	RunningSince time.Time     `json:"running_since,omitzero"`
+	// Added is when the item was added, if that was after publication.
+	Added time.Time `json:"added,omitzero"`
+	// Guests records when the item's guests were called, arrived and left.
+	Guests attendance.Register `json:"guests,omitempty"`
+}
+
+// Elapsed returns how long the item has run up to now.
+func (i AgendaItem) Elapsed(now time.Time) time.Duration {
+	if i.RunningSince.IsZero() || now.Before(i.RunningSince) {
+		return i.Spent
+	}
+	return i.Spent + now.Sub(i.RunningSince)
+}
+
+// Sitting is one session of a meeting (buổi).
+type Sitting struct {
+	Started time.Time `json:"started"`
+	Ended   time.Time `json:"ended,omitzero"`
+	// Presided lists who presided, in order.
+	Presided []PersonID `json:"presided"`
+	// Quorum is the member count at the start, and Rule the quorum rule that applied. Old logs have neither.
+	Quorum attendance.Quorum `json:"quorum,omitzero"`
+	Rule   poll.Rule         `json:"rule,omitzero"`
+	// Attendance is set when the sitting ends.
+	Attendance attendance.Register `json:"attendance,omitempty"`
+}
+
+// Version is one version of a document. Hash is the SHA-256 of the file in lower-case hexadecimal.
+type Version struct {
+	Number int       `json:"number"` // 1-based
+	Hash   string    `json:"hash"`
+	Name   string    `json:"name"` // file name
+	Pages  int       `json:"pages"`
+	Bytes  int64     `json:"bytes"`
+	At     time.Time `json:"at"`
+	By     PersonID  `json:"by"`
+}
+
+// Document is a document of an item, with all its versions, oldest first.
+type Document struct {
+	ID       DocumentID `json:"id"`
+	Title    string     `json:"title"`
+	Kind     string     `json:"kind,omitempty"` // e.g. "Tờ trình"
+	Versions []Version  `json:"versions"`
+	// Afterwards is true if the document was added after the meeting closed.
+	Afterwards bool `json:"afterwards,omitempty"`
+}
+
+// Latest returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can cause.
+func (d Document) Latest() Version {
+	if len(d.Versions) == 0 {
+		return Version{}
+	}
+	return d.Versions[len(d.Versions)-1]
+}
+
+// Version returns the version with the given number; 0 means the latest.
+func (d Document) Version(number int) (Version, bool) {
+	if number == 0 && len(d.Versions) > 0 {
+		return d.Latest(), true
+	}
+	for _, v := range d.Versions {
+		if v.Number == number {
+			return v, true
+		}
+	}
+	return Version{}, false
+}
+
+// PageRef identifies a page in one version of a document.
+type PageRef struct {
+	Document DocumentID `json:"document"`
+	Version  int        `json:"version"`
+	Page     int        `json:"page"` // 1-based
+}
+
+// Content is the state of an item's stream, which only the item's audience may read.
+type Content struct {
+	Details   ItemDetails `json:"brief"`
+	Reason    string      `json:"reason,omitempty"` // why the item was postponed or withdrawn
+	Documents []Document  `json:"documents,omitempty"`
+	// Presenter controls the page that others follow.
+	Presenter PersonID `json:"presenter,omitempty"`
+	// PresenterRequests lists who asked to present, in order.
+	PresenterRequests []PersonID `json:"wishes,omitempty"`
+	// Shown is the presented page. Its Page is 0 until something is shown.
+	Shown PageRef `json:"shown,omitzero"`
+	// Recalls counts the RecallFollowers commands. A client returns to the presented page when the count grows.
+	Recalls int `json:"recalls,omitempty"`
+	// FollowersHeld is true while the chair asks everyone not to read ahead. FurthestPages holds the furthest page
+	// presented since then, per document.
+	FollowersHeld bool      `json:"held,omitempty"`
+	FurthestPages []PageRef `json:"reached,omitempty"`
+	// InkOpen is true while the chair lets the whole audience draw on the shared layers.
+	InkOpen bool `json:"common,omitempty"`
+	// Votes are in order of preparation.
+	Votes []Voting `json:"votes,omitempty"`
+	// Floor holds the current speaker and the requests to speak.
+	Floor floor.Floor `json:"floor,omitzero"`
+	// Announcements are addressed to the item's audience.
+	Announcements secretariat.Announcements `json:"notices,omitempty"`
+	// Conclusions holds all revisions of the item's conclusion; the last one is in force.
+	Conclusions []Conclusion `json:"conclusions,omitempty"`
+}
+
+// Document returns the document with the given ID.
+func (c Content) Document(id DocumentID) (Document, bool) {
+	for _, d := range c.Documents {
+		if d.ID == id {
+			return d, true
+		}
+	}
+	return Document{}, false
+}
+
+// State is a meeting at some position in each of its streams. It is immutable: Apply never modifies its argument.
+type State struct {
+	Description
+	Phase    Phase                    `json:"phase"`
+	People   map[PersonID]Participant `json:"people"`
+	Agenda   []ItemID                 `json:"agenda"` // in order, with sub-items after their parent
+	Items    map[ItemID]AgendaItem    `json:"items"`
+	Current  ItemID                   `json:"current,omitempty"` // the running item
+	Sittings []Sitting                `json:"sittings,omitempty"`
+	// Presiding is who presides now or, between sittings, who presided last.
+	Presiding PersonID `json:"presiding,omitempty"`
+	// Resumes is the planned end of the break, or zero if there is no break or its end is unknown. ProjectorView is
+	// what the projectors show.
+	Resumes       time.Time     `json:"resumes,omitzero"`
+	ProjectorView ProjectorView `json:"wall,omitempty"`
+	// Acting lists the secretaries who may act for the chair. Sorted.
+	Acting []PersonID `json:"acting,omitempty"`
+	// Covering is the subset of Acting who act without the chair's consent. Sorted.
+	Covering []PersonID `json:"covering,omitempty"`
+	// ChairAway is when the last person who may give the chair's commands disconnected, or zero if one is connected.
+	ChairAway time.Time `json:"chair_away,omitzero"`
+	// Removed holds the restorable items removed from a draft, oldest first. Publication clears it.
+	Removed []AgendaItem `json:"removed,omitempty"`
+	// RSVPs holds the responses received so far. Reminded is the time of the last reminder.
+	RSVPs    map[PersonID]RSVP `json:"answers,omitempty"`
+	Reminded time.Time         `json:"reminded,omitzero"`
+	// Attendance is the register of the current or next sitting.
+	Attendance attendance.Register `json:"attendance,omitempty"`
+	// Seating is the seating plan.
+	Seating seating.Plan `json:"seating,omitzero"`
+	// Rescheduled is the latest change of time or venue after publication.
+	Rescheduled Rescheduled `json:"rescheduled,omitzero"`
+	// Questions overrides whether questions are accepted; see AcceptsQuestions.
+	Questions Toggle `json:"questions,omitempty"`
+	// Discarded is set if the draft was deleted.
+	Discarded Discarded `json:"discarded,omitzero"`
+	// TakenOver informs the earlier secretaries of the latest takeover.
+	TakenOver TakenOver `json:"taken_over,omitzero"`
+	// Announcements are addressed to all participants.
+	Announcements secretariat.Announcements `json:"notices,omitempty"`
+	// Former holds participants removed after publication, so that their actions are still shown with their names.
+	Former map[PersonID]Participant `json:"former,omitempty"`
+	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
+	// log.
+	RoomProjectors []PersonID `json:"-"`
+	// Contents holds the loaded item streams.
+	Contents map[ItemID]Content `json:"-"`
+	// Layers holds the loaded shared layers.
+	Layers map[LayerID]ink.Layer `json:"-"`
+	// Sealed holds the item data that only the server may read.
+	Sealed map[ItemID]Sealed `json:"-"`
+	// Secretariat holds the loaded secretariat streams by item; the key "" is the meeting's own.
+	Secretariat map[ItemID]secretariat.State `json:"-"`
+	// Inboxes holds the loaded inbox streams by person.
+	Inboxes map[PersonID]secretariat.Inbox `json:"-"`
+	// Absences has the reasons for absence, if the absence stream is known here.
+	Absences map[PersonID]string `json:"-"`
+}
+
+// Exists reports whether the meeting was created.
+func (s State) Exists() bool { return s.Phase != "" }
+
+// ItemDetails returns an item's details, preferring the item's stream. They are empty for a restricted item whose
+// stream is not loaded.
+func (s State) ItemDetails(id ItemID) ItemDetails {
+	if c, ok := s.Contents[id]; ok && c.Details.Title != "" {
+		return c.Details
+	}
+	return s.Items[id].Details
+}
+
+// ReducerVersion is the version of Apply. A stored snapshot with another version is discarded and rebuilt from the
+// events.
+const ReducerVersion = 11
+
+// Snapshot encodes the state of the meeting stream.
+func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
+
+// ItemSnapshot encodes the state of one item's stream.
+func (s State) ItemSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Contents[id]) }
+
+// SealedSnapshot encodes the state of one item's sealed stream.
+func (s State) SealedSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Sealed[id]) }
+
+// RestoreSealed replaces one item's sealed data with a snapshot.
+func (s State) RestoreSealed(id ItemID, snapshot []byte) (State, error) {
+	var sealed Sealed
+	if err := json.Unmarshal(snapshot, &sealed); err != nil {
+		return s, err
+	}
+	s.Sealed = maps.Clone(s.Sealed)
+	if s.Sealed == nil {
+		s.Sealed = map[ItemID]Sealed{}
+	}
+	s.Sealed[id] = sealed
+	return s, nil
+}
+
+// RestoreMeeting replaces the state of the meeting stream with a snapshot and keeps that of all other streams.
+func (s State) RestoreMeeting(snapshot []byte) (State, error) {
+	out := State{}
+	if err := json.Unmarshal(snapshot, &out); err != nil {
+		return s, err
+	}
+	out.Contents, out.Sealed, out.Absences = s.Contents, s.Sealed, s.Absences
+	out.Layers, out.RoomProjectors, out.Secretariat, out.Inboxes = s.Layers, s.RoomProjectors, s.Secretariat, s.Inboxes
+	return out, nil
+}
+
+// RestoreItem replaces one item's content with a snapshot.
+func (s State) RestoreItem(id ItemID, snapshot []byte) (State, error) {
+	var c Content
+	if err := json.Unmarshal(snapshot, &c); err != nil {
+		return s, err
+	}
+	return s.withContent(id, c), nil
+}
+
+// EvictItem removes an item's content and sealed data, for example when the user leaves its audience.
+func (s State) EvictItem(id ItemID) State {
+	if _, ok := s.Contents[id]; !ok {
+		return s
+	}
+	s.Contents, s.Sealed = maps.Clone(s.Contents), maps.Clone(s.Sealed)
+	delete(s.Contents, id)
+	delete(s.Sealed, id)
+	return s
+}
+
+func (s State) withContent(id ItemID, c Content) State {
+	s.Contents = maps.Clone(s.Contents)
+	if s.Contents == nil {
+		s.Contents = map[ItemID]Content{}
+	}
+	s.Contents[id] = c
+	return s
+}
+
+func (s State) withItem(i AgendaItem) State {
+	s.Items = maps.Clone(s.Items)
+	if s.Items == nil {
+		s.Items = map[ItemID]AgendaItem{}
+	}
+	s.Items[i.ID] = i
+	return s
+}

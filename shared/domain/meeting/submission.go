@@ -1,0 +1,309 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
+)
+
+// Commands on documents that units submit. They are accepted from the draft phase until the meeting is closed.
+type (
+	// RequestSubmission lets a secretary name who submits an item's documents and the due date (2006-01-02, Vietnam
+	// time). An empty From cancels the request.
+	RequestSubmission struct {
+		Item ItemID   `json:"item"`
+		From PersonID `json:"from,omitempty"`
+		Due  string   `json:"due,omitempty"`
+	}
+	// RemindSubmitter sends the submitter a reminder.
+	RemindSubmitter struct {
+		Item ItemID `json:"item"`
+	}
+	// Submit submits an uploaded file with a client-chosen ID. The server fills in Pages and Bytes. Only the submitter
+	// and the secretaries can see it.
+	Submit struct {
+		Item       ItemID                   `json:"item"`
+		Submission secretariat.SubmissionID `json:"paper"`
+		Hash       string                   `json:"hash"`
+		Name       string                   `json:"name"`
+		Pages      int                      `json:"pages,omitempty"`
+		Bytes      int64                    `json:"bytes,omitempty"`
+	}
+	// WithdrawSubmission lets the submitter withdraw a submission that no secretary has accepted or returned.
+	WithdrawSubmission struct {
+		Item       ItemID                   `json:"item"`
+		Submission secretariat.SubmissionID `json:"paper"`
+	}
+	// AcceptSubmission turns a submission into the next version of Document or, if that ID is new, into a new document
+	// with the given title and type.
+	AcceptSubmission struct {
+		Item       ItemID                   `json:"item"`
+		Submission secretariat.SubmissionID `json:"paper"`
+		Document   DocumentID               `json:"document"`
+		Title      string                   `json:"title,omitempty"`
+		Type       string                   `json:"type,omitempty"`
+	}
+	// ReturnSubmission sends a submission back with a comment on what to change.
+	ReturnSubmission struct {
+		Item       ItemID                   `json:"item"`
+		Submission secretariat.SubmissionID `json:"paper"`
+		Text       string                   `json:"text"`
+	}
+)
+
+// Events of an item's secretariat stream.
+type (
+	// SubmissionRequested records who submits the documents. An empty From cancels the request.
+	SubmissionRequested struct {
+		From PersonID `json:"from,omitempty"`
+		Due  string   `json:"due,omitempty"`
+	}
+	// SubmitterReminded records a reminder to the submitter.
+	SubmitterReminded struct{}
+	// Submitted adds a submission that awaits review by a secretary.
+	Submitted struct {
+		Paper secretariat.SubmissionID `json:"paper"`
+		Hash  string                   `json:"hash"`
+		Name  string                   `json:"name"`
+		Pages int                      `json:"pages"`
+		Bytes int64                    `json:"bytes"`
+	}
+	// SubmissionResolved records that a submission was accepted, returned or withdrawn.
+	SubmissionResolved struct {
+		Paper    secretariat.SubmissionID    `json:"paper"`
+		State    secretariat.SubmissionState `json:"state"`
+		Text     string                      `json:"text,omitempty"`
+		Document DocumentID                  `json:"document,omitempty"`
+	}
+)
+
+// Kind implements Command.
+func (RequestSubmission) Kind() string  { return "papers.ask" }
+func (RemindSubmitter) Kind() string    { return "papers.remind" }
+func (Submit) Kind() string             { return "paper.hand_in" }
+func (WithdrawSubmission) Kind() string { return "paper.take_back" }
+func (AcceptSubmission) Kind() string   { return "paper.accept" }
+func (ReturnSubmission) Kind() string   { return "paper.return" }
+
+// Kind implements Body. Event kinds are persisted and must never change.
+func (SubmissionRequested) Kind() string { return "papers.asked" }
+func (SubmitterReminded) Kind() string   { return "papers.reminded" }
+func (Submitted) Kind() string           { return "paper.handed_in" }
+func (SubmissionResolved) Kind() string  { return "paper.settled" }
+
+// IsSubmitter reports whether the person is a participant who was asked to submit documents for an item on the agenda.
+// They need not see the item: the meeting may be a draft, or the item restricted.
+func (s State) IsSubmitter(who PersonID, id ItemID) bool {
+	_, there := s.Items[id]
+	_, takesPart := s.People[who]
+	return there && takesPart && who != "" && s.Secretariat[id].Request.From == who && !s.IsProjector(who)
+}
+
+// AcceptsSubmissions reports whether documents can still be submitted for the item.
+func (s State) AcceptsSubmissions(id ItemID) bool {
+	i, there := s.Items[id]
+	return there && s.Phase != Closed && !s.IsDiscarded() && !i.State.hasEnded()
+}
+
+// AwaitsSubmission reports whether the item's submitter still has to deliver: they have no pending or accepted
+// submission, and no document was added otherwise since the request.
+func (s State) AwaitsSubmission(id ItemID) bool {
+	d := s.Secretariat[id]
+	return s.IsSubmitter(d.Request.From, id) && s.AcceptsSubmissions(id) && !d.Delivered() &&
+		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool { return doc.Latest().At.After(d.Request.At) })
+}
+
+// FindSubmission returns the item's submission with the given content hash, if who may read it. The item's secretaries
+// may, and so may its author while they are the item's submitter.
+func (s State) FindSubmission(who PersonID, id ItemID, hash string) (secretariat.Submission, bool) {
+	at := slices.IndexFunc(s.Secretariat[id].Submissions, func(p secretariat.Submission) bool {
+		mine := p.By == who && s.IsSubmitter(who, id)
+		return p.Hash == hash && (mine || p.State != secretariat.Retracted && s.MaySeeSecretariat(who, id))
+	})
+	if at < 0 {
+		return secretariat.Submission{}, false
+	}
+	return s.Secretariat[id].Submissions[at], true
+}
+
+// applySubmission applies a submission event.
+func (e Event) applySubmission(d secretariat.State) secretariat.State {
+	switch b := e.Body.(type) {
+	case SubmissionRequested:
+		d.Request = secretariat.SubmissionRequest{}
+		if b.From != "" {
+			d.Request = secretariat.SubmissionRequest{From: b.From, Due: b.Due, By: e.By, At: e.At}
+		}
+	case SubmitterReminded:
+		d.Request.Reminded = e.At
+	case Submitted:
+		d.Submissions = d.Submissions.Add(secretariat.Submission{ID: b.Paper, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, By: e.By, At: e.At})
+	case SubmissionResolved:
+		d.Submissions = d.Submissions.Resolve(b.Paper, secretariat.Submission{State: b.State, ResolvedAt: e.At, ResolvedBy: e.By, Text: b.Text, Document: string(b.Document)})
+	}
+	return d
+}
+
+// isSubmitterCommand reports whether c is a submission command from the item's submitter, who need not see the
+// meeting.
+func (d *decision) isSubmitterCommand(c Command) bool {
+	switch c := c.(type) {
+	case Submit:
+		return d.s.IsSubmitter(d.a.Person, c.Item)
+	case WithdrawSubmission:
+		return d.s.IsSubmitter(d.a.Person, c.Item)
+	}
+	return false
+}
+
+func (d *decision) decideSubmission(c Command) error {
+	switch c := c.(type) {
+	case RequestSubmission:
+		return d.requestSubmission(c)
+	case RemindSubmitter:
+		if err := d.requireItemSecretary(c, c.Item); err != nil {
+			return err
+		}
+		if d.s.AwaitsSubmission(c.Item) && d.at.Sub(d.s.Secretariat[c.Item].Request.Reminded) >= MinReminderInterval {
+			d.emitSecretariat(c.Item, SubmitterReminded{})
+		}
+		return nil
+	case Submit:
+		return d.submit(c)
+	case WithdrawSubmission:
+		return d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Retracted})
+	case AcceptSubmission:
+		return d.acceptSubmission(c)
+	case ReturnSubmission:
+		body, ok := text.CleanParagraphs(c.Text, 0, secretariat.MaxReturnText)
+		if err := d.requireItemSecretary(c, c.Item); err != nil {
+			return err
+		}
+		if !ok {
+			return refuse(Invalid, "text")
+		}
+		if body == "" {
+			return refuse(NeedsReason, "text")
+		}
+		return d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Returned, Text: body})
+	}
+	return refuse(UnknownKind, c.Kind())
+}
+
+// requireItemSecretary checks that the actor is a secretary who may see the item.
+func (d *decision) requireItemSecretary(c Command, item ItemID) error {
+	if _, err := d.visibleItem(item); err != nil {
+		return err
+	}
+	if !d.s.MaySeeSecretariat(d.a.Person, item) {
+		return refuse(NotAllowed, c.Kind())
+	}
+	return nil
+}
+
+// requireSubmitter checks that the actor is the item's submitter.
+func (d *decision) requireSubmitter(c Command, item ItemID) error {
+	switch {
+	case d.s.IsSubmitter(d.a.Person, item):
+		return nil
+	case !d.s.MaySee(d.a.Person, item):
+		return refuse(NotFound, "item")
+	}
+	return refuse(NotAllowed, c.Kind())
+}
+
+func (d *decision) requestSubmission(c RequestSubmission) error {
+	if err := d.requireItemSecretary(c, c.Item); err != nil {
+		return err
+	}
+	old := d.s.Secretariat[c.Item].Request
+	if c.From == "" {
+		if old.From != "" {
+			d.emitSecretariat(c.Item, SubmissionRequested{})
+		}
+		return nil
+	}
+	day, err := time.Parse(time.DateOnly, c.Due)
+	switch {
+	case d.s.People[c.From].Person == "" || d.s.IsProjector(c.From):
+		return refuse(NotFound, "from")
+	case err != nil || !isPlausibleTime(day):
+		return refuse(Invalid, "due")
+	case !d.s.AcceptsSubmissions(c.Item):
+		return refuse(BadState, string(d.s.Items[c.Item].State))
+	case old.From == c.From && old.Due == c.Due:
+		return nil
+	}
+	d.emitSecretariat(c.Item, SubmissionRequested{c.From, c.Due})
+	return nil
+}
+
+func (d *decision) submit(c Submit) error {
+	if err := d.requireSubmitter(c, c.Item); err != nil {
+		return err
+	}
+	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
+	all := d.s.Secretariat[c.Item].Submissions
+	switch {
+	case !d.s.AcceptsSubmissions(c.Item):
+		return refuse(BadState, string(d.s.Items[c.Item].State))
+	case !text.ValidID(string(c.Submission)):
+		return refuse(Invalid, "paper")
+	case err != nil:
+		return err
+	}
+	if old, there := all.Find(c.Submission); there {
+		if old.By == d.a.Person && old.Hash == c.Hash {
+			return nil
+		}
+		return refuse(Exists, "paper")
+	}
+	if slices.ContainsFunc(all, func(p secretariat.Submission) bool {
+		return p.State == secretariat.Submitted && p.By == d.a.Person && p.Hash == c.Hash && p.Name == name
+	}) {
+		return nil // the same file is already pending
+	}
+	if all.CountPending() >= secretariat.MaxSubmissions {
+		return refuse(TooMany, "papers")
+	}
+	d.emitSecretariat(c.Item, Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
+	return nil
+}
+
+// resolveSubmission resolves a pending submission. The resolution is final: repeating it is a no-op, and a different
+// one is refused.
+func (d *decision) resolveSubmission(c Command, item ItemID, to SubmissionResolved) error {
+	if to.State == secretariat.Retracted {
+		if err := d.requireSubmitter(c, item); err != nil {
+			return err
+		}
+	}
+	paper, there := d.s.Secretariat[item].Submissions.Find(to.Paper)
+	switch {
+	case !there || to.State == secretariat.Retracted && paper.By != d.a.Person:
+		return refuse(NotFound, "paper")
+	case paper.State == to.State:
+		return nil
+	case paper.State != secretariat.Submitted:
+		return refuse(BadState, string(paper.State))
+	}
+	d.emitSecretariat(item, to)
+	return nil
+}
+
+func (d *decision) acceptSubmission(c AcceptSubmission) error {
+	if err := d.requireItemSecretary(c, c.Item); err != nil {
+		return err
+	}
+	err := d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Accepted, Document: c.Document})
+	if err != nil || len(d.events) == 0 {
+		return err
+	}
+	p, _ := d.s.Secretariat[c.Item].Submissions.Find(c.Submission)
+	if _, there := d.s.Contents[c.Item].Document(c.Document); there {
+		return d.replace(ReplaceDocument{Item: c.Item, Document: c.Document, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
+	}
+	return d.attach(AttachDocument{Item: c.Item, Document: c.Document, Title: c.Title, Type: c.Type, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
+}

@@ -1,0 +1,45 @@
+package meeting_test
+
+import (
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// An administrator can take over in any phase, keeps their roles, and gains no access to restricted items.
+func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
+	_, states := phases(t)
+	take := meeting.TakeOver{By: meeting.Participant{Name: "Văn phòng", Position: "Chuyên viên"}}
+	for phase, s := range states {
+		for _, who := range []meeting.PersonID{outsider, member, invited} {
+			events, err := meeting.Decide(s, meeting.Actor{Person: who, Admin: true}, take, start)
+			if phase == "none" {
+				if refusalCode(err) != meeting.NotFound {
+					t.Errorf("a meeting that is not there: %v", err)
+				}
+				continue
+			}
+			if err != nil || len(events) == 0 {
+				t.Errorf("%s, %s: %v, %v", phase, who, events, err)
+				continue
+			}
+			after := s
+			for _, e := range events { // a former guest is removed from the guest list
+				after = meeting.Apply(after, e)
+			}
+			p, was := after.People[who], s.People[who]
+			if !p.Has(meeting.Secretary) || p.Has(meeting.Guest) || p.Member != was.Member || !after.MaySeeMeeting(who) {
+				t.Errorf("%s: %s is %+v", phase, who, p)
+			}
+			if after.TakenOver != (meeting.TakenOver{By: who, At: start}) {
+				t.Errorf("%s: taken over by %+v", phase, after.TakenOver)
+			}
+			if who == outsider && (p.Name != "Văn phòng" || after.MaySee(who, "beta")) {
+				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySee(who, "beta"))
+			}
+			if again, err := meeting.Decide(after, meeting.Actor{Person: who, Admin: true}, take, start); err != nil || len(again) > 0 {
+				t.Errorf("%s: once more: %v, %v", phase, again, err)
+			}
+		}
+	}
+}

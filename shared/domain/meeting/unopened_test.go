@@ -1,0 +1,56 @@
+package meeting_test
+
+import (
+	"reflect"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// Undoing an opening keeps the attendance, and later arrivals do not count as late.
+func TestUndoOpening(t *testing.T) { // [C24]
+	w := newDraftMeeting(t)
+	w.must(t, secretary, meeting.Publish{})
+	w.must(t, secretary, meeting.AllowActing{Person: typist, On: true})
+	w.must(t, member, meeting.RecordPresence{As: attendance.Present})
+	before := w.s
+	w.must(t, chair, meeting.OpenSitting{})
+	w.must(t, chair, meeting.EndSitting{Undo: true})
+	if diff := cmp.Diff(before, w.s, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
+		t.Errorf("something is left of it: %s", diff)
+	}
+	if again := w.must(t, typist, meeting.EndSitting{Undo: true}); len(again) != 0 {
+		t.Errorf("taken back twice: %v", again)
+	}
+	w.must(t, vice, meeting.OpenSitting{})
+	if n := len(w.s.Sittings); n != 1 || w.s.Attendance.Latest(member).As != attendance.Present {
+		t.Errorf("sitting %d, and the member is %q", n, w.s.Attendance.Latest(member).As)
+	}
+	w.must(t, vice, meeting.EndSitting{})
+	w.must(t, chair, meeting.OpenSitting{}) // the second day
+	w.must(t, chair, meeting.EndSitting{Undo: true})
+	if w.s.Phase != meeting.Adjourned || w.s.Presiding != vice || len(w.s.Sittings) != 1 {
+		t.Errorf("%s, %s presided, %d sittings", w.s.Phase, w.s.Presiding, len(w.s.Sittings))
+	}
+}
+
+func TestUndoOpeningRefusedOnceStarted(t *testing.T) {
+	for name, begin := range map[string]func(w *fixture){
+		"an item runs":    func(*fixture) {},
+		"an item is over": func(w *fixture) { w.must(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}) },
+		"it is long ago": func(w *fixture) {
+			w.must(t, chair, meeting.EndSitting{})
+			w.must(t, chair, meeting.OpenSitting{})
+			w.now = w.now.Add(meeting.UndoOpeningWindow)
+		},
+	} {
+		w := newOpenMeeting(t)
+		begin(w)
+		if _, err := w.do(chair, meeting.EndSitting{Undo: true}); refusalCode(err) != meeting.BadState {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

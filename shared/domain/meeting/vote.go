@@ -1,0 +1,321 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/poll"
+)
+
+// VoteID identifies a vote within its item.
+type VoteID string
+
+// VoteState is a stage in a vote's life cycle.
+type VoteState string
+
+// The states of a vote.
+const (
+	Prepared   VoteState = "prepared"
+	Posed      VoteState = "posed"   // the question is shown to the room
+	Polling    VoteState = "polling" // ballots are accepted
+	PollClosed VoteState = "polled"  // closed, not yet tallied
+	Tallied    VoteState = "tallied" // tallied; the chair may see the result
+	Announced  VoteState = "announced"
+	Cancelled  VoteState = "cancelled" // with a reason
+)
+
+// Electors selects who in the item's audience may vote. Projectors never may, and stand-ins only if the rule allows
+// it.
+type Electors string
+
+// Values of Electors.
+const (
+	Members   Electors = "members"   // committee members
+	Everybody Electors = "everybody" // all participants except guests
+	Named     Electors = "named"
+)
+
+// CloseCause is the reason why a vote was closed.
+type CloseCause string
+
+// Values of CloseCause.
+const (
+	ClosedManually   CloseCause = "hand"
+	ClosedByDeadline CloseCause = "time"
+	ClosedAllVoted   CloseCause = "all" // everyone present has voted
+	// ClosedByManualTally marks a vote that was counted by hand.
+	ClosedByManualTally CloseCause = "count"
+)
+
+// Limits on votes.
+const (
+	MaxVotes        = 50 // per item
+	MaxQuestion     = 10_000
+	MaxVoteDuration = 60 * 24 * time.Hour
+)
+
+// VotePlan is the configuration of a vote.
+type VotePlan struct {
+	Question string `json:"question"`
+	// About is the page being voted on; its Document is empty if there is none. Version 0 means the latest when the
+	// vote opens.
+	About PageRef `json:"about,omitzero"`
+	// Template is the name of the template that the plan is based on.
+	Template string     `json:"template,omitempty"`
+	Poll     poll.Poll  `json:"poll"`
+	Electors Electors   `json:"electors"`
+	Named    []PersonID `json:"named,omitempty"` // used if Electors is Named; sorted
+	// Seconds is the time limit from the opening. 0 means that the vote is closed manually.
+	Seconds int `json:"seconds,omitempty"`
+	// Until is an absolute deadline, for votes that last days.
+	Until time.Time `json:"until,omitzero"`
+	// InAdvance marks a vote held while its item is not running, such as written opinions before the meeting.
+	InAdvance bool `json:"ahead,omitempty"`
+	// AllowLate admits people who arrive or become electors after the opening.
+	AllowLate bool `json:"late,omitempty"`
+	// AutoClose closes the vote when everyone present has voted.
+	AutoClose bool `json:"auto_close,omitempty"`
+	// WaitForOffline keeps the vote open past its deadline while someone who has not voted is disconnected. The chair
+	// is notified, and extends or closes it.
+	WaitForOffline bool `json:"hold,omitempty"`
+}
+
+// Voting is the state of one vote on an item.
+type Voting struct {
+	ID       VoteID    `json:"id"`
+	Plan     VotePlan  `json:"plan"`
+	State    VoteState `json:"state"`
+	RepeatOf VoteID    `json:"repeat_of,omitempty"`
+	// Roll is frozen at the opening; only Late grows.
+	Roll     poll.Roll  `json:"roll,omitzero"`
+	Opened   time.Time  `json:"opened,omitzero"`
+	Deadline time.Time  `json:"deadline,omitzero"`
+	Closed   time.Time  `json:"closed,omitzero"`
+	Cause    CloseCause `json:"cause,omitempty"`
+	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.
+	Key string `json:"key,omitempty"`
+	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
+	Voted PersonSet `json:"taken,omitzero"`
+	// Choices holds the named ballots once they are public: immediately in mode poll.NamedLive, and from the
+	// announcement in mode poll.NamedAfterResult.
+	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
+	// OfflineVoters lists who was disconnected at the deadline.
+	OfflineVoters []PersonID `json:"held,omitempty"`
+	Reminded      int        `json:"reminded,omitempty"` // number of reminders
+	// Result is set by the announcement. For a secret vote, Digest is the SHA-256 of its ballot list.
+	Result poll.Result `json:"result,omitzero"`
+	Digest string      `json:"digest,omitempty"`
+	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
+	// Corrected holds the previously announced results, oldest first.
+	Corrected []Correction `json:"corrected,omitempty"`
+}
+
+// HasResult reports whether the vote has a result, announced or not.
+func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Announced }
+
+// Correction is an announced result that was later corrected.
+type Correction struct {
+	Result poll.Result `json:"result"`
+	Reason string      `json:"reason"`
+	At     time.Time   `json:"at"` // time of the correction
+}
+
+// PendingVoters returns the sorted voters who were present at the opening or admitted later, and have not voted.
+func (v Voting) PendingVoters() (out []PersonID) {
+	for _, who := range append(slices.Clone(v.Roll.Voters), v.Roll.Late...) {
+		if !v.Voted.Has(who) && !containsSorted(v.Roll.Absent, who) {
+			out = append(out, who)
+		}
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// hasOtherPendingVoter reports whether anyone other than who still has to vote.
+func (v Voting) hasOtherPendingVoter(who PersonID) bool {
+	waits := func(x PersonID) bool { return x != who && !v.Voted.Has(x) && !containsSorted(v.Roll.Absent, x) }
+	return slices.ContainsFunc(v.Roll.Voters, waits) || slices.ContainsFunc(v.Roll.Late, waits)
+}
+
+// FindVote returns the vote with the given ID.
+func (c Content) FindVote(id VoteID) (Voting, bool) {
+	for _, v := range c.Votes {
+		if v.ID == id {
+			return v, true
+		}
+	}
+	return Voting{}, false
+}
+
+// ActiveVote returns the item's vote that is accepting ballots, if any.
+func (c Content) ActiveVote() (Voting, bool) {
+	for _, v := range c.Votes {
+		if v.State == Polling {
+			return v, true
+		}
+	}
+	return Voting{}, false
+}
+
+// Sealed is the state of an item's sealed stream, which holds data that is not yet public and never leaves the server.
+// A client's State has only what the client itself predicts.
+type Sealed struct {
+	Votes map[VoteID]SealedVote `json:"votes"`
+}
+
+// SealedVote holds a vote's hidden data until the announcement.
+type SealedVote struct {
+	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamedAfterResult
+	// Times holds when each of Choices was last cast. Old logs have none.
+	Times   PersonMap[time.Time] `json:"times,omitzero"`
+	Counted bool                 `json:"counted,omitempty"`
+	Result  poll.Result          `json:"result,omitzero"`
+	Digest  string               `json:"digest,omitempty"`
+	Record  VoteRecord           `json:"record,omitzero"`
+}
+
+func (s State) withSealed(item ItemID, vote VoteID, change func(*SealedVote)) State {
+	s.Sealed = maps.Clone(s.Sealed)
+	if s.Sealed == nil {
+		s.Sealed = map[ItemID]Sealed{}
+	}
+	votes := maps.Clone(s.Sealed[item].Votes)
+	if votes == nil {
+		votes = map[VoteID]SealedVote{}
+	}
+	v := votes[vote]
+	change(&v)
+	votes[vote] = v
+	s.Sealed[item] = Sealed{votes}
+	return s
+}
+
+// Choice returns a person's ballot in an open vote, if this State has it.
+func (s State) Choice(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
+	if v, ok := s.Contents[item].FindVote(vote); ok {
+		if b, ok := v.Choices.Get(who); ok {
+			return b, true
+		}
+	}
+	return s.Sealed[item].Votes[vote].Choices.Get(who)
+}
+
+// MayVote reports whether the person may vote now, including by late admission.
+func (s State) MayVote(who PersonID, item ItemID, v Voting) bool {
+	if !s.MaySee(who, item) {
+		return false
+	}
+	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isElector(who, v.Plan, s.representedMembers(v.Plan)) && !s.isVotingRightTaken(who, v)
+}
+
+// isElector reports whether the plan lets the person vote. If the rule lets stand-ins vote, a stand-in has their
+// member's vote and the member has none.
+func (s State) isElector(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
+	person, ok := s.People[who]
+	if !ok || person.Has(Projector) || represented[who] {
+		return false
+	}
+	if person.StandInFor != "" {
+		if !p.Poll.Rule.StandIns || !represented[person.StandInFor] {
+			return false
+		}
+		who = person.StandInFor
+		person = s.People[who]
+	}
+	switch p.Electors {
+	case Members:
+		return person.Member
+	case Everybody:
+		return !person.Has(Guest)
+	case Named:
+		return containsSorted(p.Named, who)
+	}
+	return false
+}
+
+// representedMembers returns the members for whom a stand-in votes.
+func (s State) representedMembers(p VotePlan) map[PersonID]bool {
+	if !p.Poll.Rule.StandIns {
+		return nil
+	}
+	out := map[PersonID]bool{}
+	for _, person := range s.People {
+		if s.People[person.StandInFor].Member {
+			out[person.StandInFor] = true
+		}
+	}
+	return out
+}
+
+// isVotingRightTaken reports whether a latecomer's voting right was already given to the member or a stand-in, at the
+// opening or by late admission. This prevents double voting when stand-ins change during a vote.
+func (s State) isVotingRightTaken(who PersonID, v Voting) bool {
+	if !v.Plan.Poll.Rule.StandIns {
+		return false
+	}
+	place := s.principalOf(who)
+	return containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Members, place) ||
+		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.principalOf(other) == place })
+}
+
+// principalOf returns the member whom who stands in for, or else who.
+func (s State) principalOf(who PersonID) PersonID { return cmp.Or(s.People[who].StandInFor, who) }
+
+// CurrentRoll returns the roll that the vote would have if it opened now with everyone present.
+func (s State) CurrentRoll(item ItemID, p VotePlan) poll.Roll { return s.buildRoll(item, p, nil) }
+
+// RollWithout is like CurrentRoll, but counts the given people as absent.
+func (s State) RollWithout(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
+	return s.buildRoll(item, p, absent)
+}
+
+// buildRoll returns the roll for a vote. A member whose stand-in votes counts as present if the stand-in is.
+func (s State) buildRoll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
+	r := poll.Roll{Members: []PersonID{}, Voters: []PersonID{}}
+	represented := s.representedMembers(p)
+	away := map[PersonID]bool{}
+	for _, id := range absent {
+		away[id] = true
+	}
+	seated := map[PersonID]PersonID{} // only one stand-in per member votes
+	for _, id := range slices.Sorted(maps.Keys(s.People)) {
+		member := s.People[id].StandInFor
+		if _, taken := seated[member]; represented[member] && !taken {
+			seated[member], away[member] = id, away[id]
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(s.People)) {
+		person := s.People[id]
+		if person.Member {
+			r.Members = append(r.Members, id)
+		}
+		votes := s.isElector(id, p, represented) && s.MaySee(id, item)
+		votes = votes && (person.StandInFor == "" || seated[person.StandInFor] == id)
+		if votes {
+			r.Voters = append(r.Voters, id)
+		}
+		if (votes || person.Member) && away[id] {
+			r.Absent = append(r.Absent, id)
+		}
+		if person.Chairman {
+			r.Chairman = id
+		}
+	}
+	return r
+}
+
+func containsSorted(sorted []PersonID, who PersonID) bool {
+	_, ok := slices.BinarySearch(sorted, who)
+	return ok
+}
+
+// insertSorted returns the sorted list with who added, unless it is already there.
+func insertSorted(sorted []PersonID, who PersonID) []PersonID {
+	at, ok := slices.BinarySearch(sorted, who)
+	if ok {
+		return sorted
+	}
+	return slices.Insert(slices.Clone(sorted), at, who)
+}

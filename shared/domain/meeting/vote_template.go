@@ -1,0 +1,68 @@
+package meeting
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/poll"
+)
+
+// Vote template names.
+const (
+	TemplateResolution = "resolution" // resolution of the People's Committee
+	TemplatePresent    = "present"    // more than half of those present
+	TemplateTwoThirds  = "two_thirds" // two thirds of all members
+	TemplatePersonnel  = "personnel"  // the committee's rule, by secret ballot
+	TemplateConfidence = "confidence" // secret vote of confidence in several people
+	TemplateElection   = "election"   // secret election from several candidates
+	TemplateChoice     = "choice"     // choice among proposals
+	TemplateStraw      = "straw"      // non-binding
+	TemplateOpinion    = "opinion"    // written opinions before the meeting
+)
+
+// VoteTemplates returns the default plans, which a committee may adapt. The caller must add the question, the options
+// for votes on people or proposals, and for an election also MaxChoices and Seats.
+func VoteTemplates() []VotePlan {
+	rule := func(set string) poll.Rule {
+		r, _ := poll.BuiltinRule(set)
+		return r
+	}
+	approve := func(template string, mode poll.Mode, answers string, r poll.Rule) VotePlan {
+		return VotePlan{Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
+			Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(answers, mode != poll.Secret), AllowChanges: mode != poll.Secret, Rule: r}}
+	}
+	handled := func(template string, method poll.Method, mode poll.Mode, r poll.Rule) VotePlan {
+		return VotePlan{Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
+			Poll: poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r}}
+	}
+	thirds := rule(poll.SetCommittee)
+	thirds.Set, thirds.Need, thirds.Tie = poll.SetOwn, poll.Share{Num: 2, Den: 3}, poll.TieOpen
+	elects := rule(poll.SetCommittee)
+	elects.Set, elects.Plurality, elects.Tie = poll.SetOwn, true, poll.TieOpen
+	confidence := handled(TemplateConfidence, poll.Grade, poll.Secret, rule(poll.SetConfidence))
+	confidence.Poll.Grades = poll.ConfidenceGrades()
+	opinion := approve(TemplateOpinion, poll.NamedAfterResult, poll.AnswersOpinion, rule(poll.SetCommittee))
+	opinion.InAdvance, opinion.WaitForOffline = true, false // the deadline ends it even if voters are offline
+	straw := approve(TemplateStraw, poll.NamedAfterResult, poll.AnswersLaw, rule(poll.SetStraw))
+	straw.Electors = Everybody
+	return []VotePlan{
+		approve(TemplateResolution, poll.NamedLive, poll.AnswersLaw, rule(poll.SetCommittee)),
+		approve(TemplatePresent, poll.NamedLive, poll.AnswersLaw, rule(poll.SetPresent)),
+		approve(TemplateTwoThirds, poll.NamedLive, poll.AnswersLaw, thirds),
+		approve(TemplatePersonnel, poll.Secret, poll.AnswersLaw, rule(poll.SetCommittee)),
+		confidence,
+		handled(TemplateElection, poll.ChooseMany, poll.Secret, elects),
+		handled(TemplateChoice, poll.ChooseOne, poll.NamedLive, elects),
+		straw,
+		opinion,
+	}
+}
+
+// VoteTemplate returns the template with the given name.
+func VoteTemplate(name string) (VotePlan, bool) {
+	all := VoteTemplates()
+	i := slices.IndexFunc(all, func(p VotePlan) bool { return p.Template == name })
+	if i < 0 {
+		return VotePlan{}, false
+	}
+	return all[i], true
+}

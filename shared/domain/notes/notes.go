@@ -1,0 +1,250 @@
+// Package notes holds one person's private annotations, bookmarks and reading positions in one meeting. It is a
+// separate state machine, in a stream that only its owner's devices read; none of it enters the meeting's event log.
+//
+// It accepts the annotation commands of package meeting (AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer) and the
+// reading commands meeting.SaveReadingPosition, meeting.BookmarkPage and meeting.MarkMeetingSeen. It has no clock,
+// randomness or I/O.
+package notes
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// Limits on one person's notes in one meeting.
+const (
+	MaxDocuments = 1000 // annotated documents
+	MaxStrokes   = 20_000
+	MaxWeight    = 4 << 20 // bytes of packed ink and text
+)
+
+// ReducerVersion is the version of Apply. A stored snapshot with another version is not used.
+const ReducerVersion = 3
+
+// State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
+type State struct {
+	layers    map[meeting.LayerID]ink.Layer
+	positions map[meeting.LayerID]Position // last reading positions
+	bookmarks map[meeting.LayerID]map[pageKey]Position
+	seen      time.Time // when the meeting was last viewed
+}
+
+// Event is one change to the notes on a document.
+type Event struct {
+	Layer meeting.LayerID
+	At    time.Time
+	Body  ink.Body
+}
+
+// Layer returns the annotations on a document.
+func (s State) Layer(id meeting.LayerID) ink.Layer { return s.layers[id] }
+
+// LayerIDs returns the annotated documents, sorted.
+func (s State) LayerIDs() []meeting.LayerID {
+	var out []meeting.LayerID
+	for id, l := range s.layers {
+		if l.Len() > 0 {
+			out = append(out, id)
+		}
+	}
+	slices.SortFunc(out, compareLayerIDs)
+	return out
+}
+
+// Decide returns the event that a command results in, or a *meeting.Refusal. It returns nil and no error if the
+// command is already satisfied. bounds describes the document's pages, as far as known.
+func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*Event, error) {
+	var id meeting.LayerID
+	var body ink.Body
+	var err error
+	if _, ok := c.(meeting.MarkMeetingSeen); ok {
+		return s.decideSeen(at), nil
+	}
+	switch c := c.(type) {
+	case meeting.AddStroke:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.Layer(id).Add(bounds, c.Stroke, "")
+	case meeting.ReplaceStrokes:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.Layer(id).Replace(bounds, c.IDs, c.Strokes, "")
+	case meeting.EraseStrokes:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.Layer(id).Remove(c.IDs, "", false)
+	case meeting.ClearLayer:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.Layer(id).Clear(c.Page)
+	case meeting.SaveReadingPosition:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.savePosition(c, bounds)
+	case meeting.BookmarkPage:
+		id = meeting.LayerID{Item: c.Item, Document: c.Document}
+		body, err = s.setBookmark(c, bounds)
+	default:
+		return nil, &meeting.Refusal{Code: meeting.UnknownKind, What: c.Kind()}
+	}
+	var refused *ink.Refusal
+	switch {
+	case errors.As(err, &refused):
+		return nil, &meeting.Refusal{Code: meeting.Code(refused.Code), What: refused.What}
+	case err != nil:
+		return nil, err
+	case !text.ValidID(string(id.Item)) || !text.ValidID(string(id.Document)):
+		return nil, &meeting.Refusal{Code: meeting.Invalid, What: "item, document"}
+	case body == nil:
+		return nil, nil //nolint:nilnil // already satisfied
+	}
+	e := Event{Layer: id, At: at, Body: body}
+	if what := Apply(s, e).exceededLimit(); what != "" && s.exceededLimit() == "" {
+		return nil, &meeting.Refusal{Code: meeting.TooMany, What: what}
+	}
+	return &e, nil
+}
+
+// exceededLimit returns the name of the limit that the notes exceed, or "".
+func (s State) exceededLimit() string {
+	strokes, weight := 0, 0
+	for _, l := range s.layers {
+		strokes += l.Len()
+		weight += l.Weight()
+	}
+	switch {
+	case len(s.layers) > MaxDocuments:
+		return "documents"
+	case strokes > MaxStrokes:
+		return "strokes"
+	case weight > MaxWeight:
+		return "ink"
+	}
+	return ""
+}
+
+// Apply returns the state after one event. It is total: an invalid event changes nothing.
+func Apply(s State, e Event) State {
+	if _, ok := e.Body.(MeetingSeen); ok {
+		s.seen = e.At
+		return s
+	}
+	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
+		return s
+	}
+	switch e.Body.(type) {
+	case PositionSaved, BookmarkSet:
+		return s.applyReading(e)
+	}
+	l := s.layers[e.Layer].Apply(e.Body, "", e.At)
+	s.layers = maps.Clone(s.layers)
+	if s.layers == nil {
+		s.layers = map[meeting.LayerID]ink.Layer{}
+	}
+	if l.Empty() {
+		delete(s.layers, e.Layer)
+	} else {
+		s.layers[e.Layer] = l
+	}
+	return s
+}
+
+// envelope is the wire and storage format of an event.
+type envelope struct {
+	Kind     string             `json:"kind"`
+	V        int                `json:"v"`
+	Item     meeting.ItemID     `json:"item"`
+	Document meeting.DocumentID `json:"document"`
+	Data     json.RawMessage    `json:"data,omitempty"`
+}
+
+// Encode encodes an event without its time, which is transmitted separately.
+func Encode(e Event) ([]byte, error) {
+	inner, err := meeting.EncodeBody(e.Body)
+	if err != nil {
+		return nil, err
+	}
+	var out envelope
+	if err := json.Unmarshal(inner, &out); err != nil {
+		return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
+	}
+	out.Item, out.Document = e.Layer.Item, e.Layer.Document
+	return json.Marshal(out)
+}
+
+// Decode decodes an event. An unknown kind is not an error; Apply skips it.
+func Decode(data []byte, at time.Time) (Event, error) {
+	var in envelope
+	if err := json.Unmarshal(data, &in); err != nil {
+		return Event{}, fmt.Errorf("note: %w", err)
+	}
+	body, err := decodeBody(in, data)
+	if err != nil {
+		return Event{}, err
+	}
+	return Event{Layer: meeting.LayerID{Item: in.Item, Document: in.Document}, At: at, Body: body}, nil
+}
+
+func decodeBody(in envelope, data []byte) (ink.Body, error) {
+	switch {
+	case in.V == 1 && in.Kind == PositionSaved{}.Kind():
+		return bodyOf[PositionSaved](in)
+	case in.V == 1 && in.Kind == BookmarkSet{}.Kind():
+		return bodyOf[BookmarkSet](in)
+	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
+		return MeetingSeen{}, nil
+	}
+	return meeting.DecodeBody(data)
+}
+
+func bodyOf[B ink.Body](in envelope) (ink.Body, error) {
+	var b B
+	if len(in.Data) > 0 {
+		if err := json.Unmarshal(in.Data, &b); err != nil {
+			return nil, fmt.Errorf("%s: %w", in.Kind, err)
+		}
+	}
+	return b, nil
+}
+
+// savedState is the JSON form of a State.
+type savedState struct {
+	Sheets []savedLayer    `json:"sheets"`
+	Places []savedPosition `json:"places,omitempty"`
+	Marks  []savedPosition `json:"marks,omitempty"`
+	Seen   time.Time       `json:"seen,omitzero"`
+}
+
+type savedLayer struct {
+	Item     meeting.ItemID     `json:"item"`
+	Document meeting.DocumentID `json:"document"`
+	Layer    ink.Layer          `json:"layer"`
+}
+
+// Snapshot encodes the notes.
+func (s State) Snapshot() ([]byte, error) {
+	out := savedState{Sheets: []savedLayer{}}
+	for _, id := range s.LayerIDs() {
+		out.Sheets = append(out.Sheets, savedLayer{id.Item, id.Document, s.layers[id]})
+	}
+	out.Places, out.Marks = s.savedPositions()
+	out.Seen = s.seen
+	return json.Marshal(out)
+}
+
+// Restore decodes a snapshot.
+func Restore(snapshot []byte) (State, error) {
+	var in savedState
+	if err := json.Unmarshal(snapshot, &in); err != nil {
+		return State{}, fmt.Errorf("notes: %w", err)
+	}
+	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Sheets))}
+	for _, k := range in.Sheets {
+		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
+	}
+	s.seen = in.Seen
+	return s.restorePositions(in.Places, in.Marks), nil
+}

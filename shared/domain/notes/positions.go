@@ -1,0 +1,231 @@
+package notes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+)
+
+// Limits on a person's reading state in one meeting.
+const (
+	MaxPlaces = 1000 // reading positions; the least recently read are evicted
+	MaxMarks  = 500  // bookmarks
+)
+
+// Reading events.
+type (
+	// PositionSaved records the last reading position in the document.
+	PositionSaved struct {
+		Version int `json:"version"`
+		Page    int `json:"page"`
+	}
+	// BookmarkSet sets or clears a bookmark on a page of the version being read.
+	BookmarkSet struct {
+		Version int  `json:"version"`
+		Page    int  `json:"page"`
+		On      bool `json:"on"`
+	}
+)
+
+// Kind implements ink.Body. The value is persisted and must never change.
+func (PositionSaved) Kind() string { return "place.kept" }
+
+// Kind implements ink.Body. The value is persisted and must never change.
+func (BookmarkSet) Kind() string { return "page.marked" }
+
+// Position is a page of a document version, with the time it was read. Conflicts are resolved by stream order, not by
+// that time.
+type Position struct {
+	Version, Page int
+	At            time.Time
+}
+
+// pageKey identifies a page within one version, since the same page number may differ between versions.
+type pageKey struct{ version, page int }
+
+func (p Position) key() pageKey { return pageKey{p.Version, p.Page} }
+
+// Position returns the last reading position in a document.
+func (s State) Position(id meeting.LayerID) (p Position, ok bool) {
+	p, ok = s.positions[id]
+	return p, ok
+}
+
+// Bookmarks returns the bookmarks in all versions of a document, sorted by page and then version.
+func (s State) Bookmarks(id meeting.LayerID) []Position {
+	return slices.SortedFunc(maps.Values(s.bookmarks[id]), func(a, b Position) int {
+		return cmp.Or(cmp.Compare(a.Page, b.Page), cmp.Compare(a.Version, b.Version))
+	})
+}
+
+// IsBookmarked reports whether the page of that version is bookmarked.
+func (s State) IsBookmarked(id meeting.LayerID, version, page int) bool {
+	_, ok := s.bookmarks[id][pageKey{version, page}]
+	return ok
+}
+
+func (s State) bookmarkCount() int {
+	n := 0
+	for _, m := range s.bookmarks {
+		n += len(m)
+	}
+	return n
+}
+
+// savePosition decides a reading position. An unchanged position yields no event.
+func (s State) savePosition(c meeting.SaveReadingPosition, bounds ink.PageBounds) (ink.Body, error) {
+	if err := checkPageRef(c.PageRef, bounds); err != nil {
+		return nil, err
+	}
+	was := s.positions[meeting.LayerID{Item: c.Item, Document: c.Document}]
+	if was.Version == c.Version && was.Page == c.Page {
+		return nil, nil //nolint:nilnil // already satisfied
+	}
+	return PositionSaved{Version: c.Version, Page: c.Page}, nil
+}
+
+func (s State) setBookmark(c meeting.BookmarkPage, bounds ink.PageBounds) (ink.Body, error) {
+	if !c.On {
+		bounds = ink.PageBounds{} // a bookmark on a page that no longer exists can still be removed
+	}
+	if err := checkPageRef(c.PageRef, bounds); err != nil {
+		return nil, err
+	}
+	if s.IsBookmarked(meeting.LayerID{Item: c.Item, Document: c.Document}, c.Version, c.Page) == c.On {
+		return nil, nil //nolint:nilnil // already satisfied
+	}
+	if c.On && s.bookmarkCount() >= MaxMarks {
+		return nil, &meeting.Refusal{Code: meeting.TooMany, What: "marks"}
+	}
+	return BookmarkSet{Version: c.Version, Page: c.Page, On: c.On}, nil
+}
+
+// checkPageRef validates a page reference against the limits and, if known, the document.
+func checkPageRef(p meeting.PageRef, bounds ink.PageBounds) error {
+	switch {
+	case p.Version < 1 || p.Version > meeting.MaxVersions:
+		return &meeting.Refusal{Code: meeting.Invalid, What: "version"}
+	case p.Page < 1 || p.Page > meeting.MaxPages:
+		return &meeting.Refusal{Code: meeting.Invalid, What: "page"}
+	case bounds.Pages == nil:
+		return nil
+	}
+	if pages, ok := bounds.Pages(p.Version); !ok || p.Page > pages {
+		return &meeting.Refusal{Code: meeting.Invalid, What: "page"}
+	}
+	return nil
+}
+
+// applyReading applies a reading event and ignores out-of-range pages.
+func (s State) applyReading(e Event) State {
+	switch b := e.Body.(type) {
+	case PositionSaved:
+		if validPage(b.Page) {
+			return s.withPosition(e.Layer, Position{b.Version, b.Page, e.At})
+		}
+	case BookmarkSet:
+		switch {
+		case !validPage(b.Page):
+		case b.On:
+			return s.withBookmark(e.Layer, Position{b.Version, b.Page, e.At})
+		case len(s.bookmarks[e.Layer]) > 0:
+			return s.withoutBookmark(e.Layer, pageKey{b.Version, b.Page})
+		}
+	}
+	return s
+}
+
+func validPage(n int) bool { return n >= 1 && n <= meeting.MaxPages }
+
+func (s State) withPosition(id meeting.LayerID, p Position) State {
+	s.positions = cloneMap(s.positions)
+	s.positions[id] = p
+	if len(s.positions) > MaxPlaces {
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(s.positions)), func(a, b meeting.LayerID) int {
+			return cmp.Or(s.positions[a].At.Compare(s.positions[b].At), compareLayerIDs(a, b))
+		})
+		delete(s.positions, oldest)
+	}
+	return s
+}
+
+func (s State) withBookmark(id meeting.LayerID, p Position) State {
+	s.bookmarks = cloneMap(s.bookmarks)
+	s.bookmarks[id] = cloneMap(s.bookmarks[id])
+	s.bookmarks[id][p.key()] = p
+	return s
+}
+
+// withoutBookmark removes a bookmark. In old logs, bookmarks were per page regardless of version, so if the named
+// version has none, it removes the page's bookmarks in all versions.
+func (s State) withoutBookmark(id meeting.LayerID, gone pageKey) State {
+	_, exact := s.bookmarks[id][gone]
+	pages := maps.Clone(s.bookmarks[id])
+	maps.DeleteFunc(pages, func(l pageKey, _ Position) bool { return l == gone || !exact && l.page == gone.page })
+	s.bookmarks = cloneMap(s.bookmarks)
+	if s.bookmarks[id] = pages; len(pages) == 0 {
+		delete(s.bookmarks, id)
+	}
+	return s
+}
+
+// cloneMap returns a non-nil copy of m.
+func cloneMap[K comparable, V any](m map[K]V) map[K]V {
+	out := make(map[K]V, len(m)+1)
+	maps.Copy(out, m)
+	return out
+}
+
+// savedPosition is the JSON form of a reading position or a bookmark.
+type savedPosition struct {
+	Item     meeting.ItemID     `json:"item"`
+	Document meeting.DocumentID `json:"document"`
+	Version  int                `json:"version"`
+	Page     int                `json:"page"`
+	At       time.Time          `json:"at"`
+}
+
+func (k savedPosition) layerID() meeting.LayerID {
+	return meeting.LayerID{Item: k.Item, Document: k.Document}
+}
+
+func (s State) savedPositions() (places, marks []savedPosition) {
+	for _, id := range slices.SortedFunc(maps.Keys(s.positions), compareLayerIDs) {
+		p := s.positions[id]
+		places = append(places, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
+	}
+	for _, id := range slices.SortedFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
+		for _, p := range s.Bookmarks(id) {
+			marks = append(marks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At})
+		}
+	}
+	return places, marks
+}
+
+// restorePositions loads the saved positions and bookmarks that are within the limits.
+func (s State) restorePositions(places, marks []savedPosition) State {
+	s.positions, s.bookmarks = make(map[meeting.LayerID]Position, len(places)), map[meeting.LayerID]map[pageKey]Position{}
+	for _, k := range places[:min(len(places), MaxPlaces)] {
+		if validPage(k.Page) {
+			s.positions[k.layerID()] = Position{k.Version, k.Page, k.At}
+		}
+	}
+	for _, k := range marks[:min(len(marks), MaxMarks)] {
+		if !validPage(k.Page) {
+			continue
+		}
+		if s.bookmarks[k.layerID()] == nil {
+			s.bookmarks[k.layerID()] = map[pageKey]Position{}
+		}
+		s.bookmarks[k.layerID()][pageKey{k.Version, k.Page}] = Position{k.Version, k.Page, k.At}
+	}
+	return s
+}
+
+func compareLayerIDs(a, b meeting.LayerID) int {
+	return cmp.Or(cmp.Compare(a.Item, b.Item), cmp.Compare(a.Document, b.Document))
+}

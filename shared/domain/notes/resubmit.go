@@ -1,0 +1,33 @@
+package notes
+
+import (
+	"phonghop/shared/domain/meeting"
+)
+
+// RecoveryCommands returns the commands that restore what earlier has and s lacks: strokes, bookmarks and missing
+// reading positions. Anything that only s has is kept.
+func (s State) RecoveryCommands(earlier State) (out []meeting.Command) {
+	for _, id := range earlier.LayerIDs() {
+		was, now := earlier.Layer(id), s.Layer(id)
+		for _, page := range was.Pages() {
+			for _, stroke := range was.Page(page) {
+				if _, there := now.Stroke(stroke.ID); !there {
+					stroke.Author, stroke.At = "", 0
+					out = append(out, meeting.AddStroke{Item: id.Item, Document: id.Document, Stroke: stroke})
+				}
+			}
+		}
+	}
+	places, marks := earlier.savedPositions()
+	for _, k := range marks {
+		if !s.IsBookmarked(k.layerID(), k.Version, k.Page) {
+			out = append(out, meeting.BookmarkPage{Item: k.Item, PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page}, On: true})
+		}
+	}
+	for _, k := range places {
+		if _, there := s.Position(k.layerID()); !there {
+			out = append(out, meeting.SaveReadingPosition{Item: k.Item, PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page}})
+		}
+	}
+	return out
+}

@@ -1,0 +1,57 @@
+package notes_test
+
+import (
+	"reflect"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+)
+
+// The last-seen time reaches every device, coexists with ink and positions, and is rate-limited.
+func TestSeen(t *testing.T) {
+	s := do(t, notes.State{}, add("i", "d", "stroke"))
+	if !s.Seen().IsZero() {
+		t.Fatal("seen before it was looked at")
+	}
+	look := func(s notes.State, at time.Time) (notes.State, bool) {
+		t.Helper()
+		e, err := notes.Decide(s, meeting.MarkMeetingSeen{}, ink.PageBounds{}, at)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if e == nil {
+			return s, false
+		}
+		data, err := notes.Encode(*e)
+		if err != nil {
+			t.Fatal(err)
+		}
+		back, err := notes.Decode(data, e.At)
+		if err != nil || !reflect.DeepEqual(back, *e) {
+			t.Fatalf("%+v became %+v, %v", *e, back, err)
+		}
+		return notes.Apply(s, back), true
+	}
+	s, told := look(s, at)
+	if !told || !s.Seen().Equal(at) {
+		t.Fatalf("seen at %v", s.Seen())
+	}
+	if _, told = look(s, at.Add(notes.MinSeenInterval-time.Millisecond)); told {
+		t.Error("a look right after one is an event")
+	}
+	later := at.Add(notes.MinSeenInterval)
+	if s, told = look(s, later); !told || !s.Seen().Equal(later) {
+		t.Errorf("a later look: %t, %v", told, s.Seen())
+	}
+	kept, err := s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	back, err := notes.Restore(kept)
+	if err != nil || !back.Seen().Equal(later) || back.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
+		t.Errorf("kept as %s: %v, %v", kept, back.Seen(), err)
+	}
+}

@@ -1,0 +1,49 @@
+package poll
+
+import "phonghop/shared/domain/roster"
+
+// RuleFromRoster converts a committee's own rule to the form that a vote stores. Elections use the same share: of the
+// options that reach it, those with the most votes win.
+func RuleFromRoster(r roster.Rule) Rule {
+	return Rule{Set: string(r.ID), Version: r.Version, Source: r.Name + " (" + r.Source + ")", Date: r.Date, Confirmed: true,
+		Base: Base(r.Base), Need: Share(r.Need), Quorum: Share(r.Quorum), Tie: Tie(r.Tie), StandIns: r.StandIns}
+}
+
+// SittingQuorumRule returns the rule for a sitting's quorum: the committee's newest own rule that has a quorum, or
+// else the built-in committee rule.
+func SittingQuorumRule(own []roster.Rule) Rule {
+	var best roster.Rule
+	for _, r := range own {
+		if r.Quorum != (roster.Share{}) && (best.ID == "" || r.Date > best.Date) {
+			best = r
+		}
+	}
+	if best.ID != "" {
+		return RuleFromRoster(best)
+	}
+	r, _ := BuiltinRule(SetCommittee)
+	return r
+}
+
+// ForMethod adapts the rule to a method. ChooseOne and ChooseMany use plurality without a tie-break. Approve and Grade
+// do not use plurality or seats.
+func (r Rule) ForMethod(method Method, seats int) Rule {
+	r.Plurality, r.Seats = false, 0
+	if method == ChooseOne || method == ChooseMany {
+		r.Plurality, r.Seats, r.Tie = true, seats, TieOpen
+	}
+	return r
+}
+
+// Examples returns the rule's thresholds for some sample sizes, so that the user can check the rule: "19 thành viên:
+// cần ít nhất 10".
+func (r Rule) Examples(of ...int) []Phrase {
+	out := make([]Phrase, 0, len(of)+1)
+	for _, n := range of {
+		out = append(out, phrase("vote.rule.example", n, r.Base.unit(), r.Need.Threshold(n)))
+	}
+	if !r.Quorum.isZero() && len(of) > 0 {
+		out = append(out, phrase("vote.rule.quorum_example", of[0], r.Quorum.Threshold(of[0])))
+	}
+	return out
+}

@@ -1,0 +1,285 @@
+// Package poll implements voting arithmetic: it defines a Poll, validates ballots, and tallies them into a Result
+// under a Rule.
+//
+// It has no clock, randomness or I/O and uses only integers, so the same ballots and rule give the same Result on
+// every device and in print. A Result holds numbers and message keys; the caller translates them.
+package poll
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// PersonID identifies a person on the roster.
+type PersonID = roster.PersonID
+
+// Method determines what a ballot contains.
+type Method string
+
+// Voting methods.
+const (
+	Approve    Method = "approve" // one answer: for, against or neutral
+	ChooseOne  Method = "one"     // one of the options
+	ChooseMany Method = "some"    // up to MaxChoices of the options
+	Grade      Method = "grade"   // one grade for each option
+)
+
+// Mode determines whether and when individual ballots become visible.
+type Mode string
+
+// Disclosure modes.
+const (
+	NamedLive        Mode = "live"   // named; visible while voting
+	NamedAfterResult Mode = "after"  // named; visible once the result is announced
+	Secret           Mode = "secret" // anonymous
+)
+
+// Side is the meaning of an answer in an Approve poll.
+type Side string
+
+// Values of Side. An answer without a side is counted and shown separately.
+const (
+	For     Side = "for"
+	Against Side = "against"
+	Neutral Side = "neutral"
+)
+
+// Limits on a poll.
+const (
+	MaxOptions = 500 // options of ChooseOne and ChooseMany
+	MaxAnswers = 5   // answers of Approve
+	MaxGraded  = 100 // options of Grade
+	MaxGrades  = 10
+	MaxPicks   = 100 // choices per ChooseMany ballot
+	MaxMembers = 2000
+	MaxKey     = 40   // bytes
+	MaxLabel   = 300  // runes of an option's label
+	MaxRemark  = 2000 // runes of a ballot's remark
+	maxShare   = 1000 // largest numerator or denominator
+)
+
+// Option is an answer, proposal, candidate or grade. Label or Key must be set; Key names a label that every client
+// translates.
+type Option struct {
+	Key    string   `json:"key,omitempty"`
+	Label  string   `json:"words,omitempty"`
+	Person PersonID `json:"person,omitempty"`
+	// Side applies only to the answers of Approve.
+	Side Side `json:"side,omitempty"`
+	// Remark invites a text with this answer, e.g. "ý kiến khác".
+	Remark bool `json:"remark,omitempty"`
+}
+
+// Poll defines what is voted on and how, without the text of the question.
+type Poll struct {
+	Method  Method   `json:"method"`
+	Mode    Mode     `json:"mode"`
+	Options []Option `json:"options"`
+	// Grades lists the grades of the method Grade, best first.
+	Grades []Option `json:"grades,omitempty"`
+	// MaxChoices is the number of options that a ChooseMany ballot may mark.
+	MaxChoices int `json:"most,omitempty"`
+	// AllowRemarks lets every ballot carry a text. It is invalid in a secret poll, where the text could identify the
+	// voter.
+	AllowRemarks bool `json:"remarks,omitempty"`
+	// AllowChanges lets voters change their ballot until the vote closes. It is invalid in a secret poll.
+	AllowChanges bool `json:"changes,omitempty"`
+	Rule         Rule `json:"rule"`
+}
+
+// Ballot is one person's vote.
+type Ballot struct {
+	// Marks holds one option index for Approve and ChooseOne; up to MaxChoices ascending indices for ChooseMany (none
+	// is a blank ballot); and a grade index per option for Grade.
+	Marks []int `json:"marks"`
+	// Remark is a reason or an alternative opinion.
+	Remark string `json:"remark,omitempty"`
+}
+
+// Equal reports whether two ballots are identical.
+func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equal(b.Marks, c.Marks) }
+
+// Roll lists who counts in a vote. It is frozen when the vote opens. All lists are sorted.
+type Roll struct {
+	// Members are all members of the committee. They are the base for OfMembers.
+	Members []PersonID `json:"members"`
+	// Absent are the Members and Voters who were not present.
+	Absent []PersonID `json:"absent,omitempty"`
+	// Voters may vote.
+	Voters []PersonID `json:"voters"`
+	// Late are the voters admitted after the opening. They do not change any base.
+	Late []PersonID `json:"late,omitempty"`
+	// Chairman is the person whose vote may break a tie.
+	Chairman PersonID `json:"chairman,omitempty"`
+}
+
+// MayVote reports whether the person may vote.
+func (r Roll) MayVote(who PersonID) bool {
+	return containsSorted(r.Voters, who) || containsSorted(r.Late, who)
+}
+
+// VotersPresent returns the number of voters who were present or admitted late.
+func (r Roll) VotersPresent() int {
+	return len(r.Voters) + len(r.Late) - countCommon(r.Voters, r.Absent)
+}
+
+// MembersPresent returns the number of members who were present.
+func (r Roll) MembersPresent() int { return len(r.Members) - countCommon(r.Members, r.Absent) }
+
+func containsSorted(sorted []PersonID, who PersonID) bool {
+	_, ok := slices.BinarySearch(sorted, who)
+	return ok
+}
+
+// countCommon returns the size of the intersection of two sorted lists.
+func countCommon(a, b []PersonID) int { return len(intersect(a, b)) }
+
+func intersect(a, b []PersonID) (both []PersonID) {
+	for _, x := range a {
+		if containsSorted(b, x) {
+			both = append(both, x)
+		}
+	}
+	return both
+}
+
+// Equal reports whether two polls are the same.
+func (p Poll) Equal(q Poll) bool {
+	return p.Method == q.Method && p.Mode == q.Mode && p.MaxChoices == q.MaxChoices && p.AllowRemarks == q.AllowRemarks && p.AllowChanges == q.AllowChanges &&
+		slices.Equal(p.Options, q.Options) && slices.Equal(p.Grades, q.Grades) && p.Rule.Equal(q.Rule)
+}
+
+// Normalize validates the poll and normalizes its texts. It returns the name of the first invalid field, or "".
+func (p Poll) Normalize() (out Poll, field string) {
+	p.Options, p.Grades = slices.Clone(p.Options), slices.Clone(p.Grades)
+	minCount, limit := 1, MaxOptions
+	switch p.Method {
+	case Approve:
+		minCount, limit = 2, MaxAnswers
+	case ChooseOne, ChooseMany:
+	case Grade:
+		limit = MaxGraded
+	default:
+		return p, "method"
+	}
+	if n := len(p.Options); n < minCount || n > limit {
+		return p, "options"
+	}
+	if p.Mode != NamedLive && p.Mode != NamedAfterResult && p.Mode != Secret {
+		return p, "mode"
+	}
+	if p.Mode == Secret && (p.AllowRemarks || p.AllowChanges) {
+		return p, "mode"
+	}
+	for _, list := range [][]Option{p.Options, p.Grades} {
+		for i := range list {
+			if !list[i].normalize(p) {
+				return p, "options"
+			}
+		}
+	}
+	if field := p.checkMethod(); field != "" {
+		return p, field
+	}
+	return p.normalizeRule()
+}
+
+func (o *Option) normalize(p Poll) bool {
+	var ok bool
+	if o.Label, ok = text.CleanLine(o.Label, 0, MaxLabel); !ok {
+		return false
+	}
+	if o.Key != "" && (!text.ValidID(o.Key) || len(o.Key) > MaxKey) {
+		return false
+	}
+	if o.Person != "" && !text.ValidID(string(o.Person)) {
+		return false
+	}
+	if o.Key == "" && o.Label == "" {
+		return false
+	}
+	if o.Remark && p.Mode == Secret {
+		return false
+	}
+	switch o.Side {
+	case "":
+		return true
+	case For, Against, Neutral:
+		return p.Method == Approve
+	}
+	return false
+}
+
+func (p Poll) checkMethod() string {
+	if (p.Method == Grade) != (len(p.Grades) > 0) || len(p.Grades) == 1 || len(p.Grades) > MaxGrades {
+		return "grades"
+	}
+	if p.Method != ChooseMany && p.MaxChoices != 0 {
+		return "most"
+	}
+	if p.Method == ChooseMany && (p.MaxChoices < 1 || p.MaxChoices > min(len(p.Options), MaxPicks)) {
+		return "most"
+	}
+	if p.Method == Approve && !slices.ContainsFunc(p.Options, func(o Option) bool { return o.Side == For }) {
+		return "options"
+	}
+	return ""
+}
+
+// NormalizeBallot validates a ballot against the poll and normalizes it. It returns the name of the invalid field, or
+// "".
+func (p Poll) NormalizeBallot(b Ballot) (out Ballot, field string) {
+	b.Marks = slices.Clone(b.Marks)
+	if b.Marks == nil {
+		b.Marks = []int{}
+	}
+	if !p.validMarks(b.Marks) {
+		return b, "marks"
+	}
+	var ok bool
+	if b.Remark, ok = text.CleanParagraphs(b.Remark, 0, MaxRemark); !ok {
+		return b, "remark"
+	}
+	if b.Remark != "" && !p.acceptsRemark(b.Marks) {
+		return b, "remark"
+	}
+	return b, ""
+}
+
+func (p Poll) acceptsRemark(marks []int) bool {
+	if p.Mode == Secret {
+		return false
+	}
+	asked := (p.Method == Approve || p.Method == ChooseOne) && p.Options[marks[0]].Remark
+	return p.AllowRemarks || asked
+}
+
+// validMarks reports whether the marks fit the poll's method.
+func (p Poll) validMarks(marks []int) bool {
+	below := len(p.Options)
+	switch p.Method {
+	case Approve, ChooseOne:
+		if len(marks) != 1 {
+			return false
+		}
+	case ChooseMany:
+		if len(marks) > p.MaxChoices {
+			return false
+		}
+		for i := 1; i < len(marks); i++ {
+			if marks[i] <= marks[i-1] {
+				return false
+			}
+		}
+	case Grade:
+		if len(marks) != len(p.Options) {
+			return false
+		}
+		below = len(p.Grades)
+	default:
+		return false
+	}
+	return !slices.ContainsFunc(marks, func(m int) bool { return m < 0 || m >= below })
+}

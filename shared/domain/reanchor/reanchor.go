@@ -1,0 +1,145 @@
+// Package reanchor maps positions in one version of a document to another, so that annotations stay with the words
+// they were made on.
+//
+// It maps only what it is sure of, by text and position or, for pages without text, by image hash. Other annotations
+// stay with their own version. The package has no clock, randomness or I/O.
+package reanchor
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"phonghop/shared/domain/ink"
+)
+
+// Page is the content of one page. Sizes and boxes are in page points.
+type Page struct {
+	Width, Height float64
+	Lines         []Line // in reading order
+	// ImageHash identifies the appearance of a page without text. It is empty if unknown.
+	ImageHash string
+}
+
+// Line is a line of text with its bounding box.
+type Line struct {
+	Text string
+	Box  ink.Box
+}
+
+// Map maps positions in one version to another. It is sent as JSON. The zero Map maps nothing.
+type Map struct {
+	// Pages holds, for each old page, the new page that has most of its text, or 0.
+	Pages []int `json:"pages"`
+	// Areas are sorted by Page.
+	Areas []Area `json:"areas"`
+}
+
+// Area is a part of a page that appears unchanged in the other version.
+type Area struct {
+	Page int        `json:"page"` // 1-based
+	Box  [4]float64 `json:"box"`  // left, top, right, bottom
+	To   int        `json:"to"`   // page in the other version
+	// X and Y are the offset to the right and down.
+	X float64 `json:"x,omitempty"`
+	Y float64 `json:"y,omitempty"`
+}
+
+// MaxOverhang is how far, in points, a stroke may extend beyond its area. Hand-drawn marks rarely stay within a line's
+// height.
+const MaxOverhang = 8
+
+// Page returns the other version's page that has most of the page's text, or 0.
+func (m Map) Page(page int) int {
+	if page < 1 || page > len(m.Pages) {
+		return 0
+	}
+	return m.Pages[page-1]
+}
+
+// NearestPage returns where to continue reading: the mapping of the page or of the last mapped page before it, and at
+// least 1.
+func (m Map) NearestPage(page int) int {
+	for p := min(page, len(m.Pages)); p > 0; p-- {
+		if to := m.Page(p); to > 0 {
+			return to
+		}
+	}
+	return 1
+}
+
+// Stroke moves a stroke to its position in the given version. ok is false if the position is uncertain.
+func (m Map) Stroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
+	points, err := ink.Unpack(s.Ink)
+	if err != nil || len(points) == 0 {
+		return s, false
+	}
+	page, still := 0, true
+	place := func(box ink.Box, points []ink.Point) bool {
+		a, found := m.areaContaining(s.Page, box)
+		if !found || page != 0 && a.To != page {
+			return false
+		}
+		page, still = a.To, still && a.X == 0 && a.Y == 0
+		for i := range points {
+			points[i].X += a.X
+			points[i].Y += a.Y
+		}
+		return true
+	}
+	switch s.Tool {
+	case ink.TextHighlight: // each highlighted line moves with its text
+		for i := 0; i+1 < len(points); i += 2 {
+			if !place(boundingBox(points[i:i+2]), points[i:i+2]) {
+				return s, false
+			}
+		}
+	case ink.Note:
+		ok = place(s.Bounds(), points)
+	default:
+		ok = place(boundingBox(points), points)
+	}
+	if !ok && s.Tool != ink.TextHighlight {
+		return s, false
+	}
+	s.Page, s.Version = page, version
+	if !still {
+		s.Ink, err = ink.Pack(points, ink.HasPressure(s.Ink))
+	}
+	return s, err == nil
+}
+
+func boundingBox(points []ink.Point) ink.Box {
+	b := ink.Box{MinX: points[0].X, MinY: points[0].Y, MaxX: points[0].X, MaxY: points[0].Y}
+	for _, p := range points {
+		b = ink.Box{MinX: min(b.MinX, p.X), MinY: min(b.MinY, p.Y), MaxX: max(b.MaxX, p.X), MaxY: max(b.MaxY, p.Y)}
+	}
+	return b
+}
+
+// areaContaining returns the area that contains the box, allowing for MaxOverhang.
+func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
+	x, y := min(MaxOverhang, (b.MaxX-b.MinX)/2), min(MaxOverhang, (b.MaxY-b.MinY)/2)
+	b = ink.Box{MinX: b.MinX + x, MinY: b.MinY + y, MaxX: b.MaxX - x, MaxY: b.MaxY - y}
+	first, _ := slices.BinarySearchFunc(m.Areas, page, func(a Area, page int) int { return cmp.Compare(a.Page, page) })
+	for _, a := range m.Areas[first:] {
+		if a.Page != page {
+			break
+		}
+		if a.Box[0] <= b.MinX && a.Box[1] <= b.MinY && a.Box[2] >= b.MaxX && a.Box[3] >= b.MaxY {
+			return a, true
+		}
+	}
+	return Area{}, false
+}
+
+// Identity returns the map between two versions with identical content.
+func Identity(pages []Page) Map {
+	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages))}
+	for i, p := range pages {
+		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.EdgeMargin, -ink.EdgeMargin, p.Width + ink.EdgeMargin, p.Height + ink.EdgeMargin}, To: i + 1}
+	}
+	return out
+}
+
+func roundToHundredths(v float64) float64 { return math.Round(v*100) / 100 }

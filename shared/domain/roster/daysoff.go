@@ -1,0 +1,107 @@
+package roster
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"phonghop/shared/domain/workday"
+)
+
+// Limits on the yearly holiday schedules.
+const (
+	MaxYears   = 50  // years with a schedule
+	MaxDaysOff = 100 // days off per year, and likewise make-up working days
+	firstYear  = 2000
+	lastYear   = 2199
+)
+
+// SetDaysOff sets or replaces the holiday schedule of a year.
+type SetDaysOff struct {
+	Year   int              `json:"year"`
+	Notice workday.Schedule `json:"notice"`
+}
+
+// RemoveDaysOff removes a year's schedule, so that the built-in holidays apply again.
+type RemoveDaysOff struct {
+	Year int `json:"year"`
+}
+
+func (SetDaysOff) isCommand()    {}
+func (RemoveDaysOff) isCommand() {}
+
+// Holiday events, all at version 1.
+type (
+	// DaysOffSet sets a year's holiday schedule.
+	DaysOffSet struct {
+		Year   int              `json:"year"`
+		Notice workday.Schedule `json:"notice"`
+	}
+	// DaysOffRemoved removes a year's holiday schedule.
+	DaysOffRemoved struct {
+		Year int `json:"year"`
+	}
+)
+
+// Kind implements Event.
+func (DaysOffSet) Kind() string { return "days_off.set" }
+
+// Kind implements Event.
+func (DaysOffRemoved) Kind() string { return "days_off.removed" }
+
+func decideDaysOff(s State, c SetDaysOff) ([]Event, error) {
+	if c.Year < firstYear || c.Year > lastYear {
+		return nil, &Refusal{"invalid", "year"}
+	}
+	n := c.Notice
+	var err error
+	if n.Source, err = cleanLine("notice.source", n.Source, 1, MaxRuleSource); err != nil {
+		return nil, err
+	}
+	if n.Off, err = normalizeDays(c.Year, "notice.off", n.Off); err != nil {
+		return nil, err
+	}
+	if n.Worked, err = normalizeDays(c.Year, "notice.worked", n.Worked); err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(n.Worked, func(day string) bool { return slices.Contains(n.Off, day) }) {
+		return nil, &Refusal{"invalid", "notice.worked"}
+	}
+	old, exists := s.DaysOff[c.Year]
+	switch {
+	case exists && old.Source == n.Source && slices.Equal(old.Off, n.Off) && slices.Equal(old.Worked, n.Worked):
+		return nil, nil
+	case !exists && len(s.DaysOff) >= MaxYears:
+		return nil, &Refusal{"too_many", "years"}
+	}
+	return []Event{DaysOffSet{c.Year, n}}, nil
+}
+
+// normalizeDays checks that the dates are in the year, and returns them sorted and without duplicates.
+func normalizeDays(year int, field string, days []string) ([]string, error) {
+	if len(days) > MaxDaysOff {
+		return nil, &Refusal{"too_many", field}
+	}
+	for _, day := range days {
+		if t, err := time.Parse(time.DateOnly, day); err != nil || t.Year() != year {
+			return nil, &Refusal{"invalid", field + " " + strconv.Quote(day)}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(days))), nil
+}
+
+func (s State) withDaysOff(year int, n workday.Schedule) State {
+	s.DaysOff = maps.Clone(s.DaysOff)
+	if s.DaysOff == nil {
+		s.DaysOff = workday.Calendar{}
+	}
+	s.DaysOff[year] = n
+	return s
+}
+
+func (s State) withoutDaysOff(year int) State {
+	s.DaysOff = maps.Clone(s.DaysOff)
+	delete(s.DaysOff, year)
+	return s
+}

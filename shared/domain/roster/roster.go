@@ -1,0 +1,95 @@
+// Package roster holds the room-wide data: the room's name, its people, autocomplete lists, the committee's voting
+// rules and holiday schedules.
+//
+// It is the state machine behind the "room" stream. It never holds secrets such as PINs or sessions: every signed-in
+// device can read it, and names and positions are shown before sign-in so that people can pick their own.
+//
+// The package is pure: it has no clock, randomness or I/O.
+package roster
+
+import (
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
+)
+
+// PersonID identifies a person on the roster: 1 to 64 characters from [A-Za-z0-9_-].
+type PersonID string
+
+// Limits on roster data, in runes unless noted.
+const (
+	MaxPeople   = 5000   // people per room
+	MaxIDs      = 50_000 // present and former people of one room
+	MaxName     = 120    // name of a person or of the room
+	MaxPosition = 200    // a position, e.g. "Phó Chủ tịch"
+	MaxUnit     = 200    // a unit, e.g. "Sở Tài chính"
+	MaxOrder    = 1_000_000
+)
+
+// Kind is the type of an account.
+type Kind string
+
+// The kinds of account.
+const (
+	KindPerson    Kind = "person"
+	KindProjector Kind = "projector" // a shared display in the room
+)
+
+// Person is a person's public entry on the roster.
+type Person struct {
+	ID       PersonID `json:"id"`
+	Kind     Kind     `json:"kind"`
+	Name     string   `json:"name"`
+	Position string   `json:"position,omitempty"`
+	Unit     string   `json:"unit,omitempty"`
+	// Order is the order of precedence; smaller comes first.
+	Order int `json:"order,omitempty"`
+	// Admin is true if the person may create meetings and edit the roster.
+	Admin bool `json:"desk,omitempty"`
+}
+
+// State is the roster at one sequence number. It is immutable: Apply never modifies its argument.
+type State struct {
+	Name   string              `json:"name"`
+	People map[PersonID]Person `json:"people"`
+	// Removed has the ids of former people. Notes, audiences and tasks refer to
+	// people by id, so an id is never given to anybody else.
+	Removed map[PersonID]bool `json:"removed,omitempty"`
+	// Lists holds the autocomplete lists that the room has customized.
+	Lists map[ListName][]string `json:"lists,omitempty"`
+	// Rules are the committee's own voting rules.
+	Rules map[RuleID]Rule `json:"rules,omitempty"`
+	// DaysOff holds the yearly holiday schedules entered by the office.
+	DaysOff workday.Calendar `json:"days_off,omitempty"`
+}
+
+// Sorted returns the people ordered by precedence, then name, then ID.
+func (s State) Sorted() []Person {
+	all := slices.Collect(maps.Values(s.People))
+	text.SortPeople(all, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
+	return all
+}
+
+// Projectors returns the sorted IDs of the room's projectors.
+func (s State) Projectors() []PersonID {
+	var out []PersonID
+	for id, p := range s.People {
+		if p.Kind == KindProjector {
+			out = append(out, id)
+		}
+	}
+	slices.Sort(out)
+	return out
+}
+
+func (s State) countAdmins() int {
+	n := 0
+	for _, p := range s.People {
+		if p.Admin {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,75 @@
+// Package search finds phrases in a meeting's titles and conclusions. The server uses it for all stored meetings, and
+// a device for those it has cached.
+package search
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Index holds a meeting's searchable texts. It is immutable. It has no access control of its own: queries check
+// visibility against a meeting.State.
+type Index struct{ texts, units []entry }
+
+// entry is one indexed text and its location.
+type entry struct {
+	at                  protocol.MeetingHit
+	text, exact, folded string
+}
+
+// New indexes what s contains of a meeting: its title, kind and venue, and each item's title, unit, document titles
+// and current conclusion.
+func New(s meeting.State) (out Index) {
+	add := func(to *[]entry, at protocol.MeetingHit, content string) {
+		if exact, folded := text.Index(content); folded != "" {
+			*to = append(*to, entry{at, content, exact, folded})
+		}
+	}
+	for _, content := range []string{s.Title, s.Description.Kind, s.Place} {
+		add(&out.texts, protocol.MeetingHit{In: protocol.InMeeting}, content)
+	}
+	numbers := s.Numbers()
+	for _, id := range s.Agenda {
+		brief, c := s.ItemDetails(id), s.Contents[id]
+		at := protocol.MeetingHit{In: protocol.InItem, Item: string(id), Number: numbers[id], Title: brief.Title}
+		add(&out.texts, at, brief.Title)
+		add(&out.units, at, brief.Unit)
+		at.In = protocol.InConclusion
+		stands, _ := c.Conclusion()
+		add(&out.texts, at, stands.Text)
+		at.In = protocol.InDocument
+		for _, d := range c.Documents {
+			at.Document, at.Version, at.Title = string(d.ID), d.Latest().Number, d.Title
+			add(&out.texts, at, d.Title)
+		}
+	}
+	return out
+}
+
+// matches reports whether the text contains the phrase and the person may see it now.
+func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
+	return q.Matches(e.exact, e.folded) && (e.at.Item == "" || s.MaySee(who, meeting.ItemID(e.at.Item)))
+}
+
+// Find returns the first hits for q that the person may see now, at most limit.
+func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit int) (out []protocol.MeetingHit) {
+	for _, e := range i.texts {
+		if len(out) == limit {
+			break
+		}
+		if e.matches(s, who, q) {
+			at := e.at
+			at.Before, at.Match, at.After, _ = protocol.Snippet(e.text, q)
+			out = append(out, at)
+		}
+	}
+	return out
+}
+
+// MatchesUnit reports whether the unit of an item that the person may see contains the phrase.
+func (i Index) MatchesUnit(s meeting.State, who meeting.PersonID, q text.Query) bool {
+	return slices.ContainsFunc(i.units, func(e entry) bool { return e.matches(s, who, q) })
+}

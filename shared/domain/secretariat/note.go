@@ -1,0 +1,124 @@
+// Package secretariat holds the data that a meeting's secretaries work with: timestamped notes for the minutes,
+// participants' service requests, announcements, and documents submitted by units.
+//
+// All types are immutable: methods return modified copies. The package has no clock, randomness or I/O.
+package secretariat
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/roster"
+)
+
+// Limits on notes.
+const (
+	MaxNotes     = 10000   // per meeting, over all items
+	MaxNoteText  = 2000    // runes per note
+	MaxNotesSize = 6 << 20 // bytes of one item's notes, as JSON
+)
+
+// PersonID identifies a person on the roster.
+type PersonID = roster.PersonID
+
+// NoteID identifies a note within its meeting.
+type NoteID string
+
+// Note is a secretary's timestamped note.
+type Note struct {
+	ID NoteID `json:"id"`
+	// At is when the words were spoken, and Speaker who had the floor then, if anyone.
+	At      time.Time `json:"at"`
+	Speaker PersonID  `json:"speaker,omitempty"`
+	By      PersonID  `json:"by"`
+	Text    string    `json:"text"`
+	// EditedAt and EditedBy record the last edit of the text.
+	EditedAt time.Time `json:"mended,omitzero"`
+	EditedBy PersonID  `json:"mended_by,omitempty"`
+}
+
+func (n Note) size() int {
+	data, err := json.Marshal(n)
+	if err != nil { // only for a time that no log can contain
+		return MaxNotesSize
+	}
+	return len(data) + 1
+}
+
+// State is the state of one secretariat stream: an item's or the meeting's.
+type State struct {
+	// Notes are sorted by At.
+	Notes []Note `json:"notes,omitempty"`
+	// Size is the encoded size of Notes in bytes.
+	Size int `json:"size,omitempty"`
+	// ServiceRequests are set only in the meeting's stream.
+	ServiceRequests ServiceRequests `json:"calls,omitempty"`
+	// Request names who submits the item's documents, and Submissions holds what was submitted.
+	Request     SubmissionRequest `json:"request,omitzero"`
+	Submissions Submissions       `json:"papers,omitempty"`
+}
+
+// Note returns the note with the given ID.
+func (d State) Note(id NoteID) (Note, bool) {
+	if at := d.index(id); at >= 0 {
+		return d.Notes[at], true
+	}
+	return Note{}, false
+}
+
+func (d State) index(id NoteID) int {
+	return slices.IndexFunc(d.Notes, func(n Note) bool { return n.ID == id })
+}
+
+// HasRoomFor reports whether the note fits within MaxSize, replacing any note with its ID.
+func (d State) HasRoomFor(n Note) bool {
+	old, there := d.Note(n.ID)
+	size := d.Size + n.size()
+	if there {
+		size -= old.size()
+	}
+	return size <= MaxNotesSize
+}
+
+// AddNote inserts a note after those with the same or an earlier time, unless its ID exists.
+func (d State) AddNote(n Note) State {
+	if d.index(n.ID) >= 0 {
+		return d
+	}
+	at := len(d.Notes)
+	for at > 0 && n.At.Before(d.Notes[at-1].At) {
+		at--
+	}
+	d.Notes = slices.Insert(slices.Clip(d.Notes), at, n)
+	d.Size += n.size()
+	return d
+}
+
+// EditNote changes the text of a note and keeps its speaker and time.
+func (d State) EditNote(id NoteID, text string, by PersonID, now time.Time) State {
+	at := d.index(id)
+	if at < 0 {
+		return d
+	}
+	d.Notes = slices.Clone(d.Notes)
+	n := &d.Notes[at]
+	d.Size -= n.size()
+	n.Text, n.EditedAt, n.EditedBy = text, now, by
+	d.Size += n.size()
+	return d
+}
+
+// RemoveNote deletes a note.
+func (d State) RemoveNote(id NoteID) State {
+	at := d.index(id)
+	if at < 0 {
+		return d
+	}
+	d.Size -= d.Notes[at].size()
+	d.Notes = slices.Delete(slices.Clone(d.Notes), at, at+1)
+	if len(d.Notes) == 0 {
+		d.Notes = nil
+	}
+	return d
+}

@@ -1,0 +1,175 @@
+package secretariat
+
+import (
+	"slices"
+	"time"
+)
+
+// Limits on service requests and announcements.
+const (
+	MaxServiceRequests  = 500              // pending requests per meeting
+	MaxServiceText      = 500              // runes of a question to the secretary
+	MaxAnnouncements    = 50               // most recent announcements retained per stream
+	MaxAnnouncementText = 500              // runes per announcement
+	MaxRecent           = 10               // requests per person, or announcements per sender and audience, within RateWindow
+	RateWindow          = 10 * time.Minute // see MaxRecent
+	maxFinishedRequests = 50               // finished requests retained besides the pending ones
+)
+
+// ServiceRequestID identifies a service request within its meeting.
+type ServiceRequestID string
+
+// AnnouncementID identifies an announcement within its stream.
+type AnnouncementID string
+
+// ServiceKind is what a participant requests.
+type ServiceKind string
+
+// Kinds of service request. Only a question to the secretary has a text.
+const (
+	Water      ServiceKind = "water"
+	Paper      ServiceKind = "paper"
+	Pen        ServiceKind = "pen"
+	Microphone ServiceKind = "microphone"
+	Technician ServiceKind = "technician"
+	Question   ServiceKind = "question"
+)
+
+// ServiceKinds lists the kinds in display order.
+var ServiceKinds = []ServiceKind{Water, Paper, Pen, Microphone, Technician, Question}
+
+// ServiceState is the state of a service request.
+type ServiceState string
+
+// Values of ServiceState.
+const (
+	Requested ServiceState = ""
+	Seen      ServiceState = "seen"
+	Served    ServiceState = "done"
+	Withdrawn ServiceState = "withdrawn"
+)
+
+// ServiceRequest is a participant's request to the secretaries, for example for water.
+type ServiceRequest struct {
+	ID     ServiceRequestID `json:"id"`
+	Person PersonID         `json:"person"`
+	Kind   ServiceKind      `json:"kind"`
+	Text   string           `json:"text,omitempty"`
+	Since  time.Time        `json:"since"`
+	State  ServiceState     `json:"state,omitempty"`
+	// By is who last changed State, or empty.
+	By PersonID `json:"by,omitempty"`
+}
+
+// IsPending reports whether the request is neither served nor withdrawn.
+func (c ServiceRequest) IsPending() bool { return c.State == Requested || c.State == Seen }
+
+// ServiceRequests is a list of requests, oldest first.
+type ServiceRequests []ServiceRequest
+
+// Find returns the entry with the given ID.
+func (all ServiceRequests) Find(id ServiceRequestID) (ServiceRequest, bool) {
+	if at := all.index(id); at >= 0 {
+		return all[at], true
+	}
+	return ServiceRequest{}, false
+}
+
+func (all ServiceRequests) index(id ServiceRequestID) int {
+	return slices.IndexFunc(all, func(c ServiceRequest) bool { return c.ID == id })
+}
+
+// CountPending returns the number of pending requests.
+func (all ServiceRequests) CountPending() (n int) {
+	for _, c := range all {
+		if c.IsPending() {
+			n++
+		}
+	}
+	return n
+}
+
+// CountRecent returns the number of requests made within RateWindow.
+func (all ServiceRequests) CountRecent(now time.Time) (n int) {
+	for _, c := range all {
+		if now.Sub(c.Since) < RateWindow {
+			n++
+		}
+	}
+	return n
+}
+
+// Add returns the list with the request added, unless its ID exists. It drops the oldest finished requests beyond the
+// limit.
+func (all ServiceRequests) Add(c ServiceRequest) ServiceRequests {
+	if all.index(c.ID) >= 0 {
+		return all
+	}
+	all = append(slices.Clip(all), c)
+	excess := len(all) - all.CountPending()
+	return slices.DeleteFunc(all, func(c ServiceRequest) bool {
+		if c.IsPending() || excess <= maxFinishedRequests {
+			return false
+		}
+		excess--
+		return true
+	})
+}
+
+// SetState returns the list with a pending request's state changed. A finished request cannot change.
+func (all ServiceRequests) SetState(id ServiceRequestID, to ServiceState, by PersonID) ServiceRequests {
+	at := all.index(id)
+	if at < 0 || !all[at].IsPending() {
+		return all
+	}
+	all = slices.Clone(all)
+	all[at].State, all[at].By = to, by
+	return all
+}
+
+// Announcement is a message from the chair or a secretary to participants.
+type Announcement struct {
+	ID   AnnouncementID `json:"id"`
+	By   PersonID       `json:"by"`
+	At   time.Time      `json:"at"`
+	Text string         `json:"text"`
+}
+
+// Announcements is a list of announcements, oldest first.
+type Announcements []Announcement
+
+// Find returns the entry with the given ID.
+func (all Announcements) Find(id AnnouncementID) (Announcement, bool) {
+	at := slices.IndexFunc(all, func(n Announcement) bool { return n.ID == id })
+	if at < 0 {
+		return Announcement{}, false
+	}
+	return all[at], true
+}
+
+// CountRecent returns the number of the person's announcements within RateWindow.
+func (all Announcements) CountRecent(by PersonID, now time.Time) (n int) {
+	for _, x := range all {
+		if x.By == by && now.Sub(x.At) < RateWindow {
+			n++
+		}
+	}
+	return n
+}
+
+// Add returns the list with the announcement added, unless its ID exists. Only the newest MaxNotices are retained.
+func (all Announcements) Add(n Announcement) Announcements {
+	if _, there := all.Find(n.ID); there {
+		return all
+	}
+	all = append(slices.Clip(all), n)
+	return slices.Clone(all[max(0, len(all)-MaxAnnouncements):])
+}
+
+// Inbox holds one participant's service requests and the announcements addressed to them.
+type Inbox struct {
+	ServiceRequests ServiceRequests `json:"calls,omitempty"`
+	Announcements   Announcements   `json:"notices,omitempty"`
+	// Absence is the person's own reason for absence.
+	Absence string `json:"absence,omitempty"`
+}

@@ -1,0 +1,327 @@
+package task
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// Decide returns the events that result when actor a gives command c at the given time, or a *meeting.Refusal. A
+// command that is already satisfied yields no events and no error. Decide has no side effects.
+//
+// On the server, the list holds the whole tree of the target task. On a device, it holds the tasks that involve its
+// user.
+func Decide(b List, a Actor, c Command, at time.Time) ([]Event, error) {
+	d := &decision{list: b, a: a, at: at}
+	if err := d.decide(c); err != nil {
+		return nil, err
+	}
+	if len(d.events) > 0 && !a.Server && d.t.countRecentSteps(a.Person, at) >= MaxRecentSteps {
+		return nil, refuse(meeting.TooMany, "steps")
+	}
+	return d.events, nil
+}
+
+// decision collects the events of one command.
+type decision struct {
+	list   List
+	a      Actor
+	at     time.Time
+	t      Task     // the target task
+	behalf PersonID // on whose behalf the actor acts
+	events []Event
+}
+
+func (d *decision) emit(b Body) {
+	d.events = append(d.events, Event{By: d.a.Person, For: d.behalf, At: d.at, Body: b})
+}
+
+func (d *decision) decide(c Command) error {
+	if c, ok := c.(Assign); ok {
+		return d.assign(c)
+	}
+	t, there := d.list.Task(c.TaskID())
+	d.t = t
+	if c, ok := c.(RemovePerson); ok && d.a.Server {
+		return d.removePerson(c)
+	}
+	if c, ok := c.(TakeOver); ok && there && d.a.Admin && !t.Assigner.RemovedAt.IsZero() {
+		return d.takeOver(c)
+	}
+	if !there || !t.Involves(d.a.Person) {
+		return refuse(meeting.NotFound, "task")
+	}
+	switch c := c.(type) {
+	case Accept, Report, Ask, Submit:
+		return d.decideAssigneeCommand(c)
+	case SetDue:
+		return d.setDue(c)
+	case Reassign:
+		return d.reassign(c)
+	case Answer, Decline, Confirm, Return, Withdraw, Amend, SetReminders:
+		if !t.MayActAsAssigner(d.a.Person) {
+			return refuse(meeting.NotAllowed, c.Kind())
+		}
+		d.actForAssigner()
+		return d.decideAssignerCommand(c)
+	case TakeOver:
+		if d.a.Admin && t.Assigner.Person == d.a.Person {
+			return nil
+		}
+		return refuse(meeting.NotAllowed, c.Kind())
+	}
+	return refuse(meeting.UnknownKind, c.Kind())
+}
+
+// actForAssigner records that the actor acts on the assigner's behalf, if they are someone else.
+func (d *decision) actForAssigner() {
+	if d.a.Person != d.t.Assigner.Person {
+		d.behalf = d.t.Assigner.Person
+	}
+}
+
+// decideAssigneeCommand decides the commands of the assignee and the helpers.
+func (d *decision) decideAssigneeCommand(c Command) error {
+	isAssignee := d.t.Assignee.Person == d.a.Person
+	switch c := c.(type) {
+	case Accept:
+		switch {
+		case !isAssignee:
+			return refuse(meeting.NotAllowed, c.Kind())
+		case d.t.State == Withdrawn:
+			return refuse(meeting.BadState, string(d.t.State))
+		case d.t.State == Open:
+			d.emit(TaskAccepted(c))
+		}
+		return nil
+	case Submit:
+		if !isAssignee {
+			return refuse(meeting.NotAllowed, c.Kind())
+		}
+		return d.submit(c)
+	case Report:
+		if !isAssignee && !d.t.IsHelper(d.a.Person) {
+			return refuse(meeting.NotAllowed, c.Kind())
+		}
+		return d.emitMessage(Reported(c))
+	case Ask:
+		switch {
+		case !isAssignee && !d.t.IsHelper(d.a.Person):
+			return refuse(meeting.NotAllowed, c.Kind())
+		case d.t.IsFinished():
+			return refuse(meeting.BadState, string(d.t.State))
+		}
+		return d.emitMessage(Asked(c))
+	}
+	return refuse(meeting.UnknownKind, c.Kind())
+}
+
+// emitMessage normalizes and emits an event with a message, unless it is a duplicate.
+func (d *decision) emitMessage(b Body) error {
+	w := messageOf(b)
+	if err := w.normalize(); err != nil {
+		return err
+	}
+	if w.Text == "" && len(w.Files) == 0 {
+		return refuse(meeting.NeedsReason, "text")
+	}
+	if said, err := d.isDuplicate(*w, b.Kind()); said || err != nil {
+		return err
+	}
+	switch b := b.(type) {
+	case Reported:
+		d.emit(Reported{b.Ref, *w})
+	case Asked:
+		d.emit(Asked{b.Ref, *w})
+	case Answered:
+		d.emit(Answered{b.Ref, *w})
+	}
+	return nil
+}
+
+// isDuplicate reports whether the same step already exists. A different step with that ID is refused.
+func (d *decision) isDuplicate(w Message, kind string) (bool, error) {
+	at := slices.IndexFunc(d.t.Steps, func(s Step) bool { return s.ID == w.Step })
+	if at < 0 {
+		return false, nil
+	}
+	if s := d.t.Steps[at]; s.Kind != kind || s.By != d.a.Person || !w.matches(s) {
+		return false, refuse(meeting.Exists, "step")
+	}
+	return true, nil
+}
+
+// submit marks the task as submitted. A stale submission, written before the assigner's latest response, is stored as
+// a progress report, so that returned work is never resubmitted by accident.
+func (d *decision) submit(c Submit) error {
+	if err := c.normalize(); err != nil {
+		return err
+	}
+	last := d.t.Result
+	switch {
+	case d.t.State == Submitted && c.matches(last):
+		return nil
+	case d.t.IsFinished(), d.t.State != Submitted && c.Last != last.ID:
+		if c.Text == "" && len(c.Files) == 0 || last.ID != "" && c.matches(last) {
+			return nil // nothing new
+		}
+		return d.emitMessage(Reported{c.Ref, c.Message})
+	}
+	if said, err := d.isDuplicate(c.Message, TaskSubmitted{}.Kind()); said || err != nil {
+		return err
+	}
+	d.emit(TaskSubmitted{c.Ref, c.Message})
+	return nil
+}
+
+func (d *decision) decideAssignerCommand(c Command) error {
+	switch c := c.(type) {
+	case Answer:
+		return d.emitMessage(Answered(c))
+	case Decline:
+		return d.decline(c)
+	case Confirm:
+		return d.confirm(c)
+	case Return:
+		return d.returnTask(c)
+	case Withdraw:
+		return d.withdraw(c)
+	case Amend:
+		return d.amend(c)
+	case SetReminders:
+		if err := c.Rules.check(); err != nil || c.Rules.Equal(d.t.Rules) {
+			return err
+		}
+		if d.t.IsFinished() {
+			return refuse(meeting.BadState, string(d.t.State))
+		}
+		d.emit(RemindersSet(c))
+		return nil
+	}
+	return refuse(meeting.UnknownKind, c.Kind())
+}
+
+func (d *decision) decline(c Decline) error {
+	text, err := cleanText("text", c.Text, 0)
+	if err != nil {
+		return err
+	}
+	if c.Request == "" || c.Request != d.t.Extension.ID && c.Request != d.t.Reassignment.ID {
+		if slices.ContainsFunc(d.t.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
+			return nil
+		}
+		return refuse(meeting.Changed, "wish")
+	}
+	d.emit(Declined{c.Ref, c.Request, text})
+	return nil
+}
+
+func (d *decision) confirm(c Confirm) error {
+	text, err := cleanText("text", c.Text, 0)
+	read := d.t.State == Submitted && c.Result == d.t.Result.ID || d.t.State != Submitted && c.Result == ""
+	switch {
+	case err != nil:
+		return err
+	case d.t.State == Confirmed:
+		return nil
+	case d.t.State == Withdrawn:
+		return refuse(meeting.BadState, string(d.t.State))
+	case !read:
+		return refuse(meeting.Changed, "result")
+	}
+	d.emit(TaskConfirmed{Ref: c.Ref, Text: text})
+	d.finishSubtasks(d.t.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
+	return nil
+}
+
+// finishSubtasks finishes a task's unfinished subtasks recursively.
+func (d *decision) finishSubtasks(parent ID, as func(on Ref, with ID) Body) {
+	for _, part := range d.list.Subtasks(parent) {
+		if !part.IsFinished() {
+			d.emit(as(Ref{part.ID}, parent))
+			d.finishSubtasks(part.ID, as)
+		}
+	}
+}
+
+func (d *decision) returnTask(c Return) error {
+	text, err := cleanText("text", c.Text, 0)
+	parent, _ := d.list.Task(d.t.Parent)
+	last := d.t.Steps[len(d.t.Steps)-1]
+	switch {
+	case err != nil:
+		return err
+	case text == "":
+		return refuse(meeting.NeedsReason, "text")
+	case last.Kind == Returned{}.Kind() && last.Text == text:
+		return nil
+	case c.Result != d.t.Result.ID:
+		return refuse(meeting.Changed, "result")
+	case d.t.State == Withdrawn, d.t.Result.ID == "" && d.t.State != Confirmed:
+		return refuse(meeting.BadState, string(d.t.State))
+	case parent.IsFinished():
+		return refuse(meeting.BadState, "whole")
+	case d.t.State == Submitted, d.t.State == Confirmed:
+		d.emit(Returned{c.Ref, text})
+	}
+	return nil
+}
+
+func (d *decision) withdraw(c Withdraw) error {
+	text, err := cleanText("text", c.Text, 0)
+	switch {
+	case err != nil:
+		return err
+	case d.t.State == Withdrawn:
+		return nil
+	case d.t.State == Confirmed:
+		return refuse(meeting.BadState, string(d.t.State))
+	case text == "":
+		return refuse(meeting.NeedsReason, "text")
+	}
+	d.emit(TaskWithdrawn{Ref: c.Ref, Text: text})
+	d.finishSubtasks(d.t.ID, func(on Ref, with ID) Body { return TaskWithdrawn{Ref: on, With: with} })
+	return nil
+}
+
+func (d *decision) amend(c Amend) error {
+	what, err := cleanText("what", c.Description, 1)
+	if err != nil {
+		return err
+	}
+	helpers, err := normalizeHelpers(c.Helpers, d.t.Assignee.Person)
+	switch {
+	case err != nil:
+		return err
+	case d.t.IsFinished():
+		return refuse(meeting.BadState, string(d.t.State))
+	case what == d.t.Description && slices.EqualFunc(helpers, d.t.Helpers, samePerson):
+		return nil
+	}
+	d.emit(Amended{c.Ref, what, helpers})
+	return nil
+}
+
+func (d *decision) takeOver(c TakeOver) error {
+	by, err := c.By.normalize("by")
+	if err != nil {
+		return err
+	}
+	if by.Person != d.a.Person {
+		return refuse(meeting.Invalid, "by")
+	}
+	if by.Person == d.t.Assignee.Person {
+		return refuse(meeting.NotAllowed, c.Kind()) // nobody may take over reviewing their own work
+	}
+	d.emit(TakenOver{c.Ref, by})
+	return nil
+}
+
+func (d *decision) removePerson(c RemovePerson) error {
+	gone := func(p Party) bool { return p.Person == c.Person && p.RemovedAt.IsZero() }
+	if d.t.ID != "" && c.Person != "" && (gone(d.t.Assigner) || gone(d.t.Assignee) || d.t.Clerk == c.Person || d.t.IsHelper(c.Person)) {
+		d.emit(PersonRemoved(c))
+	}
+	return nil
+}

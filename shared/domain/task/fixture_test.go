@@ -1,0 +1,131 @@
+package task_test
+
+import (
+	"errors"
+	"strings"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+)
+
+// Test participants. The chair assigns tasks, the clerk enters them for the chair, and admin manages the roster.
+const (
+	chair  task.PersonID = "chair"
+	clerk  task.PersonID = "clerk"
+	lead   task.PersonID = "lead"
+	helper task.PersonID = "helper"
+	staff  task.PersonID = "staff"
+	junior task.PersonID = "junior"
+	admin  task.PersonID = "desk"
+	guest  task.PersonID = "guest"
+)
+
+var allPeople = []task.PersonID{chair, clerk, lead, helper, staff, junior, admin, guest}
+
+// at parses a time in Vietnam's zone.
+func at(s string) time.Time {
+	t, err := time.ParseInLocation("2006-01-02 15:04", s, workday.Zone)
+	if err != nil {
+		panic(err)
+	}
+	return t.UTC()
+}
+
+var noon = at("2026-11-24 12:00")
+
+func party(who task.PersonID) task.Party {
+	return task.Party{Person: who, Name: "Ông " + string(who), Unit: "Sở " + string(who)}
+}
+
+func actor(who task.PersonID) task.Actor {
+	a := task.Actor{Person: who, MayAssign: who == chair, Admin: who == admin, Server: who == ""}
+	if who == clerk {
+		a.MayAssignFor = []task.PersonID{chair}
+	}
+	return a
+}
+
+// fixture is an in-memory task server with all tasks and each person's list.
+type fixture struct {
+	all    task.List
+	lists  map[task.PersonID]task.List
+	events []task.Event
+	now    time.Time
+}
+
+func newFixture() *fixture {
+	return &fixture{all: task.List{}.Unbounded(), lists: map[task.PersonID]task.List{}, now: noon}
+}
+
+func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
+	events, err := task.Decide(w.all, actor(who), c, w.now)
+	for _, e := range events {
+		before, _ := w.all.Task(e.Body.TaskID())
+		w.all = task.Apply(w.all, e)
+		after, _ := w.all.Task(e.Body.TaskID())
+		for _, c := range task.FanOut(before, after, e) {
+			w.lists[c.To] = task.Apply(w.lists[c.To], w.lists[c.To].AdaptEvent(c.Event, after))
+		}
+	}
+	w.events = append(w.events, events...)
+	w.now = w.now.Add(time.Minute)
+	return events, err
+}
+
+func (w *fixture) must(t rapid.TB, who task.PersonID, all ...task.Command) {
+	t.Helper()
+	for _, c := range all {
+		if events, err := w.do(who, c); err != nil || len(events) == 0 {
+			t.Fatalf("%s by %q: %d events, %v", c.Kind(), who, len(events), err)
+		}
+	}
+}
+
+// wantRefusal checks that each command is refused with the code.
+func (w *fixture) wantRefusal(t rapid.TB, code meeting.Code, who task.PersonID, all ...task.Command) {
+	t.Helper()
+	for _, c := range all {
+		_, err := w.do(who, c)
+		var r *meeting.Refusal
+		if !errors.As(err, &r) || r.Code != code {
+			t.Errorf("%s by %q: %v, want %s", c.Kind(), who, err, code)
+		}
+	}
+}
+
+// wantNoOp checks that the command yields no events and no error.
+func (w *fixture) wantNoOp(t rapid.TB, who task.PersonID, c task.Command) {
+	t.Helper()
+	if events, err := w.do(who, c); err != nil || len(events) > 0 {
+		t.Errorf("%s by %q once more: %+v, %v", c.Kind(), who, events, err)
+	}
+}
+
+func (w *fixture) task(t rapid.TB, id task.ID) task.Task {
+	t.Helper()
+	got, there := w.all.Task(id)
+	if !there {
+		t.Fatalf("there is no task %s", id)
+	}
+	return got
+}
+
+var on = task.Ref{Task: "t1"}
+
+func message(step string, said ...string) task.Message {
+	return task.Message{Step: task.StepID(step), Text: strings.Join(said, "\n")}
+}
+
+// newFixtureWithTask returns a fixture in which the chair has assigned a task to lead, with one helper.
+func newFixtureWithTask(t rapid.TB) *fixture {
+	w := newFixture()
+	w.must(t, clerk, task.Assign{
+		Ref: on, Description: "Trình phương án sắp xếp trụ sở", Due: "2026-12-15", Assignee: party(lead), Helpers: []task.Party{party(helper)},
+		Assigner: party(chair), Source: task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Paper: "Thông báo kết luận số 45/TB-VP"},
+	})
+	return w
+}

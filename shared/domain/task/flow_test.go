@@ -1,0 +1,284 @@
+package task_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+func TestTaskLifecycle(t *testing.T) {
+	w := newFixtureWithTask(t)
+	got := w.task(t, "t1")
+	if got.Clerk != clerk || got.Assigner.Person != chair || w.events[0].For != chair || w.events[0].By != clerk {
+		t.Errorf("given by %+v for %+v", got.Clerk, got.Assigner)
+	}
+	file := task.File{Hash: strings.Repeat("a", 64), Name: "tien-do.pdf", Pages: 2, Bytes: 100}
+	w.must(t, lead, task.Accept{Ref: on}, task.Report{Ref: on, Message: task.Message{Step: "r1", Text: "Đã họp các sở", Files: []task.File{file}}})
+	w.must(t, lead, task.SetDue{Ref: on, Step: "w1", Due: "2026-12-31", Text: "Chờ số liệu"})
+	if got := w.task(t, "t1"); got.Due != "2026-12-15" || got.Extension.Due != "2026-12-31" {
+		t.Errorf("a wish: due %s, %+v", got.Due, got.Extension)
+	}
+	w.must(t, chair, task.SetDue{Ref: on, Due: "2026-12-25"})
+	if got := w.task(t, "t1"); got.Due != "2026-12-25" || !got.Extension.IsZero() {
+		t.Errorf("granted: due %s, %+v", got.Due, got.Extension)
+	}
+	w.must(t, lead, task.Submit{Ref: on, Message: message("h1", "Đã trình")})
+	w.must(t, clerk, task.Return{Ref: on, Result: "h1", Text: "Thiếu phụ lục"})
+	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: on, Result: "h1"}) // the assignee has since read the return
+	w.must(t, lead, task.Submit{Ref: on, Message: message("h2", "Đã bổ sung"), Last: "h1"})
+	w.wantRefusal(t, meeting.Changed, chair, task.Confirm{Ref: on, Result: "h1"})
+	w.must(t, chair, task.Confirm{Ref: on, Result: "h2"})
+	got = w.task(t, "t1")
+	var steps []string
+	for _, s := range got.Steps {
+		steps = append(steps, strings.TrimPrefix(s.Kind, "task."))
+	}
+	if s := strings.Join(steps, " "); s != "given accepted reported time_asked due_set handed_in returned handed_in confirmed" {
+		t.Errorf("steps %s", s)
+	}
+	if got.State != task.Confirmed || got.Result.Text != "Đã bổ sung" || got.Steps[2].Files[0] != file {
+		t.Errorf("%+v", got)
+	}
+}
+
+// The same submission arrives from two devices, one of which was offline.
+func TestSubmitFromTwoDevices(t *testing.T) {
+	w := newFixtureWithTask(t)
+	first := task.Submit{Ref: on, Message: message("h1", "Đã trình")}
+	second := task.Submit{Ref: on, Message: message("h2", "Đã trình")}
+	other := task.Submit{Ref: on, Message: message("h3", "Đã trình, kèm phụ lục")}
+	w.must(t, lead, first)
+	w.wantNoOp(t, lead, first)
+	w.wantNoOp(t, lead, second)
+	w.must(t, chair, task.Return{Ref: on, Result: "h1", Text: "Thiếu phụ lục"})
+	w.wantNoOp(t, lead, second) // returned work is not resubmitted by accident
+	w.must(t, lead, other)      // a different message is not lost
+	if got := w.task(t, "t1"); got.State != task.Accepted || got.Steps[len(got.Steps)-1].Kind != "task.reported" {
+		t.Errorf("%s, %+v", got.State, got.Steps)
+	}
+	w.must(t, lead, task.Submit{Ref: on, Message: message("h4", "Đã trình"), Last: "h1"})
+	w.must(t, chair, task.Confirm{Ref: on, Result: "h4"})
+	w.must(t, lead, task.Submit{Ref: on, Message: message("h5", "Bản cuối"), Last: "h4"})
+	if got := w.task(t, "t1"); got.State != task.Confirmed {
+		t.Errorf("late words made it %s", got.State)
+	}
+}
+
+func TestReassignNeedsAssignerConsent(t *testing.T) {
+	w := newFixtureWithTask(t)
+	w.wantRefusal(t, meeting.NeedsReason, lead, task.Reassign{Ref: on, Step: "p1", To: party(staff)})
+	w.wantRefusal(t, meeting.DelegationCycle, lead, task.Reassign{Ref: on, Step: "p1", To: party(chair), Text: "Vượt thẩm quyền"})
+	w.must(t, lead, task.Reassign{Ref: on, Step: "p1", To: party(staff), Text: "Đi công tác"})
+	if got := w.task(t, "t1"); got.Assignee.Person != lead || got.Reassignment.To.Person != staff {
+		t.Errorf("passed on without a word: %+v", got.Assignee)
+	}
+	if _, there := w.lists[staff].Task("t1"); there {
+		t.Error("he knows of a task that is not his yet")
+	}
+	w.must(t, chair, task.Reassign{Ref: on, To: party(staff)})
+	w.wantRefusal(t, meeting.NotFound, lead, task.Accept{Ref: on})
+	if _, there := w.lists[lead].Task("t1"); there {
+		t.Error("it is still with him who passed it on")
+	}
+	if got, _ := w.lists[staff].Task("t1"); got.State != task.Open || len(got.Steps) != 3 {
+		t.Errorf("he who has it now knows %+v", got)
+	}
+	// A task cannot be passed back in a cycle.
+	w.wantRefusal(t, meeting.DelegationCycle, staff, task.Reassign{Ref: on, Step: "p2", To: party(lead), Text: "Không đúng việc"})
+	w.must(t, staff, task.Reassign{Ref: on, Step: "p3", To: party(junior), Text: "Không đúng việc"})
+	decline := task.Decline{Ref: on, Request: "p3", Text: "Đồng chí làm"}
+	w.must(t, chair, decline)
+	w.wantNoOp(t, chair, decline)
+	w.wantRefusal(t, meeting.Changed, chair, task.Decline{Ref: on, Request: "p9"})
+	w.must(t, chair, task.Reassign{Ref: on, To: party(lead)}) // the assigner may do so
+	w.must(t, chair, task.Reassign{Ref: on, To: party(helper)})
+	if got := w.task(t, "t1"); got.Assignee.Person != helper || got.IsHelper(helper) {
+		t.Errorf("he helps himself: %+v", got.Helpers)
+	}
+}
+
+func TestSubtasks(t *testing.T) {
+	w := newFixtureWithTask(t)
+	part := func(id, parent string, to task.PersonID) task.Assign {
+		return task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Phần " + id, Assignee: party(to), Parent: task.ID(parent)}
+	}
+	w.must(t, lead, part("a", "t1", staff), part("b", "t1", junior))
+	if got := w.task(t, "t1"); got.State != task.Accepted {
+		t.Errorf("who gives parts has accepted: %s", got.State)
+	}
+	if got := w.task(t, "a"); got.Assigner.Person != lead || got.Root != "t1" || got.AncestorAssigners[0] != chair || got.Source.Paper == "" {
+		t.Errorf("a part is %+v", got)
+	}
+	w.wantRefusal(t, meeting.DelegationCycle, lead, part("c", "t1", chair), part("c", "t1", lead))
+	w.wantRefusal(t, meeting.DelegationCycle, staff, part("c", "a", lead), part("c", "a", chair))
+	w.wantRefusal(t, meeting.NotFound, staff, part("c", "t1", junior))
+	w.wantRefusal(t, meeting.DelegationCycle, lead, task.Reassign{Ref: task.Ref{Task: "a"}, To: party(chair)}) // not even by its assigner
+	w.must(t, staff, part("aa", "a", junior))
+	w.must(t, lead, task.Confirm{Ref: task.Ref{Task: "b"}})
+	w.must(t, lead, task.Submit{Ref: on, Message: message("h1")})
+	w.must(t, chair, task.Confirm{Ref: on, Result: "h1"})
+	for _, id := range []task.ID{"a", "b", "aa"} {
+		if got := w.task(t, id); got.State != task.Confirmed {
+			t.Errorf("the whole is done, part %s is %q", id, got.State)
+		}
+	}
+	w.wantRefusal(t, meeting.BadState, lead, task.Return{Ref: task.Ref{Task: "a"}, Text: "Làm lại"})
+	if got := w.task(t, "b"); len(got.Steps) != 2 {
+		t.Errorf("what was over ended once more: %+v", got.Steps)
+	}
+}
+
+func TestSubtaskLimits(t *testing.T) {
+	w := newFixtureWithTask(t)
+	parent, who := task.ID("t1"), lead
+	for n := range task.MaxDepth - 1 {
+		next := task.PersonID(fmt.Sprint("p", n))
+		c := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("d", n))}, Description: "Phần", Assignee: party(next), Parent: parent}
+		w.must(t, who, c)
+		parent, who = c.Task, next
+	}
+	w.wantRefusal(t, meeting.TooMany, who, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: party("y"), Parent: parent})
+	for n := range task.MaxTreeSize - task.MaxDepth {
+		w.must(t, lead, task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("w", n))}, Description: "Phần", Assignee: party(staff), Parent: "t1"})
+	}
+	w.wantRefusal(t, meeting.TooMany, lead, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: party(staff), Parent: "t1"})
+}
+
+// No task is stranded when someone is removed from the roster.
+func TestPersonRemovedFromRoster(t *testing.T) {
+	w := newFixtureWithTask(t)
+	w.must(t, "", task.RemovePerson{Ref: on, Person: helper}, task.RemovePerson{Ref: on, Person: lead})
+	w.wantNoOp(t, "", task.RemovePerson{Ref: on, Person: lead})
+	w.wantNoOp(t, "", task.RemovePerson{Ref: on, Person: guest})
+	if got := w.task(t, "t1"); got.Assignee.RemovedAt.IsZero() || got.Assignee.Name == "" || len(got.Helpers) != 0 {
+		t.Errorf("after they left: %+v, %+v", got.Assignee, got.Helpers)
+	}
+	w.must(t, chair, task.Reassign{Ref: on, To: party(staff)})
+	w.wantRefusal(t, meeting.NotFound, admin, task.TakeOver{Ref: on, By: party(admin)})
+	w.must(t, "", task.RemovePerson{Ref: on, Person: chair})
+	w.wantRefusal(t, meeting.Invalid, admin, task.TakeOver{Ref: on, By: party(guest)})
+	own := newFixtureWithTask(t)
+	own.must(t, chair, task.Reassign{Ref: on, To: party(admin)})
+	own.must(t, "", task.RemovePerson{Ref: on, Person: chair})
+	own.wantRefusal(t, meeting.NotAllowed, admin, task.TakeOver{Ref: on, By: party(admin)})
+	w.must(t, admin, task.TakeOver{Ref: on, By: party(admin)})
+	w.wantNoOp(t, admin, task.TakeOver{Ref: on, By: party(admin)})
+	w.must(t, admin, task.Withdraw{Ref: on, Text: "Đã có chỉ đạo khác"})
+}
+
+func TestInvalidCommandsAreRefused(t *testing.T) {
+	w := newFixtureWithTask(t)
+	give := func(change func(*task.Assign)) task.Command {
+		c := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Việc", Due: "2026-12-01", Assignee: party(lead)}
+		change(&c)
+		return c
+	}
+	many := make([]task.Party, 10_000)
+	for n := range many {
+		many[n] = party(task.PersonID(fmt.Sprint("p", n)))
+	}
+	long := strings.Repeat("ắ", task.MaxText+1)
+	w.wantRefusal(t, meeting.Invalid, chair,
+		give(func(c *task.Assign) { c.Due = "2026-11-23" }), // yesterday
+		give(func(c *task.Assign) { c.Due = "2026-02-30" }),
+		give(func(c *task.Assign) { c.Due = "31/12/2026" }),
+		give(func(c *task.Assign) { c.Description = " \n " }),
+		give(func(c *task.Assign) { c.Description = long }),
+		give(func(c *task.Assign) { c.Task = "a b" }),
+		give(func(c *task.Assign) { c.Assignee.Person = "" }),
+		give(func(c *task.Assign) { c.Assignee.Name = long }),
+		give(func(c *task.Assign) { c.Source.Item = "i-1" }),
+		give(func(c *task.Assign) { c.Source.Paper = long }),
+		task.SetReminders{Ref: on, Rules: &task.ReminderRules{Late: -1}},
+	)
+	w.wantRefusal(t, meeting.TooMany, chair, give(func(c *task.Assign) { c.Helpers = many }))
+	w.wantRefusal(t, meeting.NotAllowed, chair, give(func(c *task.Assign) { c.Assigner = party(staff) }))
+	w.wantRefusal(t, meeting.Exists, chair, give(func(c *task.Assign) { c.Task = "t1" }))
+	huge := task.File{Hash: strings.Repeat("a", 64), Name: "phim.mp4", Bytes: 1 << 30}
+	w.wantRefusal(t, meeting.Invalid, lead, task.Report{Ref: on, Message: task.Message{Step: "s", Files: []task.File{huge}}},
+		task.Report{Ref: on, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
+	w.wantRefusal(t, meeting.NeedsReason, lead, task.Report{Ref: on, Message: message("s")}, task.SetDue{Ref: on, Step: "s", Due: "2026-12-31"})
+	w.wantRefusal(t, meeting.TooMany, lead, task.Report{Ref: on, Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)}})
+	chatty, novel := newFixtureWithTask(t), task.Report{Ref: on, Message: message("r", "Đang làm")}
+	for n := range task.MaxRecentSteps {
+		novel.Step = task.StepID(fmt.Sprint("r", n))
+		chatty.now = noon
+		chatty.must(t, lead, novel)
+	}
+	chatty.now = noon
+	chatty.wantNoOp(t, lead, novel)
+	chatty.now = noon
+	novel.Step = "again"
+	chatty.wantRefusal(t, meeting.TooMany, lead, novel)
+	chatty.now = noon.Add(10 * time.Minute)
+	chatty.must(t, lead, novel)
+	busy := actor(chair)
+	busy.OpenTasks = task.MaxOpen
+	if _, err := task.Decide(w.all, busy, give(func(*task.Assign) {}), noon); err == nil {
+		t.Error("somebody gives without end")
+	}
+}
+
+// A task due today and written offline is still accepted tomorrow.
+func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
+	w := newFixture()
+	c := task.Assign{Ref: on, Description: "Việc", Due: "2026-11-24", Assignee: party(lead), IssuedAt: noon}
+	w.now = noon.Add(20 * time.Hour)
+	w.must(t, chair, c)
+	c.Task, c.IssuedAt = "t2", time.Time{}
+	w.wantRefusal(t, meeting.Invalid, chair, c)
+	c.IssuedAt = noon.Add(-365 * 24 * time.Hour) // beyond the maximum offline delay
+	w.wantRefusal(t, meeting.Invalid, chair, c)
+	// At six in the morning in Vietnam it is still yesterday in London.
+	w.now = at("2026-11-24 06:00")
+	c.Due, c.IssuedAt = "2026-11-23", time.Time{}
+	w.wantRefusal(t, meeting.Invalid, chair, c)
+}
+
+func TestClerkCannotReviewOwnTask(t *testing.T) {
+	w := newFixture()
+	w.must(t, clerk, task.Assign{Ref: on, Description: "Rà soát", Assignee: party(clerk), Assigner: party(chair)})
+	w.wantRefusal(t, meeting.NotAllowed, clerk, task.Confirm{Ref: on}, task.Withdraw{Ref: on, Text: "Không cần"}, task.Amend{Ref: on, Description: "Việc khác"})
+	w.must(t, clerk, task.SetDue{Ref: on, Step: "w", Due: "2026-12-31", Text: "Chờ số liệu"})
+	if got := w.task(t, "t1"); got.Due != "" || got.Extension.IsZero() {
+		t.Errorf("he gives himself time: %+v", got)
+	}
+	w.must(t, chair, task.Reassign{Ref: on, To: party(staff)})
+	w.must(t, clerk, task.Confirm{Ref: on})
+}
+
+// A self-assigned task needs no acceptance, and no reminder to accept it.
+func TestSelfAssignedTaskIsAccepted(t *testing.T) {
+	w := newFixture()
+	w.must(t, chair, task.Assign{Ref: on, Description: "Đọc báo cáo", Assignee: party(chair)}, task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Đọc", Assignee: party(lead)})
+	w.must(t, chair, task.Reassign{Ref: task.Ref{Task: "t2"}, To: party(chair)})
+	for _, id := range []task.ID{"t1", "t2"} {
+		if got := w.task(t, id); got.State != task.Accepted {
+			t.Errorf("%s waits for the one who gave it: %q", id, got.State)
+		}
+	}
+}
+
+// Subtasks pass to the new assignee, so they never wait for someone no longer involved.
+func TestSubtasksFollowReassignment(t *testing.T) {
+	w := newFixtureWithTask(t)
+	part := func(id string, to task.PersonID) task.Assign {
+		return task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Phần " + id, Assignee: party(to), Parent: "t1"}
+	}
+	w.must(t, lead, part("a", staff), part("b", junior), part("c", guest))
+	w.must(t, lead, task.Confirm{Ref: task.Ref{Task: "c"}})
+	w.must(t, staff, task.Submit{Ref: task.Ref{Task: "a"}, Message: message("h", "Xong")})
+	w.must(t, "", task.RemovePerson{Ref: on, Person: lead})
+	w.must(t, chair, task.Reassign{Ref: on, To: party(junior)})
+	w.must(t, junior, task.Confirm{Ref: task.Ref{Task: "a"}, Result: "h"}, task.Confirm{Ref: task.Ref{Task: "b"}})
+	if got := w.task(t, "c"); got.Assigner.Person != lead {
+		t.Errorf("what was over has another giver: %+v", got.Assigner)
+	}
+	if n := w.lists[lead].Len(); n != 1 {
+		t.Errorf("who passed it on still has %d tasks", n)
+	}
+}

@@ -1,0 +1,132 @@
+package task
+
+import (
+	"slices"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+func validID(s string) bool { return text.ValidID(s) }
+
+func cleanText(field, s string, minLen int) (string, error) {
+	out, ok := text.CleanParagraphs(s, minLen, MaxText)
+	if !ok {
+		return "", refuse(meeting.Invalid, field)
+	}
+	return out, nil
+}
+
+func (p Party) normalize(field string) (Party, error) {
+	if !validID(string(p.Person)) {
+		return p, refuse(meeting.Invalid, field)
+	}
+	out := Party{Person: p.Person}
+	for _, f := range []struct {
+		to   *string
+		from string
+		most int
+	}{{&out.Name, p.Name, roster.MaxName}, {&out.Position, p.Position, roster.MaxPosition}, {&out.Unit, p.Unit, roster.MaxUnit}} {
+		var ok bool
+		if *f.to, ok = text.CleanLine(f.from, 0, f.most); !ok {
+			return p, refuse(meeting.Invalid, field)
+		}
+	}
+	return out, nil
+}
+
+func samePerson(a, b Party) bool { return a.Person == b.Person }
+
+// normalizeHelpers validates the helpers and removes duplicates and the assignee.
+func normalizeHelpers(all []Party, lead PersonID) ([]Party, error) {
+	if len(all) > MaxHelpers {
+		return nil, refuse(meeting.TooMany, "helpers")
+	}
+	var out []Party
+	for _, p := range all {
+		p, err := p.normalize("helpers")
+		if err != nil {
+			return nil, err
+		}
+		if p.Person != lead && !slices.ContainsFunc(out, func(o Party) bool { return samePerson(o, p) }) {
+			out = append(out, p)
+		}
+	}
+	return out, nil
+}
+
+func (s Source) normalize() (Source, error) {
+	for _, id := range []string{s.Meeting, string(s.Item), string(s.Document), string(s.Vote)} {
+		if id != "" && !validID(id) {
+			return s, refuse(meeting.Invalid, "source")
+		}
+	}
+	ofItem := s.Document != "" || s.Vote != "" || s.Conclusion != 0
+	if s.Meeting == "" && s.Item != "" || s.Item == "" && ofItem || s.Document == "" && (s.Version != 0 || s.Page != 0) ||
+		s.Version < 0 || s.Version > meeting.MaxVersions || s.Page < 0 || s.Page > meeting.MaxPages ||
+		s.Conclusion < 0 || s.Conclusion > meeting.MaxConclusions {
+		return s, refuse(meeting.Invalid, "source")
+	}
+	var ok bool
+	if s.Paper, ok = text.CleanLine(s.Paper, 0, MaxSourceTitle); !ok {
+		return s, refuse(meeting.Invalid, "source.paper")
+	}
+	return s, nil
+}
+
+// normalize validates and normalizes the message in place.
+func (w *Message) normalize() error {
+	if !validID(string(w.Step)) {
+		return refuse(meeting.Invalid, "step")
+	}
+	var err error
+	if w.Text, err = cleanText("text", w.Text, 0); err != nil {
+		return err
+	}
+	if len(w.Files) > MaxFiles {
+		return refuse(meeting.TooMany, "files")
+	}
+	w.Files = slices.Clone(w.Files)
+	for i := range w.Files {
+		if err := w.Files[i].normalize(); err != nil {
+			return err
+		}
+	}
+	if len(w.Files) == 0 {
+		w.Files = nil
+	}
+	return nil
+}
+
+func (f *File) normalize() error {
+	if len(f.Hash) != 64 || slices.ContainsFunc([]byte(f.Hash), func(c byte) bool { return (c < '0' || c > '9') && (c < 'a' || c > 'f') }) {
+		return refuse(meeting.Invalid, "hash")
+	}
+	if f.Pages < 0 || f.Pages > meeting.MaxPages || f.Bytes < 0 || f.Bytes > meeting.MaxBytes {
+		return refuse(meeting.Invalid, "files")
+	}
+	var ok bool
+	if f.Name, ok = text.CleanLine(f.Name, 1, meeting.MaxFileName); !ok {
+		return refuse(meeting.Invalid, "name")
+	}
+	return nil
+}
+
+// matches reports whether the step has the same text and files.
+func (w Message) matches(s Step) bool { return w.Text == s.Text && slices.Equal(w.Files, s.Files) }
+
+// messageOf returns a copy of the event's message, or an empty one.
+func messageOf(b Body) *Message {
+	switch b := b.(type) {
+	case Reported:
+		return &b.Message
+	case Asked:
+		return &b.Message
+	case Answered:
+		return &b.Message
+	case TaskSubmitted:
+		return &b.Message
+	}
+	return &Message{}
+}

@@ -1,0 +1,204 @@
+package task
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// Proposal is a task extracted from a sentence of a conclusion. Fields that could not be parsed are empty. A person
+// reviews it before it is assigned.
+type Proposal struct {
+	Description string
+	Assignee    PersonID
+	Helpers     []PersonID
+	Due         string
+}
+
+// Propose extracts the tasks that a conclusion assigns to the room's people and units: "Giao Sở Tài chính chủ trì,
+// phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày 15/12/2026". A unit resolves to its first person by
+// precedence. today is a date (2006-01-02); a date without a year means its next occurrence.
+func Propose(conclusion string, people []roster.Person, today string) []Proposal {
+	names := newNameIndex(people)
+	var out []Proposal
+	for _, s := range splitSentences(conclusion) {
+		words := tokenize(s)
+		lead, after := names.findAssignee(words)
+		if lead == "" {
+			continue
+		}
+		if long := []rune(s); len(long) > MaxText {
+			s = string(long[:MaxText])
+		}
+		p := Proposal{Description: s, Assignee: lead, Due: parseDueDate(s, today)}
+		for _, who := range append(names.namesFrom(words, after), names.findHelpers(words)...) {
+			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
+				p.Helpers = append(p.Helpers, who)
+			}
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+// tokenize splits a text into normalized words and expands abbreviations.
+func tokenize(s string) []string {
+	var out []string
+	for _, w := range text.Tokens(text.Canonical(s)) {
+		if long, short := abbreviations[w]; short {
+			out = append(out, long...)
+		} else {
+			out = append(out, w)
+		}
+	}
+	return out
+}
+
+// abbreviations are the two bodies whose names are usually abbreviated.
+var abbreviations = map[string][]string{
+	"ubnd": text.Tokens(text.Canonical("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Canonical("Hội đồng nhân dân")),
+}
+
+// nameEntry maps a tokenized name to a person.
+type nameEntry struct {
+	words []string
+	who   PersonID
+}
+
+// nameIndex holds the names of people and units by their first word, longest first.
+type nameIndex map[string][]nameEntry
+
+func newNameIndex(people []roster.Person) nameIndex {
+	people = slices.Clone(people)
+	text.SortPeople(people, func(p roster.Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
+	seen := map[string]bool{}
+	out := nameIndex{}
+	add := func(name string, who PersonID) {
+		words := tokenize(name)
+		if key := strings.Join(words, " "); len(words) > 1 && !seen[key] { // a single word is too ambiguous
+			seen[key] = true
+			out[words[0]] = append(out[words[0]], nameEntry{words, who})
+		}
+	}
+	for _, p := range people {
+		if p.Kind != roster.KindProjector {
+			add(p.Name, p.ID)
+		}
+	}
+	for _, p := range people {
+		if p.Kind != roster.KindProjector {
+			add(p.Unit, p.ID)
+		}
+	}
+	for _, same := range out {
+		slices.SortStableFunc(same, func(a, b nameEntry) int { return len(b.words) - len(a.words) })
+	}
+	return out
+}
+
+// matchAt returns who is named at word i, and the name's length in words.
+func (all nameIndex) matchAt(words []string, i int) (who PersonID, n int) {
+	for _, c := range all[words[i]] {
+		if len(words)-i >= len(c.words) && slices.Equal(words[i:i+len(c.words)], c.words) {
+			return c.who, len(c.words)
+		}
+	}
+	return "", 0
+}
+
+// Words that may precede a name: verbs of assignment, titles and fillers.
+var (
+	assignWords = tokenize("giao yêu cầu đề nghị phân công")
+	titleWords  = tokenize("cho các đồng chí ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
+	fillerWords = tokenize("phối hợp chặt chẽ với cùng và các")
+)
+
+// findAssignee returns who is named at the start of the sentence or after a verb of assignment, skipping titles. after
+// is the index following the name.
+func (all nameIndex) findAssignee(words []string) (who PersonID, after int) {
+	for start := range words {
+		if start > 0 && !slices.Contains(assignWords, words[start-1]) {
+			continue
+		}
+		for i := start; i < len(words); i++ {
+			if who, n := all.matchAt(words, i); who != "" {
+				return who, i + n
+			}
+			if !slices.Contains(titleWords, words[i]) && !slices.Contains(assignWords, words[i]) && !isNumber(words[i]) {
+				break
+			}
+		}
+	}
+	return "", 0
+}
+
+func isNumber(s string) bool {
+	return strings.IndexFunc(s, func(r rune) bool { return !unicode.IsDigit(r) }) < 0
+}
+
+// namesFrom returns the people named consecutively from word i.
+func (all nameIndex) namesFrom(words []string, i int) (out []PersonID) {
+	for i < len(words) {
+		who, n := all.matchAt(words, i)
+		switch {
+		case who != "":
+			out = append(out, who)
+			i += n
+		case slices.Contains(fillerWords, words[i]):
+			i++
+		default:
+			return out
+		}
+	}
+	return out
+}
+
+// findHelpers returns the people named after "phối hợp" (in cooperation with).
+func (all nameIndex) findHelpers(words []string) (out []PersonID) {
+	for i := 1; i < len(words); i++ {
+		if words[i-1] == fillerWords[0] && words[i] == fillerWords[1] {
+			out = append(out, all.namesFrom(words, i+1)...)
+		}
+	}
+	return out
+}
+
+// splitSentences splits a conclusion at line breaks, semicolons and full stops, and strips list bullets.
+func splitSentences(conclusion string) (out []string) {
+	runes := []rune(conclusion)
+	from := 0
+	cut := func(to int) {
+		s := strings.TrimSpace(strings.TrimLeftFunc(string(runes[from:to]), func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("-–•+*", r) }))
+		if s != "" {
+			out = append(out, s)
+		}
+		from = to + 1
+	}
+	for i, r := range runes {
+		switch {
+		case r == '\n', r == ';':
+			cut(i)
+		case r == '.' && endsSentence(runes, i):
+			cut(i)
+		}
+	}
+	cut(len(runes))
+	return out
+}
+
+// endsSentence reports whether the full stop at i ends a sentence: a space and a capital follow, and it comes after a
+// word rather than a list number or an abbreviation such as "TP.".
+func endsSentence(all []rune, i int) bool {
+	if i+2 >= len(all) || !unicode.IsSpace(all[i+1]) || !unicode.IsUpper(all[i+2]) {
+		return false
+	}
+	from := i
+	for from > 0 && !unicode.IsSpace(all[from-1]) {
+		from--
+	}
+	word := string(all[from:i])
+	return len([]rune(word)) > 1 && strings.ToUpper(word) != word || strings.ContainsRune(word, '/')
+}

@@ -1,0 +1,72 @@
+package task_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+)
+
+var office = []roster.Person{
+	{ID: "tc2", Name: "Đỗ Thị Hòa", Unit: "Sở Tài chính", Order: 30}, {ID: "tc", Name: "Lê Văn Bình", Unit: "Sở Tài chính", Order: 20},
+	{ID: "xd", Name: "Phạm Thị Chi", Unit: "Sở Xây dựng", Order: 21}, {ID: "nv", Name: "Sở Nội vụ", Order: 22},
+	{ID: "vp", Name: "Văn phòng Ủy ban nhân dân thành phố", Order: 23}, {ID: "tm", Name: "Ngô Văn Sáu", Unit: "Ủy ban nhân dân phường Tân Mai", Order: 40},
+	{ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"},
+}
+
+func proposed(conclusion string) string {
+	var out []string
+	for _, p := range task.Propose(conclusion, office, "2026-11-24") {
+		out = append(out, strings.TrimSpace(fmt.Sprint(p.Assignee, " ", p.Helpers, " ", p.Due)))
+	}
+	return strings.Join(out, "; ")
+}
+
+// The sentences are typical of notices of conclusions.
+func TestPropose(t *testing.T) {
+	for conclusion, want := range map[string]string{
+		"Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng, Sở Nội vụ và các đơn vị liên quan hoàn thiện phương án, trình Ủy ban trước ngày 15/12/2026.": "tc [xd nv] 2026-12-15",
+		"2. Sở Xây dựng khẩn trương rà soát, báo cáo chậm nhất ngày 5 tháng 12 năm 2026":                                                                   "xd [] 2026-12-05",
+		"- Yêu cầu Giám đốc Sở Tài chính báo cáo trước 14 giờ 00, thứ Sáu, ngày 04/12":                                                                     "tc [] 2026-12-04",
+		"Thống nhất chủ trương theo Tờ trình số 112/TTr-STC ngày 20/12/2026; giao Sở Nội vụ tham mưu văn bản trong tháng 01":                               "nv [] 2027-01-31",
+		"Đề nghị đồng chí Phạm Thị Chi và Sở Nội vụ chuẩn bị, hoàn thành trong quý I/2027":                                                                 "xd [nv] 2027-03-31",
+		"UBND phường Tân Mai phối hợp chặt chẽ với Văn phòng UBND thành phố giải phóng mặt bằng trong tuần này":                                            "tm [vp] 2026-11-27",
+		"Giao bà Đỗ Thị Hoà theo dõi":                                               "tc2 []", // tone mark on the other vowel
+		"Giao Sở Tài chính thực hiện Quyết định số 12/QĐ-UBND ngày 30/12/2026":      "tc []",  // the document's date
+		"Giao Sở Tài chính báo cáo trước ngày 30/02":                                "tc []",
+		"Giao Sở Tài chính báo cáo trước ngày 01/11/2026":                           "tc []", // in the past
+		"Hội nghị đánh giá cao Sở Tài chính":                                        "",
+		"Ủy ban nhân dân thống nhất nội dung tờ trình":                              "",
+		"Giao Màn hình chung":                                                       "",
+		"Giao Sở Tài chính lập dự toán. Sở Xây dựng thẩm định.\nGiao TP. Hải Phòng": "tc []; xd []",
+		"": "",
+	} {
+		if got := proposed(conclusion); got != want {
+			t.Errorf("%s\n got %s\nwant %s", conclusion, got, want)
+		}
+	}
+	got := task.Propose("a) Thống nhất.\n- Giao Sở Nội vụ tham mưu văn bản.", office, "2026-11-24")
+	if len(got) != 1 || got[0].Description != "Giao Sở Nội vụ tham mưu văn bản." {
+		t.Errorf("%+v", got)
+	}
+}
+
+// Every proposal must be a valid task, for any input.
+func FuzzPropose(f *testing.F) {
+	f.Add("Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng trước ngày 15/12/2026")
+	f.Add("Giao Sở Tài chính " + strings.Repeat("và ", 3000))
+	f.Add("Sở Nội vụ. trong quý IV năm 2026; tháng 13, 99/99")
+	f.Fuzz(func(t *testing.T, conclusion string) {
+		for _, p := range task.Propose(conclusion, office, "2026-11-24") {
+			give := task.Assign{Ref: on, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
+			for _, who := range p.Helpers {
+				give.Helpers = append(give.Helpers, task.Party{Person: who})
+			}
+			if _, err := task.Decide(task.List{}, actor(chair), give, noon); err != nil {
+				t.Errorf("%+v: %v", p, err)
+			}
+		}
+	})
+}

@@ -1,0 +1,274 @@
+package task
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+)
+
+// Limits on reminder rules.
+const (
+	MaxBefore = 10 // reminders before the due date
+	MaxDays   = 60 // largest value, in working days
+)
+
+// ReminderRules define when people are reminded of a task, on the mornings of working days. All values are in working
+// days. A due date on a day off counts as the next working day.
+type ReminderRules struct {
+	// Before lists how many days before the due date the assignee and helpers are reminded; 0 is the due date itself.
+	Before []int `json:"before,omitempty"`
+	// Late is how many days after the due date the assignee is notified, and Escalate the assigner. 0 means never.
+	Late     int `json:"late,omitempty"`
+	Escalate int `json:"escalate,omitempty"`
+	// Wait is how many days a pending response may take before a reminder. 0 means no reminder.
+	Wait int `json:"wait,omitempty"`
+	// Again is the interval in days at which those three reminders repeat. 0 means never.
+	Again int `json:"again,omitempty"`
+}
+
+// DefaultReminderRules apply in a room that has no rules of its own: reminders a week before the due date, two days
+// before, and on the day.
+var DefaultReminderRules = ReminderRules{Before: []int{5, 2, 0}, Late: 1, Escalate: 3, Wait: 2, Again: 5}
+
+func (r *ReminderRules) check() error {
+	if r == nil {
+		return nil
+	}
+	if len(r.Before) > MaxBefore {
+		return refuse(meeting.TooMany, "rules.before")
+	}
+	for _, n := range slices.Concat(r.Before, []int{r.Late, r.Escalate, r.Wait, r.Again}) {
+		if n < 0 || n > MaxDays {
+			return refuse(meeting.Invalid, "rules")
+		}
+	}
+	return nil
+}
+
+// Equal reports whether two rule sets are the same. Nil, which means the room's rules, equals only nil.
+func (r *ReminderRules) Equal(o *ReminderRules) bool {
+	if r == nil || o == nil {
+		return r == o
+	}
+	return slices.Equal(r.Before, o.Before) && r.Late == o.Late && r.Escalate == o.Escalate && r.Wait == o.Wait && r.Again == o.Again
+}
+
+// ReminderReason is the reason for a reminder. Smaller values are more urgent.
+type ReminderReason int
+
+// Reminder reasons.
+const (
+	PastDue         ReminderReason = iota // to the assignee: the due date has passed
+	Escalated                             // to the assigner: the due date has passed
+	AssigneeRemoved                       // to the assigner: the assignee was removed from the roster
+	DueToday
+	AwaitingReview // to the assigner: the task was submitted
+	AwaitingReply  // to the assigner: a question or request is pending
+	DueSoon
+	NotAccepted // to the assignee: the task has not been accepted
+)
+
+// Reminder is one morning's notification to one person about one task.
+type Reminder struct {
+	To     PersonID
+	Task   ID
+	Reason ReminderReason
+	// Days is the number of working days until the due date, since it, or since the wait began.
+	Days int
+}
+
+// Schedule numbers the mornings of working days, at the hour when reminders are sent.
+type Schedule struct {
+	hour  time.Duration
+	count workday.Index
+}
+
+// horizon is how far before and after now due dates are distinguished. Later ones cause no reminders yet.
+const horizon = 2 * 366 * 24 * time.Hour
+
+// NewSchedule creates a schedule around now. hour is the reminder time as an offset from midnight.
+func NewSchedule(c workday.Calendar, hour time.Duration, now time.Time) Schedule {
+	return Schedule{hour, c.Index(now.Add(-horizon), now.Add(horizon))}
+}
+
+// At returns the number of the last reminder morning at or before t.
+func (m Schedule) At(t time.Time) int { return m.count.At(t.Add(-m.hour)) }
+
+// dueMorning returns the number of the morning of a due date, or of the next working day.
+func (m Schedule) dueMorning(due string) (int, bool) {
+	day, err := time.ParseInLocation(time.DateOnly, due, workday.Zone)
+	if err != nil {
+		return 0, false
+	}
+	return m.count.At(day.AddDate(0, 0, -1)) + 1, true
+}
+
+// Reminders returns the reminders for a task that fall due on the mornings after the time after, up to now. It uses
+// the task's rules, or else the room's. Each person gets at most one, as of the last of those mornings, so a server
+// that was down sends missed reminders once.
+func Reminders(t Task, room ReminderRules, m Schedule, after, now time.Time) []Reminder {
+	span := span{max(m.At(after), m.At(t.AssignedAt)) + 1, m.At(now)}
+	if t.IsFinished() || span.from > span.to {
+		return nil
+	}
+	rules := room
+	if t.Rules != nil {
+		rules = *t.Rules
+	}
+	r := reminderBuilder{t: t, rules: rules, m: m, span: span}
+	if last, ok := m.dueMorning(t.Due); ok && t.State != Submitted {
+		r.addDueReminders(last)
+	}
+	r.addPendingReminders()
+	return r.out
+}
+
+// span is an inclusive range of morning numbers.
+type span struct{ from, to int }
+
+// contains reports whether the span contains first, or first plus a multiple of every.
+func (s span) contains(first, every int) bool {
+	if first >= s.from || every <= 0 {
+		return first >= s.from && first <= s.to
+	}
+	return (s.to-first)/every > (s.from-1-first)/every
+}
+
+type reminderBuilder struct {
+	t     Task
+	rules ReminderRules
+	m     Schedule
+	span  span
+	out   []Reminder
+}
+
+// add adds a reminder, keeping only the most urgent one per person.
+func (r *reminderBuilder) add(who Party, why ReminderReason, days int) {
+	if who.IsZero() || !who.RemovedAt.IsZero() {
+		return
+	}
+	next := Reminder{who.Person, r.t.ID, why, days}
+	at := slices.IndexFunc(r.out, func(o Reminder) bool { return o.To == who.Person })
+	switch {
+	case at < 0:
+		r.out = append(r.out, next)
+	case why < r.out[at].Reason:
+		r.out[at] = next
+	}
+}
+
+// addDueReminders adds the reminders for the due date, whose morning has the number last.
+func (r *reminderBuilder) addDueReminders(last int) {
+	left := last - r.span.to
+	if left >= 0 {
+		if !slices.ContainsFunc(r.rules.Before, func(n int) bool { return r.span.contains(last-n, 0) }) {
+			return
+		}
+		why := DueSoon
+		if left == 0 {
+			why = DueToday
+		}
+		r.add(r.t.Assignee, why, left)
+		for _, p := range r.t.Helpers {
+			r.add(p, why, left)
+		}
+		return
+	}
+	if r.rules.Late > 0 && r.span.contains(last+r.rules.Late, r.rules.Again) {
+		r.add(r.t.Assignee, PastDue, -left)
+	}
+	if r.rules.Escalate > 0 && r.span.contains(last+r.rules.Escalate, r.rules.Again) {
+		r.add(r.t.Assigner, Escalated, -left)
+	}
+}
+
+// addPendingReminders adds reminders for the people whose response is pending.
+func (r *reminderBuilder) addPendingReminders() {
+	wait := func(who Party, why ReminderReason, since time.Time, days int) {
+		from := r.m.At(since)
+		if !since.IsZero() && days > 0 && r.span.contains(from+days, r.rules.Again) {
+			r.add(who, why, r.span.to-from)
+		}
+	}
+	t := r.t
+	wait(t.Assigner, AssigneeRemoved, t.Assignee.RemovedAt, 1)
+	switch t.State {
+	case Submitted:
+		wait(t.Assigner, AwaitingReview, t.Since, r.rules.Wait)
+	case Open:
+		wait(t.Assignee, NotAccepted, t.Since, r.rules.Wait)
+	}
+	for _, w := range []Request{t.Question, t.Extension, t.Reassignment} {
+		wait(t.Assigner, AwaitingReply, w.At, r.rules.Wait)
+	}
+}
+
+// Digest holds one person's reminders for a morning, most urgent first.
+type Digest struct {
+	To        PersonID
+	Reminders []Reminder
+}
+
+// Digests groups reminders by recipient, sorted by person ID.
+func Digests(all []Reminder) []Digest {
+	all = slices.SortedFunc(slices.Values(all), func(a, b Reminder) int {
+		days := cmp.Compare(b.Days, a.Days) // longest overdue or pending first
+		if a.Reason == DueSoon {
+			days = -days
+		}
+		return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.Reason, b.Reason), days, cmp.Compare(a.Task, b.Task))
+	})
+	var out []Digest
+	for _, r := range all {
+		if len(out) == 0 || out[len(out)-1].To != r.To {
+			out = append(out, Digest{To: r.To})
+		}
+		d := &out[len(out)-1]
+		d.Reminders = append(d.Reminders, r)
+	}
+	return out
+}
+
+// MorningOf returns the date of the last reminder time at or before t, on any day of the week. hour is an offset from
+// midnight.
+func MorningOf(t time.Time, hour time.Duration) string {
+	return t.Add(-hour).In(workday.Zone).Format(time.DateOnly)
+}
+
+// ReminderWatermark returns the time after which reminders are due: normally the saved time of the last run. If that
+// is in the future because the clock was wrong, it returns now if this morning was already covered, and otherwise the
+// start of today: a duplicate is better than a missed reminder.
+func ReminderWatermark(kept, now time.Time, hour time.Duration) time.Time {
+	switch {
+	case !kept.After(now):
+		return kept
+	case MorningOf(kept, hour) == MorningOf(now, hour):
+		return now
+	}
+	y, m, d := now.In(workday.Zone).Date()
+	return time.Date(y, m, d, 0, 0, 0, 0, workday.Zone)
+}
+
+// QuietHours is the daily period in which devices make no sound. From and To are offsets from midnight, and the period
+// may span midnight. Equal values disable it.
+type QuietHours struct {
+	From time.Duration `json:"from"`
+	To   time.Duration `json:"to"`
+}
+
+// Next returns t or, if t is within the quiet hours, their end.
+func (q QuietHours) Next(t time.Time) time.Time {
+	y, m, d := t.In(workday.Zone).Date()
+	midnight := time.Date(y, m, d, 0, 0, 0, 0, workday.Zone)
+	at := t.Sub(midnight)
+	switch {
+	case q.From < q.To && at >= q.From && at < q.To, q.From > q.To && at < q.To:
+		return midnight.Add(q.To)
+	case q.From > q.To && at >= q.From:
+		return midnight.AddDate(0, 0, 1).Add(q.To)
+	}
+	return t
+}

@@ -1,0 +1,91 @@
+package task
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/workday"
+)
+
+// ReviewTitle is the title of the agenda item, and of the report, that reviews the tasks from earlier conclusions.
+const ReviewTitle = "Kiểm điểm việc thực hiện kết luận"
+
+// WorkdaysLeft returns the working days from at until the task's due date: 0 on that day and negative afterwards. ok
+// is false if there is no due date. A due date on a day off counts as the next working day.
+func WorkdaysLeft(t Task, c workday.Index, at time.Time) (days int, ok bool) {
+	day, err := time.ParseInLocation(time.DateOnly, t.Due, workday.Zone)
+	if err != nil {
+		return 0, false
+	}
+	return c.At(day.AddDate(0, 0, -1)) + 1 - c.At(at), true
+}
+
+// CompletedAt returns when a submitted or confirmed task was completed: the time of its submission, or else of its
+// confirmation. It is zero for other tasks.
+func (t Task) CompletedAt() time.Time {
+	switch {
+	case t.State != Submitted && t.State != Confirmed:
+		return time.Time{}
+	case !t.Result.At.IsZero():
+		return t.Result.At
+	}
+	return t.Since
+}
+
+// Stats counts the tasks assigned in one month to the people of one unit, excluding withdrawn tasks.
+type Stats struct {
+	Unit  string `json:"unit"`  // empty if the unit is unknown
+	Month string `json:"month"` // 2006-01
+	// InTime and Late count confirmed tasks that were submitted by and after the due date.
+	InTime int `json:"in_time"`
+	Late   int `json:"late"`
+	// Overdue counts unconfirmed tasks that were not submitted by the due date, and Open the other unconfirmed ones.
+	Open    int `json:"open"`
+	Overdue int `json:"overdue"`
+}
+
+// ComputeStats returns the statistics of the tasks, sorted by unit and then month.
+func ComputeStats(all []Task, off workday.Calendar, now time.Time) []Stats {
+	count := workdayIndexFor(all, off, now)
+	by := map[[2]string]Stats{}
+	for _, t := range all {
+		if t.State == Withdrawn {
+			continue
+		}
+		key := [2]string{t.Assignee.Unit, t.AssignedAt.In(workday.Zone).Format("2006-01")}
+		f := by[key]
+		f.Unit, f.Month = key[0], key[1]
+		at := now
+		if done := t.CompletedAt(); !done.IsZero() {
+			at = done
+		}
+		left, due := WorkdaysLeft(t, count, at)
+		switch late := due && left < 0; {
+		case t.State == Confirmed && late:
+			f.Late++
+		case t.State == Confirmed:
+			f.InTime++
+		case late:
+			f.Overdue++
+		default:
+			f.Open++
+		}
+		by[key] = f
+	}
+	return slices.SortedFunc(maps.Values(by), func(a, b Stats) int {
+		return cmp.Or(cmp.Compare(a.Unit, b.Unit), cmp.Compare(a.Month, b.Month))
+	})
+}
+
+// workdayIndexFor returns a working-day index that covers the due dates of all tasks.
+func workdayIndexFor(all []Task, off workday.Calendar, now time.Time) workday.Index {
+	from := now.Add(-horizon)
+	for _, t := range all {
+		if !t.AssignedAt.IsZero() && t.AssignedAt.Before(from) {
+			from = t.AssignedAt
+		}
+	}
+	return off.Index(from.AddDate(0, 0, -1), now.Add(horizon))
+}

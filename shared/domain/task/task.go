@@ -1,0 +1,202 @@
+// Package task is the state machine for a task's life cycle. An assigner assigns a Task; the assignee accepts it,
+// reports progress, may request an extension or a reassignment, and submits it; the assigner confirms it.
+//
+// A task outlives the meeting it came from. Each person has a List of the tasks that involve them, in a stream that
+// only their devices read. Every event is written to the streams of everyone involved. The server and the clients
+// decide with the same code.
+//
+// Due dates are inclusive dates in Vietnam time. The package is pure: it has no clock, randomness or I/O.
+package task
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// Limits on a task, in runes unless noted.
+const (
+	MaxText            = 2000 // a description, or the text of a step
+	MaxSourceTitle     = 300  // title of the source document
+	MaxHelpers         = 50   // helpers per task
+	MaxFiles           = 10   // files per step
+	MaxDepth           = 5    // nesting depth of subtasks
+	MaxTreeSize        = 200  // tasks in one tree, including the root
+	MaxFormerAssignees = 20   // per task
+	MaxOpen            = 2000 // unfinished tasks per assigner
+	MaxRecentSteps     = 50   // steps per person and task within ten minutes
+)
+
+const rateWindow = 10 * time.Minute // see MaxRecentSteps
+
+// ID identifies a task. The client that assigns the task chooses it.
+type ID string
+
+// StepID identifies a step within its task. The client that creates the step chooses it.
+type StepID string
+
+// PersonID identifies a person on the roster.
+type PersonID = roster.PersonID
+
+// Party is a person involved in a task, with their name at the time they became involved.
+type Party struct {
+	Person   PersonID `json:"person"`
+	Name     string   `json:"name,omitempty"`
+	Position string   `json:"position,omitempty"`
+	Unit     string   `json:"unit,omitempty"`
+	// RemovedAt is when the person was removed from the roster, or zero.
+	RemovedAt time.Time `json:"left,omitzero"`
+}
+
+// IsZero reports whether the party is unset.
+func (p Party) IsZero() bool { return p.Person == "" }
+
+// Source is the origin of a task. All fields are optional.
+type Source struct {
+	Meeting    string             `json:"meeting,omitempty"`
+	Item       meeting.ItemID     `json:"item,omitempty"`
+	Document   meeting.DocumentID `json:"document,omitempty"`
+	Version    int                `json:"version,omitempty"`
+	Page       int                `json:"page,omitempty"`
+	Vote       meeting.VoteID     `json:"vote,omitempty"`
+	Conclusion int                `json:"conclusion,omitempty"` // 1-based revision of the conclusion
+	// Paper is the source document's title, readable by people who did not attend: "Thông báo kết luận số 45/TB-VP".
+	Paper string `json:"paper,omitempty"`
+}
+
+// File is an uploaded file. The server fills in Pages and Bytes.
+type File struct {
+	Hash  string `json:"hash"`
+	Name  string `json:"name"`
+	Pages int    `json:"pages,omitempty"`
+	Bytes int64  `json:"bytes,omitempty"`
+}
+
+// State is a stage in a task's life cycle.
+type State string
+
+// The states of a task.
+const (
+	Open      State = ""          // assigned, not yet accepted
+	Accepted  State = "accepted"  // in progress
+	Submitted State = "handed_in" // awaiting the assigner's review
+	Confirmed State = "confirmed" // done
+	Withdrawn State = "withdrawn" // cancelled
+)
+
+// Request is a question or request that awaits the assigner's response. A task has at most one of each type; a newer
+// one replaces it.
+type Request struct {
+	ID   StepID    `json:"id"`
+	By   PersonID  `json:"by"`
+	At   time.Time `json:"at"`
+	Text string    `json:"text,omitempty"`
+	Due  string    `json:"due,omitempty"` // requested due date, for an extension
+	To   Party     `json:"to,omitzero"`   // requested assignee, for a reassignment
+}
+
+// IsZero reports whether there is no request.
+func (w Request) IsZero() bool { return w.ID == "" }
+
+// Step is one entry in a task's history.
+type Step struct {
+	ID    StepID    `json:"id,omitempty"`
+	Kind  string    `json:"kind"` // event kind
+	By    PersonID  `json:"by,omitempty"`
+	For   PersonID  `json:"for,omitempty"` // on whose behalf
+	At    time.Time `json:"at"`
+	Text  string    `json:"text,omitempty"`
+	Files []File    `json:"files,omitempty"`
+	Due   string    `json:"due,omitempty"`
+	To    Party     `json:"to,omitzero"`
+}
+
+// Task is the state of a task after its last event. It is immutable: Apply never modifies its argument.
+type Task struct {
+	ID          ID     `json:"id"`
+	Description string `json:"what"`
+	// Due is the due date (2006-01-02, Vietnam time), or empty.
+	Due      string  `json:"due,omitempty"`
+	Assigner Party   `json:"giver"`
+	Assignee Party   `json:"lead"`
+	Helpers  []Party `json:"helpers,omitempty"`
+	// Clerk entered the task in the assigner's name and may act for the assigner.
+	Clerk  PersonID `json:"clerk,omitempty"`
+	Source Source   `json:"source,omitzero"`
+	// Parent is the parent task and Root the top of the tree. AncestorAssigners lists who assigned the ancestors, root
+	// first.
+	Parent            ID         `json:"whole,omitempty"`
+	Root              ID         `json:"top,omitempty"`
+	AncestorAssigners []PersonID `json:"above,omitempty"`
+
+	AssignedAt time.Time `json:"given"`
+	State      State     `json:"state,omitempty"`
+	Since      time.Time `json:"since"` // when State was entered
+	// UpdatedAt is the time of the last step.
+	UpdatedAt time.Time `json:"moved"`
+
+	// Question, Extension and Reassignment await the assigner's response.
+	Question     Request `json:"question,omitzero"`
+	Extension    Request `json:"more_time,omitzero"`
+	Reassignment Request `json:"pass,omitzero"`
+	// FormerAssignees lists the previous assignees, oldest first.
+	FormerAssignees []PersonID `json:"led,omitempty"`
+	// Result is the latest submission.
+	Result Step `json:"result,omitzero"`
+	// Rules are the assigner's reminder rules, or nil for the room's.
+	Rules *ReminderRules `json:"rules,omitempty"`
+	// Steps holds the most recent steps. The event log has all of them.
+	Steps []Step `json:"steps,omitempty"`
+}
+
+// IsFinished reports whether the task is confirmed or withdrawn.
+func (t Task) IsFinished() bool { return t.State == Confirmed || t.State == Withdrawn }
+
+// IsHelper reports whether the person is a helper on the task.
+func (t Task) IsHelper(who PersonID) bool {
+	return slices.ContainsFunc(t.Helpers, func(p Party) bool { return p.Person == who })
+}
+
+// MayActAsAssigner reports whether the person is the assigner, or the clerk who entered the task and is not its
+// assignee.
+func (t Task) MayActAsAssigner(who PersonID) bool {
+	return who != "" && (who == t.Assigner.Person || who == t.Clerk && who != t.Assignee.Person)
+}
+
+// Involves reports whether the task belongs in the person's list.
+func (t Task) Involves(who PersonID) bool {
+	return t.MayActAsAssigner(who) || who != "" && t.Assignee.Person == who || t.IsHelper(who)
+}
+
+// People returns the sorted IDs of everyone involved in the task.
+func (t Task) People() []PersonID {
+	out := []PersonID{t.Assigner.Person, t.Assignee.Person}
+	if t.Clerk != "" {
+		out = append(out, t.Clerk)
+	}
+	for _, p := range t.Helpers {
+		out = append(out, p.Person)
+	}
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// countRecentSteps counts the person's steps within rateWindow.
+func (t Task) countRecentSteps(who PersonID, now time.Time) (n int) {
+	for _, s := range t.Steps {
+		if s.By == who && now.Sub(s.At) < rateWindow {
+			n++
+		}
+	}
+	return n
+}
+
+// rootID returns the ID of the root of the task's tree, which may be the task itself.
+func (t Task) rootID() ID {
+	if t.Root != "" {
+		return t.Root
+	}
+	return t.ID
+}

@@ -1,0 +1,135 @@
+// Package keypin lets a device recognize a room by pinning its public key.
+//
+// Rooms have no certificate from a public CA: they work offline, at changing addresses. A room that issues its own
+// certificates is pinned by its CA's key, so the server certificate can be renewed freely. A room that uses an
+// institution's certificate is pinned by that certificate's key. Keys are compared by the SHA-256 of their
+// SubjectPublicKeyInfo.
+package keypin
+
+import (
+	"crypto/sha256"
+	"crypto/subtle"
+	"crypto/x509"
+	"encoding/base64"
+	"errors"
+	"strings"
+)
+
+// Size is the length of a fingerprint in bytes.
+const Size = sha256.Size
+
+// Fingerprint is the SHA-256 of a public key in its SubjectPublicKeyInfo form (DER).
+// The zero value means "none known".
+type Fingerprint [Size]byte
+
+// ErrFingerprint means that a string is not in the format of Fingerprint.String.
+var ErrFingerprint = errors.New("invalid key fingerprint: want 43 characters of base64url")
+
+// ErrCode means that a string is not in the format of Fingerprint.Code.
+var ErrCode = errors.New("invalid key code: want 12 letters and digits in groups of four")
+
+// FingerprintOf returns the fingerprint of the certificate's public key.
+func FingerprintOf(cert *x509.Certificate) Fingerprint {
+	return sha256.Sum256(cert.RawSubjectPublicKeyInfo)
+}
+
+// Parse parses the output of String: 43 characters of canonical, unpadded base64url. It rejects the all-zero
+// fingerprint. The error is ErrFingerprint.
+func Parse(s string) (Fingerprint, error) {
+	var f Fingerprint
+	if len(s) != base64.RawURLEncoding.EncodedLen(Size) || strings.ContainsAny(s, "\r\n") {
+		return f, ErrFingerprint
+	}
+	b, err := base64.RawURLEncoding.Strict().DecodeString(s)
+	if err != nil || len(b) != Size {
+		return f, ErrFingerprint
+	}
+	copy(f[:], b)
+	if f.IsZero() {
+		return f, ErrFingerprint
+	}
+	return f, nil
+}
+
+// String returns the whole fingerprint in base64url without padding, 43 characters: the form used in
+// DNS-SD records, join addresses and settings.
+func (f Fingerprint) String() string {
+	return base64.RawURLEncoding.EncodeToString(f[:])
+}
+
+// IsZero reports whether no fingerprint is known.
+func (f Fingerprint) IsZero() bool { return f == Fingerprint{} }
+
+// Equal reports whether two fingerprints are equal, in constant time.
+func (f Fingerprint) Equal(g Fingerprint) bool {
+	return subtle.ConstantTimeCompare(f[:], g[:]) == 1
+}
+
+// MarshalText encodes the fingerprint like String, and the zero fingerprint as empty text.
+func (f Fingerprint) MarshalText() ([]byte, error) {
+	if f.IsZero() {
+		return nil, nil
+	}
+	return []byte(f.String()), nil
+}
+
+// UnmarshalText decodes the output of MarshalText. The error is ErrFingerprint.
+func (f *Fingerprint) UnmarshalText(b []byte) error {
+	if len(b) == 0 {
+		*f = Fingerprint{}
+		return nil
+	}
+	g, err := Parse(string(b))
+	if err != nil {
+		return err
+	}
+	*f = g
+	return nil
+}
+
+// CodeBits is the number of fingerprint bits in the short code. An attacker must generate about 2^60 keys to match one
+// code.
+const CodeBits = 60
+
+// codeAlphabet is Crockford's base 32, which omits I, L, O and U to avoid misreading.
+const codeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+
+// Code returns the first CodeBits bits as three groups of four characters, such as "KH7Q-2M4T-XW9P", for people to
+// compare. Devices always compare the whole fingerprint.
+func (f Fingerprint) Code() string {
+	var b strings.Builder
+	var acc, have uint
+	next := 0
+	for n := 0; n < CodeBits/5; n++ {
+		if n > 0 && n%4 == 0 {
+			b.WriteByte('-')
+		}
+		if have < 5 {
+			acc = acc<<8 | uint(f[next])
+			next++
+			have += 8
+		}
+		have -= 5
+		b.WriteByte(codeAlphabet[acc>>have&31])
+	}
+	return b.String()
+}
+
+// ParseCode normalizes a typed code to the format of Code. It ignores case, spaces and hyphens, and reads O as 0, and
+// I and L as 1. The error is ErrCode.
+func ParseCode(s string) (string, error) {
+	if len(s) > 64 {
+		return "", ErrCode
+	}
+	s = strings.ToUpper(s)
+	s = strings.NewReplacer(" ", "", "-", "", "O", "0", "I", "1", "L", "1").Replace(s)
+	if len(s) != CodeBits/5 {
+		return "", ErrCode
+	}
+	for _, r := range s {
+		if !strings.ContainsRune(codeAlphabet, r) {
+			return "", ErrCode
+		}
+	}
+	return s[:4] + "-" + s[4:8] + "-" + s[8:], nil
+}

@@ -1,0 +1,186 @@
+package keypin
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+)
+
+// RoomCAUnit is the organizational unit in the subject of a room's own CA. Only such a CA may be pinned instead of the
+// server certificate: pinning a public CA would let any of its customers impersonate the room.
+const RoomCAUnit = "phonghop room authority"
+
+// ALPNProtocol is the ALPN name that a device offers to signal that it pins the room's key. It is never negotiated; it
+// only makes the server present the room's own certificate instead of the institution's, which browsers get.
+const ALPNProtocol = "phonghop"
+
+// ErrNoCertificate means that the server presented no certificate.
+var ErrNoCertificate = errors.New("the server presented no certificate")
+
+// KeyChangedError means that the server is not the expected one: it is another room, a reinstalled room, or a man in
+// the middle. No data was sent to it.
+type KeyChangedError struct {
+	Want Fingerprint // the pinned fingerprint
+	Got  Fingerprint // the server's fingerprint, as returned by Identity
+}
+
+func (e *KeyChangedError) Error() string {
+	return fmt.Sprintf("the server's key has changed: expected %s, got %s", e.Want.Code(), e.Got.Code())
+}
+
+// ChainError means that the server presented the pinned CA, but no valid certificate issued by it.
+type ChainError struct{ Err error }
+
+func (e *ChainError) Error() string {
+	return "the server's certificate is not in order: " + e.Err.Error()
+}
+
+// Unwrap returns the certificate verification error.
+func (e *ChainError) Unwrap() error { return e.Err }
+
+// IsRoomCA reports whether the certificate is a room's own CA: self-signed, marked with RoomCAUnit, and unable to sign
+// further CAs.
+func IsRoomCA(cert *x509.Certificate) bool {
+	if !cert.IsCA || !cert.BasicConstraintsValid || !cert.MaxPathLenZero {
+		return false
+	}
+	for _, unit := range cert.Subject.OrganizationalUnit {
+		if unit == RoomCAUnit {
+			return cert.CheckSignatureFrom(cert) == nil
+		}
+	}
+	return false
+}
+
+// Identity returns the fingerprint to pin for a certificate chain: that of the room's CA if one in the chain issued
+// the leaf, and otherwise the leaf's. It returns ErrNoCertificate for an empty chain.
+func Identity(chain []*x509.Certificate) (Fingerprint, error) {
+	if len(chain) == 0 {
+		return Fingerprint{}, ErrNoCertificate
+	}
+	for _, ca := range chain[1:] {
+		if IsRoomCA(ca) && verifyIssuedBy(ca, chain[0]) == nil {
+			return FingerprintOf(ca), nil
+		}
+	}
+	return FingerprintOf(chain[0]), nil
+}
+
+// VerifyConnection returns a callback for tls.Config.VerifyConnection that accepts only the server with fingerprint
+// want: either its certificate has that key, or a room CA in the chain has it and issued the server certificate. Host
+// names are ignored.
+//
+// Expiry is ignored too. Tablets lose their clocks, a room has no time server, and the server keeps its key on
+// renewal, so rejecting an expired certificate would gain nothing.
+//
+// The errors are ErrNoCertificate, *KeyChangedError and *ChainError. The zero fingerprint matches no server. Use it
+// with InsecureSkipVerify, as ClientConfig does.
+func VerifyConnection(want Fingerprint) func(tls.ConnectionState) error {
+	return func(cs tls.ConnectionState) error {
+		return VerifyChain(want, cs.PeerCertificates)
+	}
+}
+
+// VerifyChain performs the check of VerifyConnection on a chain as sent by the server.
+func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
+	if len(chain) == 0 {
+		return ErrNoCertificate
+	}
+	if !want.IsZero() && FingerprintOf(chain[0]).Equal(want) {
+		return nil
+	}
+	var broken error
+	for _, ca := range chain[1:] {
+		if want.IsZero() || !FingerprintOf(ca).Equal(want) || !IsRoomCA(ca) {
+			continue
+		}
+		if broken = verifyIssuedBy(ca, chain[0]); broken == nil {
+			return nil
+		}
+	}
+	got, err := Identity(chain)
+	if err != nil {
+		return err
+	}
+	if broken != nil {
+		return &ChainError{Err: broken}
+	}
+	return &KeyChangedError{Want: want, Got: got}
+}
+
+// verifyIssuedBy checks that ca issued leaf as a server certificate, within its name constraints. It verifies at a
+// time when both are valid, regardless of the local clock.
+func verifyIssuedBy(ca, leaf *x509.Certificate) error {
+	at := later(ca.NotBefore, leaf.NotBefore)
+	if at.After(ca.NotAfter) || at.After(leaf.NotAfter) {
+		return errors.New("the validity periods of the certificate and its CA do not overlap")
+	}
+	roots := x509.NewCertPool()
+	roots.AddCert(ca)
+	_, err := leaf.Verify(x509.VerifyOptions{
+		Roots:         roots,
+		Intermediates: x509.NewCertPool(),
+		CurrentTime:   at,
+		KeyUsages:     []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+	})
+	return err
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+// Pin holds the pinned key of one room. An empty Pin trusts the first server it sees, and then only that one (trust on
+// first use). It is safe for concurrent use.
+type Pin struct {
+	mu       sync.Mutex
+	known    Fingerprint
+	accepted []*x509.Certificate // last accepted chain, cached to skip signature checks
+}
+
+// New returns a Pin that expects the given fingerprint or, if it is zero, learns one on first use.
+func New(known Fingerprint) *Pin { return &Pin{known: known} }
+
+// Fingerprint returns the expected fingerprint, or zero if none has been learnt yet.
+func (p *Pin) Fingerprint() Fingerprint {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.known
+}
+
+// VerifyConnection is a callback for tls.Config.VerifyConnection. It returns the same errors as the package-level
+// VerifyConnection.
+func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var err error
+	switch chain := cs.PeerCertificates; {
+	case p.accepted != nil && slices.EqualFunc(p.accepted, chain, (*x509.Certificate).Equal):
+	case p.known.IsZero():
+		p.known, err = Identity(chain)
+	default:
+		err = VerifyChain(p.known, chain)
+	}
+	if err == nil {
+		p.accepted = cs.PeerCertificates
+	}
+	return err
+}
+
+// ClientConfig returns a TLS client configuration that trusts only what the pin accepts. Each call returns a new one,
+// which the caller may modify.
+func ClientConfig(p *Pin) *tls.Config {
+	return &tls.Config{
+		MinVersion:         tls.VersionTLS12,
+		NextProtos:         []string{"http/1.1", ALPNProtocol},
+		InsecureSkipVerify: true, //nolint:gosec // the pin replaces the name and date checks
+		VerifyConnection:   p.VerifyConnection,
+	}
+}

@@ -1,0 +1,280 @@
+// Package typeset generates official Vietnamese documents as PDF: the Decree 30/2020 layout (letterhead, signature,
+// recipients), justified text, multi-page tables and simple charts. Output is deterministic: the same calls always
+// produce the same bytes.
+//
+// Lengths are in millimetres and font sizes in points, unless stated otherwise.
+package typeset
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"codeberg.org/go-pdf/fpdf"
+
+	"phonghop/assets/fonts"
+)
+
+// Size is a page size in portrait orientation.
+type Size struct{ Width, Height float64 }
+
+// Page sizes.
+var (
+	A4   = Size{210, 297}
+	A3   = Size{297, 420}
+	A0   = Size{841, 1189}
+	Wide = Size{190.5, 338.67} // 16:9 in landscape, as used for slides
+)
+
+// Color is a colour in sRGB.
+type Color struct{ R, G, B int }
+
+// Options holds a document's metadata and page format.
+type Options struct {
+	// Title, Author and Subject are written to the PDF metadata.
+	Title, Author, Subject string
+	// Date is the creation time in the PDF metadata.
+	Date time.Time
+	// Page is the portrait page size; the zero value means A4.
+	Page Size
+	// Landscape selects landscape orientation.
+	Landscape bool
+	// Sans selects Noto Sans instead of Tinos.
+	Sans bool
+	// BodySize is the font size of body text; zero means 14.
+	BodySize float64
+	// Margins holds top, right, bottom and left. Zero values mean 20, 18, 20 and 30, within the ranges of Decree
+	// 30/2020.
+	Margins [4]float64
+	// Unnumbered omits the page numbers.
+	Unnumbered bool
+}
+
+// Doc is a document being built. Its methods record the first error, which Write returns. It is not safe for
+// concurrent use.
+type Doc struct {
+	pdf             *fpdf.Fpdf
+	measurer        *textMeasurer
+	opt             Options
+	family          string
+	y               float64          // top of the next block
+	background      func()           // draws under the text of each new page
+	pendingHeadings []pendingHeading // drawn together with the next block
+	err             error
+}
+
+const (
+	pointsPerMM = 72 / 25.4
+	leading     = 1.28 // line height as a multiple of the font size
+)
+
+// New creates a document with one empty page.
+func New(opt Options) *Doc {
+	opt = withDefaults(opt)
+	pdf := fpdf.NewCustom(&fpdf.InitType{
+		OrientationStr: orientation(opt.Landscape),
+		UnitStr:        "mm",
+		Size:           fpdf.SizeType{Wd: opt.Page.Width, Ht: opt.Page.Height},
+	})
+	pdf.SetCatalogSort(true)
+	pdf.SetCreationDate(opt.Date)
+	pdf.SetModificationDate(opt.Date)
+	pdf.SetTitle(opt.Title, true)
+	pdf.SetAuthor(opt.Author, true)
+	pdf.SetSubject(opt.Subject, true)
+	pdf.SetLang("vi-VN")
+	pdf.SetMargins(opt.Margins[3], opt.Margins[0], opt.Margins[1])
+	pdf.SetCellMargin(0)
+	pdf.SetAutoPageBreak(false, 0)
+	d := &Doc{pdf: pdf, measurer: newTextMeasurer(), opt: opt, family: "tinos"}
+	if opt.Sans {
+		d.family = "noto"
+	}
+	d.NewPage()
+	return d
+}
+
+func withDefaults(opt Options) Options {
+	if opt.Page == (Size{}) {
+		opt.Page = A4
+	}
+	if opt.BodySize == 0 {
+		opt.BodySize = 14
+	}
+	for i, usual := range [4]float64{20, 18, 20, 30} {
+		if opt.Margins[i] == 0 {
+			opt.Margins[i] = usual
+		}
+	}
+	return opt
+}
+
+func orientation(landscape bool) string {
+	if landscape {
+		return "L"
+	}
+	return "P"
+}
+
+// faces maps family and style to font data.
+var faces = map[[2]string][]byte{
+	{"tinos", ""}: fonts.TinosRegular, {"tinos", "B"}: fonts.TinosBold, {"tinos", "I"}: fonts.TinosItalic, {"tinos", "BI"}: fonts.TinosBoldItalic,
+	{"noto", ""}: fonts.NotoSansRegular, {"noto", "B"}: fonts.NotoSansBold,
+}
+
+// useFont selects a font and loads it on first use, because loading takes longer than most documents. fpdf skips fonts
+// it already has.
+func useFont(pdf *fpdf.Fpdf, family, style string, size float64) {
+	if data, ok := faces[[2]string{family, style}]; ok {
+		pdf.AddUTF8FontFromBytes(family, style, data)
+	}
+	pdf.SetFont(family, style, size)
+}
+
+// Background sets a function that draws first on every page started from now on.
+func (d *Doc) Background(draw func()) { d.background = draw }
+
+// NewPage starts a page in the current format.
+func (d *Doc) NewPage() {
+	d.flushHeadings()
+	d.startPage(d.opt.Page, d.opt.Landscape)
+}
+
+// NewPageOf starts a page in another format, which becomes the current one.
+func (d *Doc) NewPageOf(page Size, landscape bool) {
+	d.flushHeadings()
+	d.opt.Page, d.opt.Landscape = page, landscape
+	d.startPage(page, landscape)
+}
+
+func (d *Doc) startPage(page Size, landscape bool) {
+	d.pdf.AddPageFormat(orientation(landscape), fpdf.SizeType{Wd: page.Width, Ht: page.Height})
+	d.y = d.opt.Margins[0]
+	if d.background != nil {
+		d.background()
+	}
+	if n := d.pdf.PageNo(); n > 1 && !d.opt.Unnumbered {
+		const numberSize, numberTop = 13, 10
+		d.textAt(d.Left(), numberTop, d.Width(), strconv.Itoa(n), "", numberSize, "C")
+	}
+}
+
+// PageSize returns the width and height of the page being written.
+func (d *Doc) PageSize() (width, height float64) { return d.pdf.GetPageSize() }
+
+// Left returns the left margin.
+func (d *Doc) Left() float64 { return d.opt.Margins[3] }
+
+// Width returns the width between the margins.
+func (d *Doc) Width() float64 {
+	w, _ := d.PageSize()
+	return w - d.opt.Margins[1] - d.opt.Margins[3]
+}
+
+// Y returns where the next block begins.
+func (d *Doc) Y() float64 {
+	d.flushHeadings()
+	return d.y
+}
+
+// SetY sets the vertical position of the next block.
+func (d *Doc) SetY(y float64) {
+	d.flushHeadings()
+	d.y = y
+}
+
+// RemainingHeight returns the height left on the page.
+func (d *Doc) RemainingHeight() float64 {
+	d.flushHeadings()
+	_, h := d.PageSize()
+	return h - d.opt.Margins[2] - d.y
+}
+
+// EnsureSpace starts a new page unless height and any pending headings fit on this one, and then draws those headings.
+func (d *Doc) EnsureSpace(height float64) {
+	waiting := d.pendingHeadings
+	d.pendingHeadings = nil
+	for _, h := range waiting {
+		height += h.height
+	}
+	if d.RemainingHeight() < height {
+		d.NewPage()
+	}
+	for _, h := range waiting {
+		h.draw()
+	}
+}
+
+// pendingHeading is a heading that is drawn with the next block, so that it is never alone at the bottom of a page.
+type pendingHeading struct {
+	height float64
+	draw   func()
+}
+
+// flushHeadings draws the pending headings, with space for two lines after them, before the caller draws at a position
+// of its own.
+func (d *Doc) flushHeadings() {
+	if len(d.pendingHeadings) > 0 {
+		d.EnsureSpace(2 * LineHeight(d.opt.BodySize))
+	}
+}
+
+// Space adds vertical space.
+func (d *Doc) Space(height float64) {
+	d.flushHeadings()
+	d.y += height
+}
+
+// Pages returns the number of pages so far.
+func (d *Doc) Pages() int {
+	d.flushHeadings()
+	return d.pdf.PageNo()
+}
+
+// Bookmark adds an outline entry for the current position. The top level is 0, and a level may be at most one deeper
+// than the previous one.
+func (d *Doc) Bookmark(text string, level int) {
+	d.flushHeadings()
+	d.setFont("", d.opt.BodySize)
+	d.pdf.Bookmark(text, level, d.y)
+}
+
+// Canvas returns the underlying fpdf document for custom drawing. The caller should restore the colours and line width
+// afterwards.
+func (d *Doc) Canvas() *fpdf.Fpdf {
+	d.flushHeadings()
+	return d.pdf
+}
+
+// Write finishes the document and writes the PDF to w.
+func (d *Doc) Write(w io.Writer) error {
+	d.flushHeadings()
+	if err := errors.Join(d.err, d.pdf.Error()); err != nil {
+		return fmt.Errorf("cannot typeset %q: %w", d.opt.Title, err)
+	}
+	if err := d.pdf.Output(w); err != nil {
+		return fmt.Errorf("write %q: %w", d.opt.Title, err)
+	}
+	return nil
+}
+
+func (d *Doc) fail(format string, args ...any) {
+	if d.err == nil {
+		d.err = fmt.Errorf("page %d: "+format, append([]any{d.pdf.PageNo()}, args...)...)
+	}
+}
+
+func (d *Doc) setFont(style string, size float64) {
+	useFont(d.pdf, d.family, d.effectiveStyle(style), size)
+}
+
+// effectiveStyle returns the style actually used; Noto Sans has no italics here.
+func (d *Doc) effectiveStyle(style string) string {
+	if d.opt.Sans {
+		return strings.ReplaceAll(style, "I", "")
+	}
+	return style
+}

@@ -1,0 +1,347 @@
+package typeset
+
+import (
+	"fmt"
+	"time"
+)
+
+// Letterhead is the header of an official document: issuing body and number on the left; national title, motto, place
+// and date on the right.
+type Letterhead struct {
+	Superior []string // name lines of the superior body; none for a city's committee
+	Issuer   []string // name lines of the issuing body, in capitals
+	Number   string   // such as "12/TTr-STC"; if empty, a blank is left before Symbol
+	Symbol   string   // such as "/NQ-HĐND", used while the number is not yet assigned
+	Subject  string   // the "V/v ..." line of an official letter
+	Place    string
+	Date     time.Time // the zero time leaves the date blank
+	DateLine string    // replaces Place and Date; if set, the number line is omitted unless Number or Symbol is set
+	Draft    bool      // adds the draft stamp under the number
+	// Unnumbered omits the number, place and date, for forms that have the place and date at the end.
+	Unnumbered bool
+}
+
+const (
+	issuerShare = 0.42 // fraction of the width for the issuing body
+	headSize    = 13.0
+	nationSize  = 12.5
+)
+
+// DrawLetterhead draws the header of an official document.
+func (d *Doc) DrawLetterhead(h Letterhead) {
+	d.flushHeadings()
+	top, lh := d.y, LineHeight(headSize)-0.4
+	leftW := d.Width() * issuerShare
+	left := top
+	for _, line := range h.Superior {
+		d.TextIn(d.Left(), left, leftW, line, "", nationSize, "C")
+		left += lh
+	}
+	for _, line := range h.Issuer {
+		d.TextIn(d.Left(), left, leftW, line, "B", nationSize, "C")
+		left += lh
+	}
+	d.rule(d.Left()+leftW*0.34, left+0.4, leftW*0.32)
+	left += 2.6
+	right := d.nationalTitle(top, d.Left()+leftW, d.Width()-leftW)
+	bottom := max(left, right)
+	if h.Unnumbered {
+		d.y = bottom + 6
+		return
+	}
+	if h.Number+h.Symbol != "" || h.DateLine == "" { // a list has a date but no number
+		d.TextIn(d.Left(), bottom, leftW, "Số: "+h.numberText(), "", headSize, "C")
+	}
+	when := h.DateLine
+	if when == "" {
+		when = placeAndDate(h.Place, h.Date)
+	}
+	d.TextIn(d.Left()+leftW, bottom, d.Width()-leftW, when, "I", headSize, "C")
+	d.y = bottom + lh
+	if h.Subject != "" {
+		d.WithColumn(d.Left(), leftW, func() {
+			d.Paragraph(h.Subject, ParagraphStyle{Size: 12, Align: "C", After: 0.1})
+		})
+	}
+	if h.Draft {
+		d.draftMark(d.Left()+leftW/2, d.y+1)
+	}
+	d.y += 6
+}
+
+func (h Letterhead) numberText() string {
+	if h.Number != "" {
+		return h.Number
+	}
+	return "         " + h.Symbol
+}
+
+// nationalTitle draws the national title and the underlined motto, and returns the y position below them.
+func (d *Doc) nationalTitle(y, x, width float64) float64 {
+	const name, motto = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc"
+	lh := LineHeight(headSize) - 0.4
+	d.TextIn(x, y, width, name, "B", nationSize, "C")
+	d.TextIn(x, y+lh, width, motto, "B", headSize, "C")
+	w := d.Measure(motto, "B", headSize)
+	d.rule(x+(width-w)/2, y+2*lh+0.4, w)
+	return y + 2*lh + 2.6
+}
+
+func (d *Doc) rule(x, y, width float64) {
+	d.pdf.SetDrawColor(0, 0, 0)
+	d.pdf.SetLineWidth(0.25)
+	d.pdf.Line(x, y, x+width, y)
+}
+
+func (d *Doc) draftMark(center, y float64) {
+	const text, size = "DỰ THẢO", 12.0
+	w := d.Measure(text, "B", size) + 6
+	d.pdf.SetLineWidth(0.3)
+	d.pdf.SetDrawColor(0, 0, 0)
+	d.pdf.Rect(center-w/2, y, w, LineHeight(size)+1, "D")
+	d.TextIn(center-w/2, y+0.5, w, text, "B", size, "C")
+	d.y = y + LineHeight(size) + 1
+}
+
+// placeAndDate formats the place and date. Days and the months 1 and 2 get a leading zero, as Decree 30/2020 requires.
+func placeAndDate(place string, date time.Time) string {
+	if date.IsZero() {
+		return place + ", ngày      tháng      năm"
+	}
+	return place + ", " + LongDate(date)
+}
+
+// PlaceAndDate writes the place and date on the right, as at the end of a form. The zero time leaves the date blank.
+func (d *Doc) PlaceAndDate(place string, date time.Time) {
+	half := d.Width() / 2
+	d.EnsureSpace(LineHeight(headSize))
+	d.TextIn(d.Left()+half, d.y, half, placeAndDate(place, date), "I", headSize, "C")
+	d.y += LineHeight(headSize)
+}
+
+// Checkbox writes text with a checkbox before it.
+func (d *Doc) Checkbox(text string, ticked bool) {
+	const side, gap = 4.2, 3.0
+	size := d.opt.BodySize
+	d.EnsureSpace(LineHeight(size))
+	x, y := d.Left()+bodyIndent, d.y+(LineHeight(size)-side)/2
+	d.pdf.SetDrawColor(0, 0, 0)
+	d.pdf.SetLineWidth(0.35)
+	d.pdf.Rect(x, y, side, side, "D")
+	style := ""
+	if ticked {
+		style = "B"
+		d.pdf.SetLineWidth(0.6)
+		d.pdf.Line(x+0.8, y+0.8, x+side-0.8, y+side-0.8)
+		d.pdf.Line(x+0.8, y+side-0.8, x+side-0.8, y+0.8)
+	}
+	left := bodyIndent + side + gap
+	d.WithColumn(d.Left()+left, d.Width()-left, func() { d.Paragraph(text, ParagraphStyle{Style: style, Align: "L"}) })
+}
+
+// BlankLines draws dotted lines for handwriting.
+func (d *Doc) BlankLines(lines int) {
+	lh := LineHeight(d.opt.BodySize) * 1.3
+	for range lines {
+		d.EnsureSpace(lh)
+		d.pdf.SetDrawColor(0, 0, 0)
+		d.pdf.SetLineWidth(0.2)
+		d.pdf.SetDashPattern([]float64{0.4, 1}, 0)
+		d.pdf.Line(d.Left(), d.y+lh-1.5, d.Left()+d.Width(), d.y+lh-1.5)
+		d.pdf.SetDashPattern(nil, 0)
+		d.y += lh
+	}
+	d.y += bodyAfter
+}
+
+// LongDate formats a date as "ngày 05 tháng 9 năm 2026".
+func LongDate(t time.Time) string {
+	month := fmt.Sprintf("%d", int(t.Month()))
+	if t.Month() <= time.February {
+		month = "0" + month
+	}
+	return fmt.Sprintf("ngày %02d tháng %s năm %d", t.Day(), month, t.Year())
+}
+
+// WithColumn calls draw with the text column narrowed to x and width.
+func (d *Doc) WithColumn(x, width float64, draw func()) {
+	d.flushHeadings()
+	old := d.opt.Margins
+	w, _ := d.PageSize()
+	d.opt.Margins[3] = x
+	d.opt.Margins[1] = w - x - width
+	draw()
+	d.opt.Margins = old
+}
+
+// Title writes the document type and subject with a rule below them.
+func (d *Doc) Title(kind string, subject ...string) {
+	d.Paragraph(kind, ParagraphStyle{Style: "B", Align: "C", After: 0.3})
+	for i, line := range subject {
+		after := 0.1
+		if i == len(subject)-1 {
+			after = 1
+		}
+		d.Paragraph(line, ParagraphStyle{Style: "B", Align: "C", After: after})
+	}
+	w := d.Width() * 0.36
+	d.rule(d.Left()+(d.Width()-w)/2, d.y, w)
+	d.y += 5
+}
+
+// Addressee writes the "Kính gửi: ..." (To:) block.
+func (d *Doc) Addressee(to ...string) {
+	if len(to) == 1 {
+		d.Paragraph("Kính gửi: "+to[0], ParagraphStyle{Align: "C", After: 4})
+		return
+	}
+	d.Paragraph("Kính gửi:", ParagraphStyle{Indent: 30, After: 0.5})
+	for _, line := range to {
+		d.Paragraph("- "+line, ParagraphStyle{Hang: 45, Align: "L", After: 0.5})
+	}
+	d.Space(3)
+}
+
+// Section writes a bold heading, keeps it on the same page as what follows, and adds it to the PDF outline at level (0
+// is the top; negative omits it).
+func (d *Doc) Section(text string, level int) {
+	d.queueHeading(level, 0, ParagraphStyle{Style: "B", Indent: bodyIndent}, text)
+}
+
+// ClosingParagraph writes a paragraph that stays with what follows, so that a signature is never alone on a page.
+func (d *Doc) ClosingParagraph(text string) {
+	d.queueHeading(-1, 0, ParagraphStyle{Indent: bodyIndent}, text)
+}
+
+// startBlock starts a block with space above it, except at the top of a page.
+func (d *Doc) startBlock(space, height float64) {
+	page, waits := d.pdf.PageNo(), len(d.pendingHeadings) > 0
+	d.EnsureSpace(space + height)
+	if waits || d.pdf.PageNo() == page {
+		d.y += space
+	}
+}
+
+// CenterTitle writes a centred heading, as used for parts and annexes.
+func (d *Doc) CenterTitle(level int, lines ...string) {
+	d.queueHeading(level, 2.5, ParagraphStyle{Style: "B", Align: "C", After: 0.5}, lines...)
+}
+
+// queueHeading defers a heading, with the space below it, until the following content is written.
+func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...string) {
+	height := below
+	for _, line := range lines {
+		height += d.paragraphHeight(line, p)
+	}
+	d.pendingHeadings = append(d.pendingHeadings, pendingHeading{height, func() {
+		if level >= 0 {
+			d.Bookmark(joinTitleLines(lines), level)
+		}
+		for _, line := range lines {
+			d.Paragraph(line, p)
+		}
+		d.y += below
+	}})
+}
+
+func joinTitleLines(lines []string) string {
+	out := ""
+	for i, line := range lines {
+		if i > 0 {
+			out += ". "
+		}
+		out += line
+	}
+	return out
+}
+
+// Signature is the closing block: authority and position in capitals, the name below, and the recipients on the left.
+type Signature struct {
+	Lines      []string // such as "TM. ỦY BAN NHÂN DÂN", "CHỦ TỊCH"
+	Name       string
+	Note       string   // below the position, such as "(Ký, ghi rõ họ tên)"; used only by SignRight
+	Recipients []string // without the leading dash; the last is usually "Lưu: VT."
+}
+
+// Sign writes the signature block, keeping it on one page.
+func (d *Doc) Sign(s Signature) {
+	const signRoom = 26.0
+	lh := LineHeight(headSize)
+	height := max(float64(len(s.Lines)+1)*lh+signRoom, float64(len(s.Recipients)+2)*LineHeight(recipientsFontSize))
+	d.startBlock(3, height)
+	top := d.y
+	half := d.Width() * 0.48
+	d.recipients(s.Recipients, half)
+	left := d.y
+	y := top
+	for _, line := range s.Lines {
+		d.TextIn(d.Left()+half, y, d.Width()-half, line, "B", headSize, "C")
+		y += lh
+	}
+	y += signRoom
+	d.TextIn(d.Left()+half, y, d.Width()-half, s.Name, "B", headSize+0.5, "C")
+	d.y = max(left, y+lh)
+}
+
+const recipientsFontSize = 11.0
+
+// recipients writes the "Nơi nhận" (recipients) list.
+func (d *Doc) recipients(list []string, width float64) {
+	d.TextAt(d.Left(), d.y, "Nơi nhận:", "BI", 12)
+	d.y += LineHeight(12)
+	d.WithColumn(d.Left(), width, func() {
+		for i, line := range list {
+			end := ";"
+			if i == len(list)-1 {
+				end = "."
+			}
+			d.Paragraph("- "+line+end, ParagraphStyle{Size: recipientsFontSize, Align: "L", After: 0.01})
+		}
+	})
+}
+
+// Recipients writes the recipients list on one page, for a document that ends with SignPair.
+func (d *Doc) Recipients(list ...string) {
+	d.startBlock(4, LineHeight(12)+float64(len(list))*LineHeight(recipientsFontSize))
+	d.recipients(list, d.Width()*0.48)
+}
+
+// SignRight writes one signature on the right, keeping it on one page.
+func (d *Doc) SignRight(s Signature) {
+	const signRoom = 26.0
+	lh := LineHeight(headSize)
+	d.EnsureSpace(float64(len(s.Lines)+2)*lh + signRoom)
+	half := d.Width() / 2
+	x := d.Left() + half
+	for _, line := range s.Lines {
+		d.TextIn(x, d.y, half, line, "B", headSize, "C")
+		d.y += lh
+	}
+	if s.Note != "" {
+		d.TextIn(x, d.y, half, s.Note, "I", headSize-1, "C")
+		d.y += lh
+	}
+	d.y += signRoom
+	d.TextIn(x, d.y, half, s.Name, "B", headSize+0.5, "C")
+	d.y += lh
+}
+
+// SignPair writes the two signatures that end minutes, keeping them on one page. It ignores their Recipients.
+func (d *Doc) SignPair(left, right Signature) {
+	const signRoom = 26.0
+	lh := LineHeight(headSize)
+	d.startBlock(6, float64(max(len(left.Lines), len(right.Lines))+1)*lh+signRoom)
+	top, bottom := d.y, d.y
+	half := d.Width() / 2
+	for i, s := range []Signature{left, right} {
+		x, y := d.Left()+float64(i)*half, top
+		for _, line := range s.Lines {
+			d.TextIn(x, y, half, line, "B", headSize, "C")
+			y += lh
+		}
+		y += signRoom
+		d.TextIn(x, y, half, s.Name, "B", headSize+0.5, "C")
+		bottom = max(bottom, y+lh)
+	}
+	d.y = bottom
+}

@@ -1,0 +1,284 @@
+package typeset
+
+import (
+	"strings"
+	"sync"
+
+	"codeberg.org/go-pdf/fpdf"
+)
+
+// textMeasurer measures text without drawing. It caches word widths, because a long table repeats the same words
+// thousands of times.
+type textMeasurer struct {
+	known map[measureKey]float64
+}
+
+type measureKey struct{ family, style, text string }
+
+func newTextMeasurer() *textMeasurer {
+	return &textMeasurer{known: map[measureKey]float64{}}
+}
+
+// sharedMetrics holds the fonts for all measurers, because loading a font takes longer than most documents.
+var sharedMetrics struct {
+	sync.Mutex
+	pdf *fpdf.Fpdf
+}
+
+// widthInEms returns the width of text as a multiple of the font size.
+func widthInEms(family, style, text string) float64 {
+	sharedMetrics.Lock()
+	defer sharedMetrics.Unlock()
+	if sharedMetrics.pdf == nil || sharedMetrics.pdf.Err() { // one document's error must not affect the next
+		sharedMetrics.pdf = fpdf.New("P", "mm", "A4", "")
+	}
+	useFont(sharedMetrics.pdf, family, style, 10)
+	return float64(sharedMetrics.pdf.GetStringSymbolWidth(text)) / 1000
+}
+
+// width returns the width of text in millimetres.
+func (m *textMeasurer) width(family, style, text string, size float64) float64 {
+	key := measureKey{family, style, text}
+	unit, ok := m.known[key]
+	if !ok {
+		unit = widthInEms(family, style, text)
+		m.known[key] = unit
+	}
+	return unit * size / pointsPerMM
+}
+
+// Measure returns the width of text in a style ("", "B", "I" or "BI").
+func (d *Doc) Measure(text, style string, size float64) float64 {
+	return d.measurer.width(d.family, d.effectiveStyle(style), text, size)
+}
+
+// LineHeight returns the line height for a font size.
+func LineHeight(size float64) float64 { return size * leading / pointsPerMM }
+
+// textAt draws one line; align is L, C or R within width.
+func (d *Doc) textAt(x, y, width float64, text, style string, size float64, align string) {
+	d.setFont(style, size)
+	natural := d.Measure(text, style, size)
+	switch align {
+	case "C":
+		x += (width - natural) / 2
+	case "R":
+		x += width - natural
+	}
+	baseline := y + LineHeight(size)*0.5 + 0.3*size/pointsPerMM
+	d.pdf.Text(x, baseline, text)
+}
+
+// TextAt draws one line with its top-left corner at (x, y) and returns its width.
+func (d *Doc) TextAt(x, y float64, text, style string, size float64) float64 {
+	d.flushHeadings()
+	d.textAt(x, y, 0, text, style, size, "L")
+	return d.Measure(text, style, size)
+}
+
+// TextIn draws one line, aligned L, C or R within width.
+func (d *Doc) TextIn(x, y, width float64, text, style string, size float64, align string) {
+	d.flushHeadings()
+	d.textAt(x, y, width, text, style, size, align)
+}
+
+// word is an unbreakable run of text in one style.
+type word struct {
+	text, style   string
+	width         float64
+	noSpaceBefore bool
+}
+
+// ParagraphStyle is the formatting of a paragraph.
+type ParagraphStyle struct {
+	Size   float64 // 0 means the document's body size
+	Style  string  // style of text without markup
+	Align  string  // J (default), L, C, R
+	Indent float64 // of the first line
+	Hang   float64 // left indent of all lines
+	After  float64 // space below; 0 means 2.2 (6 pt)
+}
+
+const (
+	bodyIndent = 12.7 // 1.27 cm, from Decree 30/2020
+	bodyAfter  = 2.2  // a little over 6 pt
+)
+
+// Text writes a justified body paragraph with the standard indent. All paragraph text supports **bold** and __italic__
+// markup.
+func (d *Doc) Text(text string) { d.Paragraph(text, ParagraphStyle{Indent: bodyIndent}) }
+
+// Texts writes several body paragraphs.
+func (d *Doc) Texts(texts ...string) {
+	for _, text := range texts {
+		d.Text(text)
+	}
+}
+
+// Paragraph writes text in style p, across as many pages as needed.
+func (d *Doc) Paragraph(text string, p ParagraphStyle) {
+	p = d.withParagraphDefaults(p)
+	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
+	lh := LineHeight(p.Size)
+	for i, line := range lines {
+		if i == 0 {
+			d.EnsureSpace(lh * float64(min(2, len(lines))))
+		} else {
+			d.EnsureSpace(lh)
+		}
+		indent := p.Hang
+		if i == 0 {
+			indent += p.Indent
+		}
+		d.drawLine(line, d.Left()+indent, d.Width()-indent, p, i == len(lines)-1)
+		d.y += lh
+	}
+	d.y += p.After
+}
+
+func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {
+	if p.Size == 0 {
+		p.Size = d.opt.BodySize
+	}
+	if p.After == 0 {
+		p.After = bodyAfter
+	}
+	if p.Align == "" {
+		p.Align = "J"
+	}
+	return p
+}
+
+// paragraphHeight returns a paragraph's height, including the space below it.
+func (d *Doc) paragraphHeight(text string, p ParagraphStyle) float64 {
+	p = d.withParagraphDefaults(p)
+	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.Width())
+	return float64(len(lines))*LineHeight(p.Size) + p.After
+}
+
+// parseWords splits text with markup into styled words.
+func (d *Doc) parseWords(text, style string, size float64) []word {
+	var out []word
+	bold, italic := strings.Contains(style, "B"), strings.Contains(style, "I")
+	glue := false
+	for len(text) > 0 {
+		next := len(text)
+		mark := ""
+		for _, m := range []string{"**", "__"} {
+			if i := strings.Index(text, m); i >= 0 && i < next {
+				next, mark = i, m
+			}
+		}
+		part := text[:next]
+		for i, w := range strings.Fields(strings.ReplaceAll(part, "\u00a0", "\ue000")) {
+			w = strings.ReplaceAll(w, "\ue000", "\u00a0")
+			st := styleOf(bold, italic)
+			out = append(out, word{w, st, d.Measure(w, st, size), i == 0 && glue && !strings.HasPrefix(part, " ")})
+		}
+		if part != "" {
+			glue = !strings.HasSuffix(part, " ")
+		}
+		switch mark {
+		case "**":
+			bold = !bold
+		case "__":
+			italic = !italic
+		}
+		text = text[next+len(mark):]
+	}
+	return out
+}
+
+func styleOf(bold, italic bool) string {
+	s := ""
+	if bold {
+		s += "B"
+	}
+	if italic {
+		s += "I"
+	}
+	return s
+}
+
+// breakLines wraps words greedily. A word wider than the line is recorded as an error, because text is never
+// truncated.
+func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word {
+	var lines [][]word
+	var line []word
+	used, available := 0.0, width-p.Hang-p.Indent
+	for _, w := range words {
+		gap := 0.0
+		if len(line) > 0 && !w.noSpaceBefore {
+			gap = d.Measure(" ", w.style, p.Size)
+		}
+		if len(line) > 0 && used+gap+w.width > available && !w.noSpaceBefore {
+			lines = append(lines, line)
+			line, used, gap, available = nil, 0, 0, width-p.Hang
+		}
+		if w.width > available+0.01 {
+			d.fail("%q is wider (%.1f mm) than its column (%.1f mm)", w.text, w.width, available)
+		}
+		line = append(line, w)
+		used += gap + w.width
+	}
+	if len(line) > 0 {
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// drawLine draws one line at d.y.
+func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last bool) {
+	natural, gaps := 0.0, 0
+	for i, w := range line {
+		natural += w.width
+		if i > 0 && !w.noSpaceBefore {
+			natural += d.Measure(" ", w.style, p.Size)
+			gaps++
+		}
+	}
+	extra := 0.0
+	switch {
+	case p.Align == "J" && !last && gaps > 0:
+		extra = (width - natural) / float64(gaps)
+	case p.Align == "C":
+		x += (width - natural) / 2
+	case p.Align == "R":
+		x += width - natural
+	}
+	for start := 0; start < len(line); {
+		end := start + 1
+		for end < len(line) && line[end].style == line[start].style {
+			end++
+		}
+		x += d.drawRun(line[start:end], x, p.Size, extra, end < len(line) && !line[end].noSpaceBefore)
+		start = end
+	}
+}
+
+// drawRun draws words of one style and returns their width.
+func (d *Doc) drawRun(run []word, x, size, extra float64, trailing bool) float64 {
+	var text strings.Builder
+	width := 0.0
+	space := d.Measure(" ", run[0].style, size) + extra
+	for i, w := range run {
+		if i > 0 && !w.noSpaceBefore {
+			text.WriteByte(' ')
+			width += space
+		}
+		text.WriteString(w.text)
+		width += w.width
+	}
+	if trailing {
+		text.WriteByte(' ')
+		width += space
+	}
+	d.setFont(run[0].style, size)
+	align := "L"
+	if extra > 0.001 && strings.Contains(text.String(), " ") {
+		align = "J"
+	}
+	d.pdf.SetXY(x, d.y)
+	d.pdf.CellFormat(width, LineHeight(size), text.String(), "", 0, align, false, 0, "")
+	return width
+}

@@ -1,0 +1,463 @@
+package browser
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"image"
+	"image/png"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+)
+
+// browserTab is a browser tab that emulates a device.
+type browserTab struct {
+	device
+	t            testing.TB
+	driver       browserDriver
+	ctx          context.Context // Chromium's tab context; nil in other browsers
+	composeNames bool            // type names letter by letter, as in other browsers, instead of inserting them
+
+	mu            sync.Mutex
+	consoleLog    []string
+	bytesReceived float64
+}
+
+// device is an emulated device: its screen size in CSS pixels and its device pixel ratio.
+type device struct {
+	width, height int64
+	scale         float64
+	userAgent     string // "" for a laptop, which has a mouse
+	platform      string
+}
+
+// The emulated devices. An iPad identifies itself as a Mac with touch.
+var (
+	landscape = device{1180, 820, 2, "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15", "MacIntel"}
+	portrait  = device{800, 1280, 1, "Mozilla/5.0 (Linux; Android 14; SM-X200) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36", "Linux armv8l"}
+	phone     = device{360, 780, 3, "Mozilla/5.0 (Linux; Android 14; SM-A155F) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Mobile Safari/537.36", "Linux armv8l"}
+	laptop    = device{1366, 768, 1, "", ""}
+)
+
+// lowDPI returns the device with a pixel ratio of 1, which is faster with software graphics. Use it unless sharpness
+// matters.
+func (d device) lowDPI() device {
+	d.scale = 1
+	return d
+}
+
+// chromiumPath returns the path of Chromium or skips the test.
+func chromiumPath(t testing.TB) string {
+	t.Helper()
+	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "google-chrome-stable"} {
+		if path, err := exec.LookPath(name); err == nil {
+			return path
+		}
+	}
+	t.Skip("there is no Chromium here: apt-get install chromium")
+	return ""
+}
+
+// headlessShellPath returns Chromium's headless shell, which starts three times faster, or the full browser if it is
+// not installed.
+func headlessShellPath(t testing.TB) string {
+	t.Helper()
+	whole := chromiumPath(t)
+	if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
+		return path
+	}
+	return whole
+}
+
+// baselineCompilerOnly disables the optimising WebAssembly compiler, which does not pay off in a short test.
+var baselineCompilerOnly = []chromedp.ExecAllocatorOption{chromedp.Flag("js-flags", "--liftoff-only")}
+
+// startBrowser starts a browser that trusts the server's key and exits with the test.
+func startBrowser(t testing.TB, h *testServer) context.Context {
+	t.Helper()
+	return startTrustingBrowser(t, h, headlessShellPath(t), baselineCompilerOnly...)
+}
+
+// startFullBrowser is like startBrowser but uses the full browser, for end-to-end flows and benchmarks.
+func startFullBrowser(t testing.TB, h *testServer) context.Context {
+	t.Helper()
+	return startTrustingBrowser(t, h, chromiumPath(t))
+}
+
+func startTrustingBrowser(t testing.TB, h *testServer, program string, more ...chromedp.ExecAllocatorOption) context.Context {
+	t.Helper()
+	ctx, end := launch(t, program, append(slices.Clone(more), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()))...)
+	t.Cleanup(end)
+	return ctx
+}
+
+// launch starts a browser with a new profile.
+func launch(t testing.TB, program string, more ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
+	t.Helper()
+	return launchWithProfile(t, program, t.TempDir(), more...)
+}
+
+// graphicsFlags selects software rendering: Mesa if it is installed, which is faster than SwiftShader.
+func graphicsFlags() []chromedp.ExecAllocatorOption {
+	if mesa, _ := filepath.Glob("/usr/lib/*/libEGL_mesa.so.0"); len(mesa) == 0 {
+		return []chromedp.ExecAllocatorOption{chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"), chromedp.Flag("enable-unsafe-swiftshader", true)}
+	}
+	return []chromedp.ExecAllocatorOption{
+		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "gl-egl"), chromedp.Flag("ignore-gpu-blocklist", true),
+		chromedp.Flag("disable-gpu-compositing", true), chromedp.Flag("disable-gpu-rasterization", true),
+		chromedp.Env("EGL_PLATFORM=surfaceless", "LIBGL_ALWAYS_SOFTWARE=1", "LP_NUM_THREADS=0"),
+	}
+}
+
+// launchWithProfile starts a browser with the given profile directory.
+func launchWithProfile(t testing.TB, program, folder string, more ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
+	t.Helper()
+	allocator, stop := chromedp.NewExecAllocator(context.Background(), slices.Concat([]chromedp.ExecAllocatorOption{
+		chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.Headless, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
+		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("disable-background-timer-throttling", true),
+		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-renderer-backgrounding", true),
+		chromedp.UserDataDir(folder), chromedp.WSURLReadTimeout(2 * time.Minute),
+		// Disable updates and other background features.
+		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true),
+		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess"),
+	}, graphicsFlags(), more)...)
+	ctx, cancel := chromedp.NewContext(allocator)
+	end = sync.OnceFunc(func() {
+		if err := chromedp.Cancel(ctx); err != nil { // closes the browser and waits for its exit
+			t.Logf("end the browser: %v", err)
+		}
+		cancel()
+		stop()
+	})
+	if err := chromedp.Do(ctx); err != nil {
+		end()
+		t.Fatalf("start the browser: %v", err)
+	}
+	return ctx, end
+}
+
+// newTab opens a tab that emulates d.
+func newTab(t testing.TB, browser context.Context, d device) *browserTab {
+	t.Helper()
+	ctx, cancel := chromedp.NewContext(browser)
+	t.Cleanup(cancel)
+	b := &browserTab{t: t, driver: chrome{}, ctx: ctx, device: d}
+	b.do("open a tab")
+	if err := chromedp.Listen(ctx, b.onEvent); err != nil {
+		t.Fatal(err)
+	}
+	callCDP(b, network.Enable, network.EnableParams{})
+	callCDP(b, log.Enable, cdp.Empty{})
+	callCDP(b, runtime.Enable, cdp.Empty{})
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: d.width, Height: d.height, DeviceScaleFactor: d.scale, Mobile: d.userAgent != ""})
+	if d.userAgent != "" {
+		callCDP(b, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true, MaxTouchPoints: 10})
+		callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: d.userAgent, AcceptLanguage: "vi", Platform: d.platform})
+	}
+	return b
+}
+
+// callCDP sends a Chrome DevTools Protocol command.
+func callCDP[P, R any](b *browserTab, command cdp.Command[P, R], params P) R {
+	b.t.Helper()
+	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
+	defer cancel()
+	out, err := chromedp.Call(ctx, command, params)
+	if err != nil {
+		b.t.Fatalf("%s: %v; the page said %q", command.Method, err, b.takeConsole())
+	}
+	return out
+}
+
+func (b *browserTab) onEvent(e any) {
+	var text string
+	switch e := e.(type) {
+	case *runtime.EventConsoleAPICalled:
+		text = string(e.Type) + ":"
+		for _, a := range e.Args {
+			text += " " + string(a.Value) + a.Description
+		}
+	case *runtime.EventExceptionThrown:
+		text = "exception: " + e.ExceptionDetails.Text
+	case *log.EventEntryAdded:
+		text = string(e.Entry.Level) + " of the browser: " + e.Entry.Text + " " + e.Entry.URL
+	case *network.EventLoadingFinished:
+		b.mu.Lock()
+		b.bytesReceived += e.EncodedDataLength
+		b.mu.Unlock()
+		return
+	default:
+		return
+	}
+	b.logConsole(text)
+}
+
+// logConsole records a line of console output.
+func (b *browserTab) logConsole(text string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.consoleLog = append(b.consoleLog, text)
+}
+
+// drive runs a driver operation with a timeout and fails the test on an error.
+func (b *browserTab) drive(what string, do func(ctx context.Context) error) {
+	b.t.Helper()
+	ctx := b.ctx
+	if ctx == nil {
+		ctx = b.t.Context()
+	}
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
+	defer cancel()
+	if err := do(ctx); err != nil {
+		b.t.Fatalf("%s: %v; the page said %q", what, err, b.takeConsole())
+	}
+}
+
+// takeConsole returns the console output since the previous call.
+func (b *browserTab) takeConsole() []string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	output := b.consoleLog
+	b.consoleLog = nil
+	return output
+}
+
+func (b *browserTab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
+	b.t.Helper()
+	if what == "open a tab" { // no timeout: the tab lives as long as this context
+		if err := chromedp.Do(b.ctx); err != nil {
+			b.t.Fatal(err)
+		}
+		return
+	}
+	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
+	defer cancel()
+	if err := chromedp.Do(ctx, steps...); err != nil {
+		b.t.Fatalf("%s: %v; the page said %q", what, err, b.takeConsole())
+	}
+}
+
+// eval evaluates a JavaScript expression in the page.
+func eval[T any](b *browserTab, expression string) (out T) {
+	b.t.Helper()
+	b.drive(expression, func(ctx context.Context) error {
+		data, err := b.driver.evaluate(ctx, expression)
+		if err != nil {
+			return err
+		}
+		return json.Unmarshal(data, &out)
+	})
+	return out
+}
+
+// visit opens a URL and waits until the client is displayed.
+func (b *browserTab) visit(url string) {
+	b.t.Helper()
+	b.navigate(url)
+	b.waitForClient()
+}
+
+// navigate opens a URL.
+func (b *browserTab) navigate(url string) {
+	b.t.Helper()
+	b.drive("open "+url, func(ctx context.Context) error { return b.driver.navigate(ctx, url) })
+}
+
+// waitTimeout is generous, for busy machines.
+var waitTimeout = 2 * time.Minute
+
+// waitFor polls a condition and fails the test after waitTimeout.
+func (b *browserTab) waitFor(what string, is func() bool) {
+	b.t.Helper()
+	deadline := time.Now().Add(waitTimeout)
+	for from := time.Now(); !is(); from = time.Now() {
+		if time.Now().After(deadline) {
+			b.saveScreenshot("not-" + what)
+			b.t.Fatalf("%s: not within %v; the page said %q", what, waitTimeout, b.takeConsole())
+		}
+		time.Sleep(pollDelay(from))
+	}
+}
+
+// pollDelay returns the pause after a poll that began at from. Continuous screenshots would starve the page.
+func pollDelay(from time.Time) time.Duration {
+	return min(max(time.Since(from), 100*time.Millisecond), 300*time.Millisecond)
+}
+
+// screenshot captures the page, with at least one pixel per CSS pixel.
+func (b *browserTab) screenshot() (img image.Image) {
+	b.t.Helper()
+	b.drive("photograph the page", func(ctx context.Context) error {
+		data, err := b.driver.screenshot(ctx)
+		if err != nil {
+			return err
+		}
+		seen, err := png.Decode(bytes.NewReader(data))
+		if err == nil {
+			img = toRGBA(seen)
+		}
+		return err
+	})
+	return img
+}
+
+// saveScreenshot saves a screenshot if PHONGHOP_PICTURES is set.
+func (b *browserTab) saveScreenshot(name string) {
+	b.t.Helper()
+	folder := os.Getenv("PHONGHOP_PICTURES")
+	if folder == "" {
+		return
+	}
+	var out bytes.Buffer
+	if err := png.Encode(&out, b.screenshot()); err != nil {
+		b.t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(folder, name+".png"), out.Bytes(), 0o600); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// point is a position in CSS pixels.
+type point struct{ x, y float64 }
+
+// pressKeys sends key presses.
+func (b *browserTab) pressKeys(keys string) {
+	b.t.Helper()
+	b.drive("press keys", func(ctx context.Context) error { return b.driver.press(ctx, keys) })
+}
+
+// touch sends a touch event that lists all fingers that are down.
+func (b *browserTab) touch(kind input.DispatchTouchEventType, at ...point) {
+	b.t.Helper()
+	b.drive("touch", func(ctx context.Context) error { return b.driver.touch(ctx, kind, at) })
+}
+
+// tap touches a position briefly.
+func (b *browserTab) tap(x, y float64) {
+	b.t.Helper()
+	b.touch(input.DispatchTouchEventTypeTouchStart, point{x, y})
+	time.Sleep(60 * time.Millisecond)
+	b.touch(input.DispatchTouchEventTypeTouchEnd)
+}
+
+// waitFrames waits until the client has drawn several frames, so that it has processed earlier input.
+func (b *browserTab) waitFrames() {
+	b.t.Helper()
+	eval[int](b, `(() => { window.toDraw = 12; const drawn = () => { if (--window.toDraw > 0) requestAnimationFrame(drawn) }; requestAnimationFrame(drawn); return 0 })()`)
+	time.Sleep(400 * time.Millisecond)
+	b.waitFor("frames are drawn", func() bool { return eval[int](b, `window.toDraw`) <= 0 })
+}
+
+// retryInterval is how long to wait before repeating an action that had no effect. It is long because a busy machine
+// is slow but rarely loses input, so an early retry would act twice.
+const retryInterval = 20 * time.Second
+
+// waitBriefly reports whether a condition becomes true within retryInterval.
+func (b *browserTab) waitBriefly(to func() bool) bool {
+	b.t.Helper()
+	for deadline := time.Now().Add(retryInterval); time.Now().Before(deadline); {
+		from := time.Now()
+		if to() {
+			return true
+		}
+		time.Sleep(pollDelay(from))
+	}
+	b.t.Logf("nothing came of it within %v", retryInterval)
+	return false
+}
+
+// doubleTap taps twice quickly, without waiting for a busy page to process the first tap.
+func (b *browserTab) doubleTap(x, y float64) {
+	b.t.Helper()
+	if b.ctx == nil { // other browsers set the timestamps themselves
+		for range 2 {
+			b.touch(input.DispatchTouchEventTypeTouchStart, point{x, y})
+			b.touch(input.DispatchTouchEventTypeTouchEnd)
+		}
+		return
+	}
+	id := 0.0
+	down := input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchStart, TouchPoints: []*input.TouchPoint{{X: x, Y: y, ID: &id}}}
+	up := input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchEnd, TouchPoints: []*input.TouchPoint{}}
+	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
+	defer cancel()
+	errs := make(chan error, 4)
+	from := time.Now()
+	for i, p := range []input.DispatchTouchEventParams{down, up, down, up} {
+		p.Timestamp = input.TimeSinceEpoch(from.Add(time.Duration(i)*40*time.Millisecond).UnixMicro()) / 1e6
+		go func() {
+			_, err := chromedp.Call(ctx, input.DispatchTouchEvent, p)
+			errs <- err
+		}()
+		time.Sleep(40 * time.Millisecond)
+	}
+	for range cap(errs) {
+		if err := <-errs; err != nil {
+			b.t.Fatalf("tap twice: %v", err)
+		}
+	}
+}
+
+// swipe swipes one finger. The events carry timestamps, so the speed does not depend on how busy the page is.
+func (b *browserTab) swipe(from, to point) {
+	b.t.Helper()
+	const steps = 4
+	at := func(step int) point {
+		part := float64(step) / steps
+		return point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}
+	}
+	if f, ok := b.driver.(*firefox); ok { // Firefox sets the timestamps itself, so send all steps at once
+		all := pointerSteps(input.DispatchTouchEventTypeTouchStart, from)
+		for i := range steps {
+			all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchMove, at(i+1))...)
+		}
+		all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...)
+		b.drive("swipe", func(ctx context.Context) error { return f.performActions(ctx, []any{fingerSource(0, all)}) })
+		return
+	}
+	id, began := 0.0, time.Now()
+	for i := range steps + 2 {
+		p := input.DispatchTouchEventParams{
+			Type: input.DispatchTouchEventTypeTouchMove, Timestamp: input.TimeSinceEpoch(began.Add(time.Duration(i)*16*time.Millisecond).UnixMicro()) / 1e6,
+			TouchPoints: []*input.TouchPoint{{X: at(i).x, Y: at(i).y, ID: &id}},
+		}
+		switch i {
+		case 0:
+			p.Type = input.DispatchTouchEventTypeTouchStart
+		case steps + 1:
+			p.Type, p.TouchPoints = input.DispatchTouchEventTypeTouchEnd, p.TouchPoints[:0]
+		}
+		callCDP(b, input.DispatchTouchEvent, p)
+		time.Sleep(16 * time.Millisecond)
+	}
+}
+
+// drag moves each finger along its line, one step per frame.
+func (b *browserTab) drag(steps int, lines ...[2]point) {
+	b.t.Helper()
+	at := func(part float64) (all []point) {
+		for _, l := range lines {
+			all = append(all, point{l[0].x + (l[1].x-l[0].x)*part, l[0].y + (l[1].y-l[0].y)*part})
+		}
+		return all
+	}
+	b.touch(input.DispatchTouchEventTypeTouchStart, at(0)...)
+	for i := 1; i <= steps; i++ {
+		b.touch(input.DispatchTouchEventTypeTouchMove, at(float64(i)/float64(steps))...)
+		time.Sleep(16 * time.Millisecond)
+	}
+	b.touch(input.DispatchTouchEventTypeTouchEnd)
+}

@@ -1,0 +1,63 @@
+package browser
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// tapUntilShown taps a button in the chair's window until the text then appears.
+func (s *mixedMeeting) tapUntilShown(text, then string) {
+	s.t.Helper()
+	s.waitForText(text)
+	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair sees "+then, func(ctx context.Context) (bool, error) {
+		if s.chair.Shows(ctx, then) {
+			return true, nil
+		}
+		err := s.chair.Tap(ctx, text, "widget.Button")
+		time.Sleep(300 * time.Millisecond) // the window runs on real time
+		return err == nil && s.chair.Shows(ctx, then), err
+	}))
+}
+
+// The chair presents and opens a vote in the desktop client, two delegates vote by touch in browsers, and all see the
+// announced result.
+func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
+	t.Parallel()
+	s := newMixedMeeting(t)
+	electors := s.peopleWithRole("delegate")[:2]
+	s.joinAndOpen()
+	s.turnPages(1, 3)
+	s.waitBothShow(3)
+	s.do(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.openVotePlan(electors)})
+
+	s.tapUntilGone(s.label("vote.chair.pose"))
+	s.tapUntilGone(s.label("vote.chair.open"))
+	s.portraitTab.voteYes("chairvote-upright", func() bool { return s.ballotCount("v1") == 1 })
+	s.landscapeTab.voteYes("chairvote-broad", func() bool { return s.ballotCount("v1") == 2 })
+	closes, says := s.label("vote.chair.close"), s.label("vote.chair.announce")
+	s.tapUntilShown(closes, says)
+	s.tapUntilShown(says, says+"?")
+	upright, broad := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
+	s.tapUntilGone(says)
+
+	s.portraitTab.waitFor("the result is announced", func() bool {
+		v, _ := s.state().Contents[s.item].FindVote("v1")
+		return v.State == meeting.Announced
+	})
+	v, _ := s.state().Contents[s.item].FindVote("v1")
+	if v.Result.Cast != 2 || v.Result.For != 2 {
+		t.Errorf("the result is %+v", v.Result)
+	}
+	s.waitForText(s.label("vote.state.announced"))
+	s.portraitTab.waitFor("the delegates see it", func() bool {
+		return changedRatio(upright, s.portraitTab.screenshot()) > 0.01 && changedRatio(broad, s.landscapeTab.screenshot()) > 0.01
+	})
+	s.portraitTab.saveScreenshot("chairvote-result-upright")
+	s.landscapeTab.saveScreenshot("chairvote-result-broad")
+	s.saveScreenshot("-vote-result")
+	s.portraitTab.assertNoConsoleErrors()
+	s.landscapeTab.assertNoConsoleErrors()
+}

@@ -1,0 +1,83 @@
+package browser
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+// skewClock shifts the clock of the tab's pages.
+func (b *browserTab) skewClock(by time.Duration) {
+	b.t.Helper()
+	b.addInitScript(`(() => { const Right = Date, by = ` + strconv.FormatInt(by.Milliseconds(), 10) + `;
+		window.Date = class extends Right {
+			constructor(...given) { if (given.length) super(...given); else super(Right.now() + by); }
+			static now() { return Right.now() + by; }
+		}; })()`)
+}
+
+// The tablet signs in, follows the presenter, reconnects after a network loss, and votes.
+func TestClientWorksWithClockOffByAYear(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	electors := h.peopleWithRole("delegate")[:2]
+	const year = 365 * 24 * time.Hour
+	late, early := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
+	for i, b := range []*browserTab{late, early} {
+		b.skewClock([]time.Duration{-year, year}[i])
+		b.visit(h.proxyURL + "/")
+		if at := eval[int64](b, `new Date().getFullYear()`) - int64(time.Now().Year()); at == 0 {
+			t.Fatal("the clock is right")
+		}
+		b.signIn(electors[i])
+		b.tapThroughToPage(all, 1)
+	}
+	h.proxy.setCut(true)
+	h.present(2)
+	time.Sleep(time.Second)
+	h.proxy.setCut(false)
+	late.waitForPage(all, 2)
+	early.waitForPage(all, 2)
+	h.openVote("v1", electors)
+	late.voteYes("clock-late", func() bool { return h.ballotCount("v1") == 1 })
+	early.voteYes("clock-early", func() bool { return h.ballotCount("v1") == 2 })
+	late.assertNoConsoleErrors()
+	early.assertNoConsoleErrors()
+}
+
+// A server with an untrusted key replaces the real one while a tab is open. It receives nothing. The tab keeps its
+// data and pending commands, and continues when the real server is back.
+func TestUntrustedServerReceivesNothing(t *testing.T) {
+	t.Parallel()
+	h, b, all := startWithPresenterTab(t)
+	other := startServer(t)
+	if other.spkiHash() == h.spkiHash() {
+		t.Fatal("both servers have one key")
+	}
+	own := h.url
+	h.proxy.setCut(true)
+	b.turnByKey(all, 2)
+	b.waitPendingShow(2)
+	h.redirectProxy(other.url)
+	h.proxy.setCut(false)
+	time.Sleep(5 * time.Second)
+	b.waitStable()
+	b.saveScreenshot("another-key")
+	b.reload() // the cached client still starts
+	b.waitForPage(all, 2)
+	b.saveScreenshot("another-key-again")
+	if n := b.countPendingShow(2); n != 1 {
+		t.Errorf("%d outboxes have the wish, want one", n)
+	}
+	if output := strings.Join(b.takeConsole(), "\n"); !strings.Contains(output, "ERR_CERT") {
+		t.Errorf("the browser did not refuse the other server: %s", output)
+	}
+	h.proxy.setCut(true) // drop connections to the other server
+	h.redirectProxy(own)
+	h.proxy.setCut(false)
+	h.waitCommandSent(b, all, 2)
+}

@@ -1,0 +1,281 @@
+package browser
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+)
+
+// addInitScript runs a script in each new page before the page's own scripts.
+func (b *browserTab) addInitScript(script string) {
+	b.t.Helper()
+	callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+}
+
+func (b *browserTab) text(selector string) string {
+	b.t.Helper()
+	return eval[string](b, `(document.querySelector("`+selector+`")||{}).textContent||""`)
+}
+
+// isVisible reports whether the selected element is displayed.
+func (b *browserTab) isVisible(selector string) bool {
+	b.t.Helper()
+	return eval[bool](b, `((e) => !!e && e.getClientRects().length > 0)(document.querySelector("`+selector+`"))`)
+}
+
+// The page explains the problem and links to what does work.
+func TestUnsupportedBrowserOffersFallback(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	browser := startBrowser(t, h)
+	wrongAnswer := `const real = window.fetch; window.fetch = (to, o) => String(to).includes(".wasm")
+		? Promise.resolve(new Response("<html>sign in</html>", {headers: {"Content-Type": "text/html"}})) : real(to, o);`
+	// The download finishes before the WebGL check does.
+	lateWorker := `window.Worker = function () { this.terminate = () => {} }; HTMLCanvasElement.prototype.getContext = () => null`
+	for name, x := range map[string]struct {
+		script, says string
+		ways         []string
+	}{
+		"no WebAssembly":           {`delete window.WebAssembly`, "quá cũ", []string{"#boot-plain", "#boot-help"}},
+		"no WebGL":                 {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
+		"no WebGL that comes late": {lateWorker, "WebGL", []string{"#boot-plain", "#boot-help"}},
+		"no WebGL at all":          {`delete window.WebGLRenderingContext; HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
+		"another answer":           {wrongAnswer, "đăng nhập mạng", []string{"#boot-again", "#boot-help"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newTab(t, browser, phone)
+			b.addInitScript(x.script)
+			b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
+			b.waitFor("the page says why", func() bool { return strings.Contains(b.text("#boot-text"), x.says) })
+			time.Sleep(2 * time.Second)
+			if output := b.text("#boot-text"); !strings.Contains(output, x.says) || !b.isVisible("#boot-text") {
+				t.Errorf("the page says no longer why, but %q", output)
+			}
+			b.saveScreenshot("cannot-" + strings.ReplaceAll(name, " ", "-"))
+			for _, way := range x.ways {
+				if b.text(way) == "" {
+					t.Errorf("%s is not offered", way)
+				}
+			}
+			if x.ways[0] != "#boot-plain" {
+				return
+			}
+			b.takeConsole() // a program that came before the page had looked for graphics has ended for want of them
+			b.do("read plainly", chromedp.Navigate(h.proxyURL+eval[string](b, `document.querySelector("#boot-plain").getAttribute("href")`)))
+			b.readWithoutJS(h)
+		})
+	}
+}
+
+// The page reports the problem while the client is still downloading.
+func TestMissingWebGLStopsDownload(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	browser, end := launch(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("disable-3d-apis", true))
+	t.Cleanup(end)
+	b := newTab(t, browser, phone)
+	h.proxy.setBandwidth(300_000)
+	b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
+	b.waitFor("the page says why", func() bool { return strings.Contains(b.text("#boot-text"), "WebGL") })
+	h.proxy.setBandwidth(0)
+	time.Sleep(2 * time.Second)
+	if b.text("#boot-plain") == "" || eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`) {
+		t.Error("the program came all the same, or there is no way to read")
+	}
+	b.assertNoConsoleErrors()
+}
+
+// readWithoutJS signs in and reads using only forms and links.
+func (b *browserTab) readWithoutJS(h *testServer) {
+	b.t.Helper()
+	p := h.personWithRole("delegate")
+	b.waitFor("names are there", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
+	b.saveScreenshot("plain-door")
+	eval[bool](b, `(() => { document.getElementById("person").value = "`+p.ID+`"; document.getElementById("pin").value = "`+p.PIN+`"; return true })()`)
+	b.clickToNavigate(`document.querySelector("form button")`)
+	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("li a[href^='/read/']")`) })
+	b.saveScreenshot("plain-meetings")
+	for _, step := range []string{`document.querySelector("li a[href^='/read/']")`, `document.querySelector("li a[href*='/read/'][href*='/i']")||document.querySelector("li a")`} {
+		b.clickToNavigate(step)
+		time.Sleep(time.Second)
+		b.saveScreenshot("plain-step")
+	}
+	b.waitFor("the page's picture is drawn", func() bool {
+		return eval[bool](b, `(i => !!i && i.complete && i.naturalWidth > 100)(document.querySelector("img.sheet"))`)
+	})
+	b.saveScreenshot("plain-page")
+	b.assertNoConsoleErrors()
+	b.do("leave", chromedp.Navigate(h.proxyURL+"/read"))
+	b.clickToNavigate(`document.querySelector("form button")`)
+	b.waitFor("signed out", func() bool { return eval[bool](b, `!!document.getElementById("pin")`) })
+}
+
+// clickToNavigate clicks an element after the evaluation has returned, because a page that navigates away does not
+// answer.
+func (b *browserTab) clickToNavigate(element string) {
+	b.t.Helper()
+	eval[bool](b, `(e => { setTimeout(() => e.click(), 0); return true })(`+element+`)`)
+}
+
+func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	h.proxy.setBandwidth(600_000)
+	b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
+	b.waitFor("a part has come", func() bool { return eval[float64](b, `document.getElementById("boot-progress").value`) > 0.2 })
+	if output := b.text("#boot-text"); !strings.Contains(output, "%") || !strings.Contains(output, "MB") {
+		t.Errorf("how far it has come is not said: %q", output)
+	}
+	b.saveScreenshot("progress")
+	h.proxy.setCut(true)
+	b.waitFor("the page says that it tries again", func() bool { return strings.Contains(b.text("#boot-text"), "Đang tự tải lại") })
+	b.saveScreenshot("broken-off")
+	h.proxy.setBandwidth(0)
+	h.proxy.setCut(false)
+	b.waitForClient()
+	b.assertNoConsoleErrors()
+}
+
+// With the room's CA installed, the browser trusts the server without any flag.
+func TestInstalledCAIsTrusted(t *testing.T) {
+	t.Parallel()
+	if _, err := exec.LookPath("certutil"); err != nil {
+		t.Skip("there is no certutil here: apt-get install libnss3-tools")
+	}
+	h := startServer(t)
+	name := h.roomName()
+	for _, installed := range []bool{false, true} {
+		home := t.TempDir()
+		if installed {
+			installCA(t, home, h.fetch("/authority.pem"))
+		}
+		ctx, end := launch(t, chromiumPath(t), chromedp.Env("HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, "config"), "XDG_DATA_HOME="+filepath.Join(home, "data")))
+		b := newTab(t, ctx, laptop)
+		opened, cancel := context.WithTimeout(b.ctx, time.Minute)
+		err := chromedp.Do(opened, chromedp.Navigate(h.url+"/join"))
+		cancel()
+		trusted := err == nil && eval[string](b, `document.title`) == name
+		if trusted != installed {
+			t.Errorf("authority installed: %v; the room is trusted: %v (%v)", installed, trusted, err)
+		}
+		if installed {
+			b.saveScreenshot("join")
+			b.do("help", chromedp.Navigate(h.url+"/help"))
+			b.saveScreenshot("help")
+			b.visit(h.url + "/")
+			if !eval[bool](b, `isSecureContext`) {
+				t.Error("the page is not in a secure context")
+			}
+			b.assertNoConsoleErrors()
+			helped := newTab(t, ctx, portrait)
+			helped.do("help on a tablet", chromedp.Navigate(h.url+"/help"))
+			helped.saveScreenshot("help-tablet")
+		}
+		end()
+	}
+}
+
+// installCA follows the Linux steps of the help page.
+func installCA(t *testing.T, home string, authority []byte) {
+	t.Helper()
+	file, db := filepath.Join(home, "phonghop.crt"), filepath.Join(home, ".pki", "nssdb")
+	if err := os.MkdirAll(db, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(file, authority, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, args := range [][]string{{"-d", "sql:" + db, "-N", "--empty-password"}, {"-d", "sql:" + db, "-A", "-t", "C,,", "-n", "phonghop", "-i", file}} {
+		if out, err := exec.Command("certutil", args...).CombinedOutput(); err != nil {
+			t.Fatalf("certutil %v: %v\n%s", args, err, out)
+		}
+	}
+}
+
+func (h *testServer) fetch(path string) []byte {
+	h.t.Helper()
+	var data []byte
+	h.call("GET", path, nil, &data)
+	return data
+}
+
+func (h *testServer) roomName() string {
+	h.t.Helper()
+	var room struct{ Name string }
+	h.call("GET", "/v1/room", nil, &room)
+	return room.Name
+}
+
+// An iPad opens its keyboard only if the input is focused during a touch event.
+func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), landscape.lowDPI())
+	b.addInitScript(`window.asked = []; const focus = HTMLElement.prototype.focus;
+		HTMLElement.prototype.focus = function (o) { if (this.id.startsWith("keyboard")) window.asked.push(window.event ? window.event.type : ""); return focus.call(this, o); }`)
+	b.visit(h.proxyURL + "/")
+	b.waitFor("the field for the name is there", func() bool {
+		y, ok := b.findFirstWhiteRow(b.screenshot())
+		if !ok {
+			return false
+		}
+		b.touch(input.DispatchTouchEventTypeTouchStart, point{float64(b.width) / 2, y + 20})
+		time.Sleep(time.Second)
+		b.touch(input.DispatchTouchEventTypeTouchEnd)
+		return eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+	})
+	if asked := eval[string](b, `window.asked.join(" ")`); !strings.Contains(asked, "touchend") {
+		t.Errorf("the focus was given at %q only", asked)
+	}
+	if !eval[bool](b, `document.activeElement === document.getElementById("keyboard")`) {
+		t.Error("the input has no focus")
+	}
+	b.typeText("Nguyễn")
+	b.waitFor("what was written stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == "Nguyễn" })
+	b.assertNoConsoleErrors()
+}
+
+// A delegate signs in and reads, and every screen shows that the connection is not encrypted.
+func TestReadingOverPlainHTTP(t *testing.T) {
+	t.Parallel()
+	h := startServer(t, "--http", "127.0.0.1:0")
+	if h.plainURL == "" {
+		t.Fatal("the server does not listen without encryption")
+	}
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.plainURL + "/")
+	b.saveScreenshot("clear-names")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapThroughToPage(all, 1)
+	b.saveScreenshot("clear-page")
+	h.present(3)
+	b.waitForPage(all, 3)
+	if eval[string](b, `document.cookie`) != "" {
+		t.Error("a script sees the cookie")
+	}
+	b.visit(h.plainURL + "/") // the cookie persists
+	b.tapThroughToPage(all, 3)
+	b.assertNoConsoleErrors()
+	resp, err := http.Get(h.plainURL + "/healthz") //nolint:noctx // once, at the end
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	if body, err := io.ReadAll(resp.Body); err != nil || len(body) == 0 {
+		t.Errorf("%s %v", body, err)
+	}
+}

@@ -1,0 +1,279 @@
+package browser
+
+import (
+	"encoding/base64"
+	"errors"
+	"flag"
+	"image"
+	"image/color"
+	"image/color/palette"
+	"image/draw"
+	"image/png"
+	"io/fs"
+	"math"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+
+	"phonghop/assets/fonts"
+)
+
+var update = flag.Bool("update", false, "write the pictures anew: look at them in full size before they are kept")
+
+const (
+	goldenWidth        = 720   // in pixels
+	channelThreshold   = 60    // out of 255: a pixel must differ by more from all its neighbours
+	maxDiffRatio       = 0.005 // share of pixels; allows for other browser and driver versions
+	minScreenDiffRatio = 0.015 // share of pixels by which different screens must differ
+)
+
+// toRGBA converts an image to RGBA with its origin at 0,0, for fast pixel access.
+func toRGBA(img image.Image) *image.RGBA {
+	if p, ok := img.(*image.RGBA); ok && p.Rect.Min == (image.Point{}) {
+		return p
+	}
+	out := image.NewRGBA(image.Rectangle{Max: img.Bounds().Size()})
+	draw.Draw(out, out.Rect, img, img.Bounds().Min, draw.Src)
+	return out
+}
+
+// downscale scales an image to goldenWidth by averaging.
+func downscale(img image.Image) *image.RGBA {
+	in := toRGBA(img)
+	size := in.Rect.Size()
+	out := image.NewRGBA(image.Rect(0, 0, goldenWidth, int(math.Round(float64(size.Y)*goldenWidth/float64(size.X)))))
+	for y := range out.Rect.Dy() {
+		top, below := y*size.Y/out.Rect.Dy(), (y+1)*size.Y/out.Rect.Dy()
+		for x := range out.Rect.Dx() {
+			left, right := x*size.X/out.Rect.Dx(), (x+1)*size.X/out.Rect.Dx()
+			var r, g, b, n int
+			for v := top; v < below; v++ {
+				for at := in.PixOffset(left, v); at < in.PixOffset(right, v); at += 4 {
+					r, g, b, n = r+int(in.Pix[at]), g+int(in.Pix[at+1]), b+int(in.Pix[at+2]), n+1
+				}
+			}
+			out.SetRGBA(x, y, color.RGBA{byte(r / n), byte(g / n), byte(b / n), 255}) //nolint:gosec // means of bytes
+		}
+	}
+	return out
+}
+
+// diffRatio returns the share of pixels in which two images clearly differ, or 1 if their sizes differ. It tolerates a
+// shift by one pixel.
+func diffRatio(kept, seen *image.RGBA) float64 {
+	if kept.Bounds() != seen.Bounds() {
+		return 1
+	}
+	near := func(x, y int) bool {
+		for _, d := range [...]image.Point{{0, 0}, {-1, 0}, {1, 0}, {0, -1}, {0, 1}, {-1, -1}, {1, -1}, {-1, 1}, {1, 1}} {
+			at := image.Pt(x, y).Add(d)
+			if at.In(kept.Rect) && similarColour(kept.RGBAAt(at.X, at.Y), seen.RGBAAt(x, y)) {
+				return true
+			}
+		}
+		return false
+	}
+	n, size := 0, seen.Bounds().Size()
+	for y := range size.Y {
+		for x := range size.X {
+			if !near(x, y) {
+				n++
+			}
+		}
+	}
+	return float64(n) / float64(size.X*size.Y)
+}
+
+func similarColour(a, b color.RGBA) bool {
+	for _, d := range [...]int{int(a.R) - int(b.R), int(a.G) - int(b.G), int(a.B) - int(b.B)} {
+		if d > channelThreshold || d < -channelThreshold {
+			return false
+		}
+	}
+	return true
+}
+
+func goldenPath(name string) string { return filepath.Join("testdata", name+".png") }
+
+func readGolden(t testing.TB, name string) *image.RGBA {
+	t.Helper()
+	f, err := os.Open(goldenPath(name))
+	if errors.Is(err, fs.ErrNotExist) {
+		t.Fatalf("there is no picture %s: look at the screen, then -update", name)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = f.Close() }()
+	img, err := png.Decode(f)
+	if err != nil {
+		t.Fatalf("%s: %v", name, err)
+	}
+	return toRGBA(img)
+}
+
+// assertMatchesGolden waits until the screen matches its golden image, or rewrites the image with -update.
+func (b *browserTab) assertMatchesGolden(name string) {
+	b.t.Helper()
+	if *update {
+		b.waitLongStable()
+		b.saveScreenshot(name)
+		writeGolden(b.t, goldenPath(name), downscale(b.screenshot()))
+		return
+	}
+	kept := readGolden(b.t, name)
+	for deadline := time.Now().Add(waitTimeout / 2); ; {
+		share := diffRatio(kept, downscale(b.screenshot()))
+		if share <= maxDiffRatio {
+			b.t.Logf("%s: %.2f %% of the picture differs", name, share*100)
+			b.saveScreenshot(name)
+			return
+		}
+		if time.Now().After(deadline) {
+			b.saveScreenshot("differs-" + name)
+			b.t.Errorf("%s: %.2f %% of the picture differs, at most %.2f may", name, share*100, maxDiffRatio*100)
+			return
+		}
+		time.Sleep(300 * time.Millisecond)
+	}
+}
+
+// waitLongStable waits until the screen has not changed for three seconds.
+func (b *browserTab) waitLongStable() {
+	b.t.Helper()
+	b.waitFor("the screen rests", func() bool {
+		before := b.waitStable()
+		time.Sleep(3 * time.Second)
+		return changedRatio(before, b.screenshot()) == 0
+	})
+}
+
+// writeGolden saves an image with a reduced palette.
+func writeGolden(t testing.TB, path string, img *image.RGBA) {
+	t.Helper()
+	few := image.NewPaletted(img.Bounds(), palette.Plan9)
+	for y := range img.Rect.Dy() {
+		for x := range img.Rect.Dx() {
+			few.Set(x, y, img.At(x, y))
+		}
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
+		t.Fatal(err)
+	}
+	f, err := os.Create(path) //nolint:gosec // the name comes from this test
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(f, few)
+	if err := errors.Join(err, f.Close()); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestDiffRatio(t *testing.T) {
+	a, b := image.NewRGBA(image.Rect(0, 0, 100, 100)), image.NewRGBA(image.Rect(0, 0, 100, 100))
+	for y := 40; y < 50; y++ {
+		for x := 40; x < 50; x++ {
+			b.SetRGBA(x, y, color.RGBA{200, 200, 200, 255})
+		}
+	}
+	if d := diffRatio(a, a); d != 0 {
+		t.Errorf("equal pictures differ by %v", d)
+	}
+	if d := diffRatio(a, b); d != 0.01 {
+		t.Errorf("a hundredth differs by %v", d)
+	}
+	if d := diffRatio(a, image.NewRGBA(image.Rect(0, 0, 100, 99))); d != 1 {
+		t.Errorf("another size differs by %v", d)
+	}
+}
+
+// goldenDevices are the devices that have golden images.
+var goldenDevices = []struct {
+	name string
+	device
+}{{"portrait", portrait}, {"landscape", landscape}, {"phone", phone}, {"laptop", laptop}}
+
+// goldenScreens are the screens captured on each device.
+var goldenScreens = []string{"join", "names", "reader", "ballot"}
+
+// The screens of a device differ by far more than the tolerance, so none can pass for another.
+func TestGoldenImagesDifferBetweenScreens(t *testing.T) {
+	for _, s := range goldenDevices {
+		for i, one := range goldenScreens {
+			for _, other := range goldenScreens[:i] {
+				if d := diffRatio(readGolden(t, s.name+"-"+one), readGolden(t, s.name+"-"+other)); d < minScreenDiffRatio {
+					t.Errorf("%s: %s and %s differ by %.1f %% only", s.name, one, other, d*100)
+				}
+			}
+		}
+	}
+}
+
+// requestVietnamese sets the browser's language to Vietnamese, whatever the system locale.
+func (b *browserTab) requestVietnamese() {
+	b.t.Helper()
+	callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: eval[string](b, `navigator.userAgent`), AcceptLanguage: "vi", Platform: b.platform})
+}
+
+// useBundledFonts loads the project's fonts into the page, because system fonts vary.
+func (b *browserTab) useBundledFonts() {
+	b.t.Helper()
+	for weight, font := range map[string][]byte{"400": fonts.NotoSansRegular, "700": fonts.NotoSansBold} {
+		eval[int](b, `(document.fonts.add(new FontFace("Noto Sans", Uint8Array.from(atob("`+base64.StdEncoding.EncodeToString(font)+`"), c => c.charCodeAt(0)), {weight: "`+weight+`"})), 0)`)
+	}
+	eval[int](b, `(document.querySelectorAll("code").forEach(c => { c.style.fontFamily = "Noto Sans" }), 0)`)
+	b.waitFor("the letters are there", func() bool {
+		return eval[bool](b, `[...document.fonts].length == 2 && [...document.fonts].every(f => f.status == "loaded")`)
+	})
+}
+
+func TestJoinPageMatchesGolden(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	for _, x := range goldenDevices {
+		b := newTab(t, startFullBrowser(t, h), x.device) // the browser renders this text, and the headless shell lays it out differently
+		b.requestVietnamese()
+		b.do("open the join page", chromedp.Navigate(h.proxyURL+"/join"))
+		eval[int](b, `(document.querySelectorAll("code").forEach((c, i) => { c.textContent = ["192.168.1.10:8443", "AAAA BBBB CCCC"][i % 2] }), 0)`)
+		b.useBundledFonts()
+		b.assertMatchesGolden(x.name + "-join")
+	}
+}
+
+// The screens that a delegate sees when joining and voting, on every device.
+func TestDelegateScreensMatchGolden(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	delegates := h.peopleWithRole("delegate")[:len(goldenDevices)]
+	tabs := make([]*browserTab, len(goldenDevices))
+	for i, x := range goldenDevices {
+		h.present(1)
+		b := newTab(t, startBrowser(t, h), x.device) // a browser where nobody is signed in
+		tabs[i] = b
+		b.requestVietnamese()
+		b.visit(h.proxyURL + "/")
+		b.assertMatchesGolden(x.name + "-names")
+		b.signIn(delegates[i])
+		b.tapThroughToPage(all, 1)
+		h.present(8)
+		b.waitForPage(all, 8)
+		b.assertMatchesGolden(x.name + "-reader")
+	}
+	h.openVote("v1", delegates)
+	for i, x := range goldenDevices {
+		callCDP(tabs[i], page.BringToFront, cdp.Empty{})
+		tabs[i].waitFor("the ballot asks", func() bool { _, ok := tabs[i].findYesOption(); return ok })
+		tabs[i].assertMatchesGolden(x.name + "-ballot")
+		tabs[i].assertNoConsoleErrors()
+	}
+}

@@ -1,0 +1,313 @@
+package browser
+
+import (
+	"image"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/google/uuid"
+	"github.com/gorilla/websocket"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// privateStrokes returns a user's private strokes on the first page, as stored by the server.
+func (h *testServer) privateStrokes(token string) (all []ink.Stroke) {
+	h.t.Helper()
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}
+	ws, resp, err := d.DialContext(h.t.Context(), strings.Replace(h.url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	defer func() { _, _ = resp.Body.Close(), ws.Close() }()
+	stream := "person/" + h.meetingID
+	if err := ws.WriteJSON(protocol.Message{
+		Type: protocol.TypeHello, Version: protocol.Version, Client: uuid.NewString(), Program: "test", Streams: []protocol.Position{{Stream: stream}},
+	}); err != nil {
+		h.t.Fatal(err)
+	}
+	for {
+		var m protocol.Message
+		if err := ws.ReadJSON(&m); err != nil {
+			h.t.Fatal(err)
+		}
+		if m.Type != protocol.TypeStream || m.Stream != stream {
+			continue
+		}
+		s, err := notes.Restore(m.Snapshot)
+		if err != nil {
+			h.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
+		}
+		for _, id := range s.LayerIDs() {
+			all = append(all, s.Layer(id).Page(1)...)
+		}
+		return all
+	}
+}
+
+// signInOverAPI signs a person in on a second device.
+func (h *testServer) signInOverAPI(p person) (token string) {
+	h.t.Helper()
+	var s protocol.Session
+	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
+	return s.Token
+}
+
+// isDark reports whether a pixel has the colour of text and icons.
+func isDark(img image.Image, x, y int) bool {
+	r, g, b := colourAt(img, x, y)
+	return r < 80 && g < 80 && b < 80
+}
+
+// findPencil finds the first tool in the bottom bar.
+func (b *browserTab) findPencil(img image.Image) (point, bool) {
+	size := img.Bounds().Size()
+	for x := 0; x < size.X/2; x++ {
+		for y := size.Y - int(60*b.scale); y < size.Y-int(10*b.scale); y++ {
+			if isDark(img, x, y) {
+				return point{float64(x)/b.scale + 8, float64(y) / b.scale}, true
+			}
+		}
+	}
+	return point{}, false
+}
+
+// openPalette switches to annotating and waits for the palette.
+func (b *browserTab) openPalette() {
+	b.t.Helper()
+	b.waitFor("the palette is there", func() bool {
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.x > float64(b.width)*0.7 && at.y < float64(b.height)*0.3 {
+			return true
+		}
+		if at, ok := b.findPencil(b.screenshot()); ok {
+			b.tap(at.x, at.y)
+			b.waitFrames()
+		}
+		return false
+	})
+}
+
+// stylus sends a pen event with the given pressure.
+func (b *browserTab) stylus(kind input.DispatchMouseEventType, at point, force float64) {
+	b.t.Helper()
+	p := input.DispatchMouseEventParams{Type: kind, X: at.x, Y: at.y, Force: force, Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1, PointerType: input.DispatchMouseEventPointerTypePen}
+	if kind == input.DispatchMouseEventTypeMouseReleased {
+		p.Buttons = 0
+	}
+	callCDP(b, input.DispatchMouseEvent, p)
+}
+
+// drawLine draws with a pen and increasing pressure.
+func (b *browserTab) drawLine(from, to point, meanwhile func(step int)) {
+	b.t.Helper()
+	const steps = 12
+	b.stylus(input.DispatchMouseEventTypeMousePressed, from, 0.1)
+	for i := 1; i <= steps; i++ {
+		part := float64(i) / steps
+		b.stylus(input.DispatchMouseEventTypeMouseMoved, point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}, 0.1+0.8*part)
+		if meanwhile != nil {
+			meanwhile(i)
+		}
+		time.Sleep(16 * time.Millisecond)
+	}
+	b.stylus(input.DispatchMouseEventTypeMouseReleased, to, 0)
+}
+
+// palm sends large touches, like the side of a hand.
+func (b *browserTab) palm(kind input.DispatchTouchEventType, at ...point) {
+	b.t.Helper()
+	points := []*input.TouchPoint{}
+	for i, p := range at {
+		id, wide, high := float64(i), 46.0, 31.0
+		points = append(points, &input.TouchPoint{X: p.x, Y: p.y, ID: &id, RadiusX: &wide, RadiusY: &high})
+	}
+	callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
+}
+
+// countInkPixels counts the blue pixels in the page area.
+func (b *browserTab) countInkPixels() (n int) {
+	img := b.screenshot()
+	size := img.Bounds().Size()
+	for y := size.Y / 10; y < size.Y*85/100; y++ {
+		for x := 0; x < size.X*3/4; x++ {
+			if r, g, bl := colourAt(img, x, y); bl > 120 && bl >= r+64 && bl >= g+48 {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// Only intended strokes are drawn: cancelled touches and a palm next to the pen leave none.
+func TestWritingWithFingersAndPen(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), landscape.lowDPI())
+	b.visit(h.proxyURL + "/")
+	writer := h.personWithRole("delegate")
+	b.signIn(writer)
+	b.tapThroughToPage(all, 1)
+	b.waitStable()
+	b.openPalette()
+	token := h.signInOverAPI(writer)
+	left, right := float64(b.width)*0.15, float64(b.width)*0.5
+	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
+	has := func(what string, want int) {
+		t.Helper()
+		b.waitFor(what, func() bool { return len(h.privateStrokes(token)) >= want })
+		if got := h.privateStrokes(token); len(got) != want {
+			t.Fatalf("%s: %d strokes, want %d", what, len(got), want)
+		}
+	}
+
+	b.drag(10, line(200))
+	has("a finger writes", 1)
+	b.waitStable()
+	before := b.countInkPixels()
+	if before == 0 {
+		t.Error("what was written is not to be seen")
+	}
+	b.cancelledDrag(line(260))
+	b.waitStable()
+	if after := b.countInkPixels(); after != before {
+		t.Errorf("a stroke that was taken away is to be seen: %d pixels more", after-before)
+	}
+	b.drag(10, line(320))
+	has("a finger writes after a stroke that was taken away", 2)
+
+	b.drawWithPalmDown(line)
+	has("a pen writes, not the hand beside it", 3)
+	b.palm(input.DispatchTouchEventTypeTouchStart, point{right, 600})
+	for i := range 8 {
+		b.palm(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
+	}
+	b.palm(input.DispatchTouchEventTypeTouchEnd)
+	b.cancelledDrag(line(440))
+	b.drawLine(line(500)[0], line(500)[1], nil)
+	has("no hand writes after the pen", 4)
+	b.saveScreenshot("ink-pen")
+	if n := h.state().Contents[h.item].Shown.Page; n != 1 {
+		t.Errorf("the room was taken to page %d", n)
+	}
+	for _, s := range h.privateStrokes(token) {
+		if ink.HasPressure(s.Ink) {
+			t.Error("pressure counts, which nobody has asked for")
+		}
+	}
+
+	b.writeNote(point{left, 600}, "Số liệu?")
+	has("a note is kept by a touch beside it", 5)
+	if got := h.privateStrokes(token)[4].Text; got != "Số liệu?" {
+		t.Errorf("the note says %q", got)
+	}
+
+	b.enablePressure()
+	b.drawLine(line(560)[0], line(560)[1], nil)
+	has("a pen writes with pressure", 6)
+	b.waitStable()
+	b.saveScreenshot("ink-pressure")
+	pressed := h.privateStrokes(token)[5]
+	points, err := ink.Unpack(pressed.Ink)
+	if err != nil || !ink.HasPressure(pressed.Ink) {
+		t.Fatalf("%s without pressure: %v", pressed, err)
+	}
+	if first, last := points[0].Pressure, points[len(points)-1].Pressure; first > 0.4 || last < 0.6 {
+		t.Errorf("pressed from %.2f to %.2f", first, last)
+	}
+	b.assertNoConsoleErrors()
+}
+
+// writeNote places a note with the pen, types in it, and taps outside the dialog. The hidden input must close with the
+// dialog, or it would cover a corner of the screen.
+func (b *browserTab) writeNote(at point, text string) {
+	b.t.Helper()
+	layer, ok := b.findPrimaryButton(b.screenshot())
+	if !ok {
+		b.t.Fatal("there is no palette")
+	}
+	pen, note := point{layer.x - 26, layer.y + 60}, point{layer.x - 26, layer.y + 194} // below the layer button
+	b.tap(note.x, note.y)
+	b.waitFrames()
+	b.drawLine(at, at, nil)
+	b.waitFor("a note is asked for", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
+	callCDP(b, input.InsertText, input.InsertTextParams{Text: text})
+	b.waitFrames()
+	b.saveScreenshot("ink-note")
+	away := func() bool { return eval[bool](b, `!document.querySelector("#keyboard-lines.open")`) }
+	b.waitFor("nothing lies over the page", func() bool {
+		b.tap(20, float64(b.height)/2)
+		return b.waitBriefly(away)
+	})
+	b.waitStable() // the dialog still takes touches while it closes
+	b.tap(pen.x, pen.y)
+	b.waitFrames()
+	b.saveScreenshot("ink-noted")
+}
+
+// drawWithPalmDown draws with a pen while a palm touches the screen, touches again, moves and is cancelled.
+func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
+	b.t.Helper()
+	at := point{float64(b.width) * 0.55, 480}
+	b.drawLine(line(380)[0], line(380)[1], func(step int) {
+		switch {
+		case step == 2:
+			b.palm(input.DispatchTouchEventTypeTouchStart, at)
+		case step == 4:
+			b.palm(input.DispatchTouchEventTypeTouchStart, at, point{at.x + 40, at.y + 60})
+		case step > 4 && step < 9:
+			b.palm(input.DispatchTouchEventTypeTouchMove, point{at.x - float64(step)*5, at.y}, point{at.x + 40 - float64(step)*5, at.y + 60})
+		case step == 9:
+			b.palm(input.DispatchTouchEventTypeTouchCancel)
+		}
+	})
+}
+
+// enablePressure taps the pen setting that enables pressure.
+func (b *browserTab) enablePressure() {
+	b.t.Helper()
+	b.waitFor("the pen's own panel is open", func() bool {
+		if at, ok := b.findLowestPanelButton(b.screenshot()); ok {
+			b.tap(at.x, at.y)
+			return true
+		}
+		img := b.screenshot()
+		size := img.Bounds().Size()
+		for y := size.Y * 88 / 100; y > size.Y/2; y-- { // the palette's last label, on the right; the button next to it is undo
+			for x := size.X - 1; x > size.X*9/10; x-- {
+				if isDark(img, x, y) {
+					b.tap(float64(x)/b.scale-12, float64(y)/b.scale-4)
+					b.waitFrames()
+					return false
+				}
+			}
+		}
+		return false
+	})
+	b.waitStable()
+	b.saveScreenshot("ink-panel")
+}
+
+// findLowestPanelButton finds the lowest wide button of the side panel.
+func (b *browserTab) findLowestPanelButton(img image.Image) (point, bool) {
+	size := img.Bounds().Size()
+	for y := size.Y * 88 / 100; y > size.Y/5; y-- {
+		run := 0
+		for x := size.X * 7 / 10; x < size.X; x++ {
+			if !isWhite(img, x, y) {
+				run = 0
+			} else if run++; float64(run) > 200*b.scale {
+				return point{float64(x)/b.scale - 100, float64(y)/b.scale - 12}, true
+			}
+		}
+	}
+	return point{}, false
+}

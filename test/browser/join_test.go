@@ -1,0 +1,346 @@
+package browser
+
+import (
+	"context"
+	"image"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+)
+
+// referencePages are the first pages of the presented document, by number, for recognising them on screen.
+type referencePages map[int]integralImage
+
+const referencePageCount = 12
+
+func (h *testServer) renderReferencePages() referencePages {
+	all := referencePages{}
+	for n := 1; n <= referencePageCount; n++ {
+		all[n] = newIntegralImage(h.renderPage(n, 200))
+	}
+	return all
+}
+
+func (p referencePages) aspectRatio() float64 {
+	return float64(p[1].h) / float64(p[1].w)
+}
+
+// visiblePage returns the number and position of the page on screen; the number is 0 if there is none.
+func (b *browserTab) visiblePage(all referencePages) (int, rect) {
+	img := b.screenshot()
+	in, ok := b.findPage(img, all.aspectRatio())
+	if !ok {
+		return 0, in
+	}
+	// A button may cover the bottom of the page.
+	part := rect{in.x, in.y, in.w, min(in.h, float64(b.height)*0.78-in.y)}
+	screen := newIntegralImage(img)
+	best, least, second := 0, 255.0, 255.0
+	for n, picture := range all {
+		switch d := b.pageDistance(screen, picture, in, part); {
+		case d < least:
+			best, least, second = n, d, least
+		case d < second:
+			second = d
+		}
+	}
+	if least > 9 || second-least < 2 {
+		return 0, in
+	}
+	return best, in
+}
+
+// waitForPage waits until the page is on screen and returns its position.
+func (b *browserTab) waitForPage(all referencePages, number int) (at rect) {
+	b.t.Helper()
+	b.waitFor("page "+string(rune('0'+number/10))+string(rune('0'+number%10))+" is shown", func() bool {
+		var n int
+		n, at = b.visiblePage(all)
+		return n == number
+	})
+	return at
+}
+
+// resetZoom double-taps until the whole page is visible. On a busy machine the taps may be too far apart, so it
+// retries.
+func (b *browserTab) resetZoom(all referencePages, number int) {
+	b.t.Helper()
+	b.waitFor("a double tap shows the whole page", func() bool {
+		b.doubleTap(float64(b.width)/2, float64(b.height)/2)
+		return b.waitBriefly(func() bool { n, _ := b.visiblePage(all); return n == number })
+	})
+}
+
+// tapThroughToPage taps the primary button until the given page is on screen.
+func (b *browserTab) tapThroughToPage(all referencePages, number int) {
+	b.t.Helper()
+	b.waitFor("the button leads to the page", func() bool {
+		if n, _ := b.visiblePage(all); n == number {
+			return true
+		}
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
+			b.tap(at.x, at.y)
+			b.waitFrames()
+		}
+		return false
+	})
+}
+
+// typeText enters text like a Vietnamese input method, if the browser allows that.
+func (b *browserTab) typeText(text string) {
+	b.t.Helper()
+	b.drive("write", func(ctx context.Context) error { return b.driver.write(ctx, text) })
+}
+
+// tapField taps the name field, the first white area, and waits until the tap is processed.
+func (b *browserTab) tapField() bool {
+	b.t.Helper()
+	y, ok := b.findFirstWhiteRow(b.screenshot())
+	if ok {
+		b.tap(float64(b.width)/2, y+20)
+		b.waitFrames()
+	}
+	return ok
+}
+
+// signIn signs a person in through the list of names, by touch and keyboard.
+func (b *browserTab) signIn(p person) {
+	b.t.Helper()
+	open := func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }
+	b.waitFor("the field for the name is there", func() bool {
+		return b.tapField() && open()
+	})
+	if b.ctx == nil || b.composeNames {
+		b.typeText(p.Name)
+	} else { // each letter is a frame
+		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
+	}
+	b.waitFor("the name stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == p.Name })
+	below := eval[float64](b, `document.getElementById("keyboard").getBoundingClientRect().bottom`)
+	b.saveScreenshot("name")
+	b.waitFor("the person is chosen", func() bool {
+		b.tap(float64(b.width)/2, below+55)
+		b.waitFrames()
+		return !open()
+	})
+	b.pressKeys(p.PIN)
+	b.pressKeys("\r")
+}
+
+// assertNoConsoleErrors fails the test if the console shows an exception, a CSP violation or a panic.
+func (b *browserTab) assertNoConsoleErrors() {
+	b.t.Helper()
+	for _, output := range b.takeConsole() {
+		low := strings.ToLower(output)
+		if strings.Contains(low, "exception") || strings.Contains(low, "content security policy") || strings.Contains(low, "panic") {
+			b.t.Errorf("the page said %q", output)
+		}
+	}
+}
+
+// From the QR code link to following the presenter, reading alone and following again, including a network outage.
+func TestDelegateJourneyOnTablet(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait} {
+		t.Run(name, func(t *testing.T) {
+			h.t = t
+			h.present(1)
+			b := newTab(t, startFullBrowser(t, h), d)
+			b.composeNames = true
+			b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+"/join?fp=x&id=y"))
+			b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
+			b.waitForClient()
+			b.signIn(h.personWithRole("delegate"))
+			b.tapThroughToPage(all, 1)
+			b.saveScreenshot(name + "-following")
+			h.present(7)
+			b.waitForPage(all, 7)
+
+			at := b.swipeToPage(all, 8)
+			b.checkPinchZoom(h, at)
+			b.resetZoom(all, 8)
+			h.present(9)
+			b.tapThroughToPage(all, 9)
+
+			b.visit(h.proxyURL + "/") // still signed in after the reload
+			b.tapThroughToPage(all, 9)
+
+			h.proxy.setCut(true)
+			h.present(11)
+			time.Sleep(time.Second)
+			h.proxy.setCut(false)
+			b.waitForPage(all, 11)
+			b.saveScreenshot(name + "-back")
+			b.assertNoConsoleErrors()
+		})
+	}
+}
+
+// swipeToPage swipes to the next page and returns its position. On a busy machine a swipe may be too slow to count, so
+// it retries.
+func (b *browserTab) swipeToPage(all referencePages, number int) (at rect) {
+	b.t.Helper()
+	middle := float64(b.height) / 2
+	b.waitFor("a finger turns the page", func() bool {
+		var n int
+		if n, at = b.visiblePage(all); n == number-1 {
+			b.swipe(point{float64(b.width) * 0.7, middle}, point{float64(b.width) * 0.3, middle + 6})
+			return b.waitBriefly(func() bool { n, at = b.visiblePage(all); return n == number })
+		}
+		return n == number
+	})
+	return at
+}
+
+// waitForClient waits until the client is displayed.
+func (b *browserTab) waitForClient() {
+	b.t.Helper()
+	b.waitFor("the client shows itself", func() bool { return eval[bool](b, `!!document.querySelector("#boot.gone")`) })
+}
+
+// checkPinchZoom zooms with two fingers and checks that the page grew around them by the same factor.
+func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
+	b.t.Helper()
+	const ratio = 2.0
+	m := point{at.x + at.w*0.5, at.y + at.h*0.3}
+	b.drag(12, [2]point{{m.x - 40, m.y}, {m.x - 40*ratio, m.y}}, [2]point{{m.x + 40, m.y}, {m.x + 40*ratio, m.y}})
+	picture := newIntegralImage(h.renderPage(8, 800))
+	view := rect{float64(b.width) * 0.05, float64(b.height) * 0.15, float64(b.width) * 0.9, float64(b.height) * 0.6}
+	least, grown := 255.0, 0.0
+	b.waitFor("the page is magnified", func() bool {
+		screen := newIntegralImage(b.screenshot())
+		least = 255
+		for r := 0.8; r <= 2.6; r += 0.05 {
+			for dx := -40.0; dx <= 40; dx += 10 {
+				for dy := -40.0; dy <= 40; dy += 10 {
+					in := rect{m.x + (at.x-m.x)*r + dx, m.y + (at.y-m.y)*r + dy, at.w * r, at.h * r}
+					if d := b.pageDistance(screen, picture, in, view); d < least {
+						least, grown = d, r
+					}
+				}
+			}
+		}
+		return grown > 1.1
+	})
+	b.saveScreenshot("pinched")
+	if grown < ratio*0.88 || grown > ratio*1.12 || least > 14 {
+		b.t.Errorf("two fingers that went apart by %.2f magnified the page by %.2f (the picture differs by %.1f)", ratio, grown, least)
+	}
+}
+
+// On every device a finger scrolls the list of names, and the HTML page itself does not move.
+func TestFingersScrollLists(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	browser := startBrowser(t, h)
+	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait, "phone": phone} {
+		t.Run(name, func(t *testing.T) {
+			b := newTab(t, browser, d.lowDPI())
+			b.visit(h.proxyURL + "/")
+			time.Sleep(time.Second)
+			before := b.screenshot()
+			b.saveScreenshot(name + "-names")
+			x := float64(b.width) / 2
+			b.drag(12, [2]point{{x, float64(b.height) * 0.8}, {x, float64(b.height) * 0.4}})
+			b.waitFor("the list has moved", func() bool { return changedRatio(before, b.screenshot()) > 0.02 })
+			if moved := eval[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)"); moved != 0 {
+				t.Errorf("the page itself moved: %v", moved)
+			}
+			b.assertNoConsoleErrors()
+		})
+	}
+}
+
+// changedRatio returns the share of two images that differs.
+func changedRatio(a, b image.Image) float64 {
+	n, all := 0, 0
+	was, is := newIntegralImage(a), newIntegralImage(b)
+	for y := 0; y < a.Bounds().Dy(); y += 4 {
+		for x := 0; x < a.Bounds().Dx(); x += 4 {
+			all++
+			if d := was.meanAround(float64(x), float64(y), 1) - is.meanAround(float64(x), float64(y), 1); d > 30 || d < -30 {
+				n++
+			}
+		}
+	}
+	return float64(n) / float64(all)
+}
+
+// Vietnamese is accepted from an input method, letter by letter, and pasted. Emoji are dropped.
+func TestVietnameseTextInput(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.waitFor("the field is open", func() bool {
+		return b.tapField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+	})
+	const text = "Nguyễn Thị Phượng, quận Bình Thạnh"
+	field := func(want string) {
+		t.Helper()
+		b.waitFor(want+" stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == want })
+	}
+	b.typeText(text)
+	field(text)
+	for range []rune(text) {
+		b.pressKeys("\b")
+	}
+	field("")
+	callCDP(b, input.InsertText, input.InsertTextParams{Text: "Phượng 😀"}) // a decomposed word and an emoji
+	field("Phượng ")
+	b.assertNoConsoleErrors()
+}
+
+func TestUnsupportedBrowserMessageIsLocalised(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	browser := startBrowser(t, h)
+	for name, c := range map[string]struct{ script, says string }{
+		"no WebGL":       {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL"},
+		"no WebAssembly": {`delete window.WebAssembly`, "quá cũ"},
+		"no program":     {`window.fetch = () => Promise.reject(new TypeError("gone"))`, "kiểm tra mạng"},
+		"a broken one":   {`WebAssembly.instantiateStreaming = () => Promise.reject(new Error("broken"))`, "tải lại"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newTab(t, browser, phone)
+			callCDP(b, page.Enable, page.EnableParams{})
+			callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: c.script})
+			b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
+			b.waitFor("it says why", func() bool {
+				return strings.Contains(eval[string](b, `document.getElementById("boot-text").textContent`), c.says)
+			})
+			b.saveScreenshot(strings.ReplaceAll(name, " ", "-"))
+		})
+	}
+}
+
+// The page runs only its own scripts, and no script can read the session.
+func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), laptop)
+	b.visit(h.proxyURL + "/")
+	p := h.personWithRole("delegate")
+	got := eval[string](b, `(() => { const r = new XMLHttpRequest(); r.open("POST", "/v1/sessions", false);
+		r.setRequestHeader("Content-Type", "application/json"); r.setRequestHeader("X-Phonghop-Cookie", "1");
+		r.send(JSON.stringify({person: "`+p.ID+`", pin: "`+p.PIN+`", device: {id: "d"}})); return r.status + " " + JSON.parse(r.responseText).token + document.cookie; })()`)
+	if got != "201 " {
+		t.Errorf("signed in with %q: a script must not see the sign-in", got)
+	}
+	// Deferred, because expressions run by the debugger have more rights than the page.
+	eval[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.smuggled = 1"; document.body.appendChild(s);
+		try { eval("window.smuggled = 1") } catch (e) { window.refused = 1 } }, 0)`)
+	b.waitFor("the page has tried", func() bool { return eval[bool](b, `!!window.refused || !!window.smuggled`) })
+	ran := eval[bool](b, `!!window.smuggled`)
+	if ran {
+		t.Error("a script that was smuggled into the page ran")
+	}
+}

@@ -1,0 +1,280 @@
+package browser
+
+import (
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/network"
+
+	"phonghop/assets/translations"
+	"phonghop/shared/discovery"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
+	"phonghop/test/harness"
+)
+
+// mixedMeeting is a meeting with the chair in a desktop window and two delegates in browsers.
+type mixedMeeting struct {
+	*testServer
+	chairEnv                  *harness.Env
+	chair                     *harness.Window
+	labels                    map[string]string
+	portraitTab, landscapeTab *browserTab
+	references                referencePages
+}
+
+// joinURL returns the URL in the room's QR code.
+func (h *testServer) joinURL() string {
+	h.t.Helper()
+	key := keypin.New(keypin.Fingerprint{})
+	conn, err := tls.Dial("tcp", strings.TrimPrefix(h.url, "https://"), keypin.ClientConfig(key)) // learns the server's key
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	_ = conn.Close()
+	at, err := url.Parse(h.url)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	port, err := strconv.ParseUint(at.Port(), 10, 16)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	return discovery.Address{Host: at.Hostname(), Port: uint16(port), Fingerprint: key.Fingerprint()}.JoinURL()
+}
+
+// peopleWithRole returns the sample users with a role, in order of precedence.
+func (h *testServer) peopleWithRole(role string) (out []person) {
+	for _, p := range h.people {
+		if p.Role == role {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// buildInspectableClient builds the desktop client that reports its visible elements, or skips the test if the X11
+// tools are missing.
+func buildInspectableClient(t *testing.T) (folder string) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("whole windows take minutes")
+	}
+	for _, tool := range []string{"Xvfb", "openbox", "import", "xdotool"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skipf("%s is missing: packaging/debian-packages.sh demo installs it", tool)
+		}
+	}
+	program, err := sharedFixtures.Client()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return filepath.Dir(program)
+}
+
+// newMixedMeeting starts a server and the chair's window.
+func newMixedMeeting(t *testing.T) *mixedMeeting {
+	t.Helper()
+	chromiumPath(t)
+	programs := buildInspectableClient(t)
+	s := &mixedMeeting{testServer: startServer(t)}
+	if err := json.Unmarshal(translations.Vietnamese, &s.labels); err != nil {
+		t.Fatal(err)
+	}
+	dir, err := os.MkdirTemp("", "sitting-") // t.TempDir is too long for socket paths
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.chairEnv = &harness.Env{Dir: dir, BinDir: programs, StepTimeout: waitTimeout, Logf: t.Logf}
+	t.Cleanup(func() {
+		s.chairEnv.StopAll()
+		if err := os.RemoveAll(dir); err != nil {
+			t.Error(err)
+		}
+	})
+	s.testServer.signInChair() // only to read the meeting's state
+	st := s.state()
+	s.item = st.Agenda[0]
+	d := st.Contents[s.item].Documents[0]
+	s.position = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	s.references = s.renderReferencePages()
+	p := s.personWithRole("chair")
+	s.chair, err = s.chairEnv.OpenWindow(t.Context(), harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800},
+		"--server", s.joinURL(), "--as", p.ID, "--pin", p.PIN, "--data", filepath.Join(dir, "chair"))
+	s.must(err)
+	return s
+}
+
+// must fails the test, with a screenshot of the chair's window, if err is not nil.
+func (s *mixedMeeting) must(err error) {
+	s.t.Helper()
+	if err == nil {
+		return
+	}
+	s.saveScreenshot("-failed")
+	s.t.Fatal(err)
+}
+
+// saveScreenshot saves a screenshot of the chair's window if PHONGHOP_PICTURES is set.
+func (s *mixedMeeting) saveScreenshot(name string) {
+	s.t.Helper()
+	folder := os.Getenv("PHONGHOP_PICTURES")
+	if folder == "" || s.chair == nil {
+		return
+	}
+	var err error
+	if s.chair.Last, err = s.chair.Screenshot(context.Background()); err == nil {
+		err = s.chair.SaveScreenshot(folder, name)
+	}
+	if err != nil {
+		s.t.Logf("photograph of the chair's window: %v", err)
+	}
+}
+
+// label returns the translated text for a key.
+func (s *mixedMeeting) label(key string, values ...string) string {
+	s.t.Helper()
+	text, ok := s.labels[key]
+	if !ok {
+		s.t.Fatalf("the screens have no words %q", key)
+	}
+	for i, v := range values {
+		text = strings.ReplaceAll(text, "{"+strconv.Itoa(i)+"}", v)
+	}
+	return text
+}
+
+// tap taps a text in the chair's window.
+func (s *mixedMeeting) tap(text string) {
+	s.t.Helper()
+	s.must(s.chair.Tap(s.t.Context(), text))
+}
+
+// waitForText waits until the chair's window shows the text.
+func (s *mixedMeeting) waitForText(text string) {
+	s.t.Helper()
+	_, err := s.chair.Find(s.t.Context(), text)
+	s.must(err)
+}
+
+// tapUntilGone taps a button until it disappears. Important buttons ignore taps in their first second, and some ask
+// for confirmation.
+func (s *mixedMeeting) tapUntilGone(text string) {
+	s.t.Helper()
+	s.waitForText(text)
+	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair goes on after "+text, func(ctx context.Context) (bool, error) {
+		if !s.chair.Shows(ctx, text) {
+			return true, nil
+		}
+		if err := s.chair.Tap(ctx, text, "widget.Button"); err != nil {
+			return false, err
+		}
+		for range 10 {
+			if !s.chair.Shows(ctx, text) {
+				return true, nil
+			}
+			time.Sleep(100 * time.Millisecond) // the window runs on real time
+		}
+		return false, nil
+	}))
+}
+
+// waitBothShow waits until both tabs show a page.
+func (s *mixedMeeting) waitBothShow(page int) {
+	s.t.Helper()
+	for _, b := range []*browserTab{s.landscapeTab, s.portraitTab} {
+		b.waitForPage(s.references, page)
+	}
+}
+
+// turnPages turns pages in the chair's window and waits until the server has each.
+func (s *mixedMeeting) turnPages(from, to int) {
+	s.t.Helper()
+	for n := from + 1; n <= to; n++ {
+		s.tap(s.label("reader.next"))
+		s.waitPresented(s.portraitTab, n)
+	}
+}
+
+// setOffline disconnects or reconnects only this tab.
+func (b *browserTab) setOffline(off bool) {
+	b.t.Helper()
+	callCDP(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
+		MatchedNetworkConditions: []*network.Conditions{{Offline: off, DownloadThroughput: -1, UploadThroughput: -1}},
+	})
+	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: off, DownloadThroughput: -1, UploadThroughput: -1})
+}
+
+// joinAndOpen has both delegates join, and the chair open the meeting and start its first item.
+func (s *mixedMeeting) joinAndOpen() {
+	s.t.Helper()
+	delegates := s.peopleWithRole("delegate")
+	s.portraitTab, s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), portrait), newTab(s.t, startBrowser(s.t, s.testServer), landscape.lowDPI())
+	s.joinByQRLink(s.portraitTab, delegates[0])
+	s.joinByQRLink(s.landscapeTab, delegates[1])
+	s.tap("Phiên họp thường kỳ tháng 11 năm 2026")
+	s.tap(s.label("chair.title"))
+	s.tapUntilGone(s.label("chair.open_meeting"))
+	s.tapUntilGone(s.label("attendance.open_anyway"))
+	s.tapUntilGone(s.label("chair.start_item", "1"))
+	s.waitForText(s.label("chair.screen_shows"))
+	s.portraitTab.tapThroughToPage(s.references, 1)
+	s.landscapeTab.tapThroughToPage(s.references, 1)
+}
+
+func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
+	t.Parallel()
+	s := newMixedMeeting(t)
+	s.joinAndOpen()
+	s.turnPages(1, 7)
+	s.waitBothShow(7)
+	s.portraitTab.saveScreenshot("meeting-upright")
+	s.landscapeTab.saveScreenshot("meeting-broad")
+	s.checkReadingAlone()
+	s.checkOfflineAndReload()
+	s.portraitTab.assertNoConsoleErrors()
+	s.landscapeTab.assertNoConsoleErrors()
+}
+
+// checkReadingAlone has one delegate swipe and zoom. Their view stays when the chair moves on, and follows again after
+// one tap.
+func (s *mixedMeeting) checkReadingAlone() {
+	s.t.Helper()
+	b := s.portraitTab
+	b.checkPinchZoom(s.testServer, b.swipeToPage(s.references, 8))
+	s.turnPages(7, 8)
+	s.landscapeTab.waitForPage(s.references, 8)
+	b.resetZoom(s.references, 8)
+	s.turnPages(8, 9)
+	s.landscapeTab.waitForPage(s.references, 9)
+	if n, _ := b.visiblePage(s.references); n != 8 {
+		s.t.Errorf("who reads apart was taken to page %d", n)
+	}
+	var back point
+	b.waitFor("a button leads back", func() (ok bool) { back, ok = b.findPrimaryButton(b.screenshot()); return ok })
+	b.tap(back.x, back.y)
+	b.waitForPage(s.references, 9)
+}
+
+// checkOfflineAndReload takes one tab offline while the chair moves on, and reloads the other.
+func (s *mixedMeeting) checkOfflineAndReload() {
+	s.t.Helper()
+	s.portraitTab.setOffline(true)
+	s.turnPages(9, 10)
+	s.landscapeTab.waitForPage(s.references, 10)
+	s.landscapeTab.reload()
+	s.landscapeTab.waitForPage(s.references, 10)
+	s.portraitTab.setOffline(false)
+	s.waitBothShow(10)
+	s.turnPages(10, 11)
+	s.waitBothShow(11)
+}

@@ -1,0 +1,197 @@
+package browser
+
+import (
+	"context"
+	"image"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/inspector"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapThroughToPage(all, 1)
+	b.waitFor("the documents are kept", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	for _, to := range []int{5, 7} {
+		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
+		h.proxy.setCut(true)
+		h.present(to)
+		time.Sleep(5 * time.Second) // real browser time, which a test cannot fake
+		h.proxy.setCut(false)
+		from := time.Now()
+		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateActive})
+		b.waitForPage(all, to)
+		t.Logf("put away and back: in step after %v", time.Since(from).Round(10*time.Millisecond))
+	}
+	b.assertNoConsoleErrors()
+}
+
+func TestSearchWorksOfflineAfterReload(t *testing.T) {
+	t.Parallel()
+	h := startServerWithAllDocuments(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), laptop)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapThroughToPage(all, 1)
+	b.waitOfflineReady()
+	b.waitFor("the texts are kept", func() bool { return b.countStoredKeys("pages", `[/]x\d+\.\d+$`) >= 77 })
+	h.proxy.setCut(true)
+	b.reload()
+	b.waitForPage(all, 1)
+	before := b.screenshot()
+	b.do("open the search", chromedp.KeyEvent("f", chromedp.KeyModifiers(2)))
+	b.waitFor("the field is open", func() bool { return eval[string](b, `document.getElementById("keyboard").className`) == "open" })
+	b.typeText("nông thôn")
+	b.pressKeys("\r")
+	b.waitFor("it found something", func() bool { return countHighlightPixels(b.screenshot()) > 200 })
+	if changedRatio(before, b.screenshot()) < 0.05 {
+		t.Error("the screen shows no list")
+	}
+	b.saveScreenshot("search-without-network")
+	// Requests in flight at the cut cause console errors, so the console is not checked.
+}
+
+// countHighlightPixels counts the pixels in the yellow of a search highlight.
+func countHighlightPixels(img image.Image) (n int) {
+	size := img.Bounds().Size()
+	for y := 0; y < size.Y; y++ {
+		for x := 0; x < size.X; x++ {
+			if r, g, b := colourAt(img, x, y); r > 230 && g > 200 && r >= b+24 {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// findYesOption finds a ballot's "yes" option: the first wide green area.
+func (b *browserTab) findYesOption() (point, bool) {
+	img := b.screenshot()
+	size := img.Bounds().Size()
+	broad := min(float64(size.X)/4, 150*b.scale)
+	for y := 0; y < size.Y; y += 3 {
+		run, last := 0, 0
+		for x := 0; x < size.X; x++ {
+			if r, g, bl := colourAt(img, x, y); r > 200 && g >= r+5 && g >= bl+3 && g < 250 {
+				run, last = run+1, x
+			}
+		}
+		if float64(run) > broad {
+			return point{float64(last-run/2) / b.scale, float64(y)/b.scale + 20}, true
+		}
+	}
+	return point{}, false
+}
+
+// The tab crashes after the ballot was signed and before it was cast. The next tab casts it, and it counts once.
+func TestSecretBallotSurvivesTabCrash(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	browser := startBrowser(t, h)
+	b := newTab(t, browser, portrait)
+	callCDP(b, page.Enable, page.EnableParams{})
+	callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{ // the ballot never reaches the server
+		Source: `const carry = window.fetch; window.fetch = function (to) { return String(to).endsWith("/v1/ballots") ? new Promise(() => {}) : carry.apply(this, arguments) }`})
+	b.visit(h.proxyURL + "/")
+	voter := h.votingDelegate()
+	b.signIn(voter)
+	b.tapThroughToPage(all, 1)
+
+	plan, ok := meeting.VoteTemplate(meeting.TemplatePersonnel)
+	if !ok || plan.Poll.Mode != poll.Secret {
+		t.Fatal("there is no plan of a secret vote")
+	}
+	plan.Question = "Nhân sự?"
+	h.do(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
+	if v, _ := h.state().Contents[h.item].FindVote("v1"); v.State != meeting.Polling {
+		t.Fatalf("the vote is %s", v.State)
+	}
+	b.waitFor("the ballot is signed", func() bool {
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok {
+			b.saveScreenshot("secret-chosen")
+			b.tap(at.x, at.y)
+		} else if at, ok := b.findYesOption(); ok {
+			b.tap(at.x, at.y)
+		}
+		b.waitFrames()
+		return b.countRecordsContaining(`"stage":"signed"`) == 1
+	})
+	if n := b.countRecordsContaining(`"stage":"counted"`); n != 0 {
+		t.Fatal("the ballot is cast already")
+	}
+	b.crash()
+	t.Log("the tab is gone")
+
+	next := newTab(t, browser, portrait)
+	next.visit(h.proxyURL + "/")
+	next.waitFor("the ballot is cast", func() bool { return next.countRecordsContaining(`"stage":"counted"`) == 1 })
+	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
+	next.waitFor("it is counted", func() bool {
+		v, _ := h.state().Contents[h.item].FindVote("v1")
+		return v.State == meeting.Tallied
+	})
+	h.do(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
+	v, _ := h.state().Contents[h.item].FindVote("v1")
+	if v.Result.Cast != 1 || v.Result.For+v.Result.Against != 1 {
+		t.Errorf("the result is %+v", v.Result)
+	}
+	next.saveScreenshot("secret-counted")
+	next.assertNoConsoleErrors()
+}
+
+// votingDelegate returns a delegate who is a voting member.
+func (h *testServer) votingDelegate() person {
+	h.t.Helper()
+	s := h.state()
+	for _, p := range h.people {
+		if s.People[meeting.PersonID(p.ID)].Member && p.Role == "delegate" {
+			return p
+		}
+	}
+	h.t.Fatal("the sample has no members")
+	return person{}
+}
+
+// crash kills the tab's process without warning.
+func (b *browserTab) crash() {
+	b.t.Helper()
+	gone := make(chan struct{}, 1)
+	if err := chromedp.Listen(b.ctx, func(e any) {
+		if _, ok := e.(*inspector.EventTargetCrashed); ok {
+			select {
+			case gone <- struct{}{}:
+			default:
+			}
+		}
+	}); err != nil {
+		b.t.Fatal(err)
+	}
+	ctx, cancel := context.WithTimeout(b.ctx, waitTimeout)
+	defer cancel()
+	go func() { _, _ = chromedp.Call(ctx, page.Crash, cdp.Empty{}) }() // a crashed tab never answers
+	select {
+	case <-gone:
+	case <-ctx.Done():
+		b.t.Fatal("the tab lives on")
+	}
+}

@@ -1,0 +1,164 @@
+package browser
+
+import (
+	"image"
+	"image/color"
+	"math"
+)
+
+// These helpers find things on screen by their pixels, such as the white page and the primary button, so the tests
+// survive layout changes.
+
+// integralImage is a summed-area table of an image's brightness, which gives the mean of any rectangle in constant
+// time.
+type integralImage struct {
+	w, h int
+	sum  []float64
+}
+
+func newIntegralImage(img image.Image) integralImage {
+	in := toRGBA(img)
+	size := in.Rect.Size()
+	l := integralImage{size.X, size.Y, make([]float64, (size.X+1)*(size.Y+1))}
+	for y := range size.Y {
+		row, line := 0, in.Pix[y*in.Stride:]
+		above, here := l.sum[y*(l.w+1)+1:], l.sum[(y+1)*(l.w+1)+1:]
+		for x := range size.X {
+			row += (19595*int(line[4*x]) + 38470*int(line[4*x+1]) + 7471*int(line[4*x+2]) + 1<<15) >> 16
+			here[x] = above[x] + float64(row)
+		}
+	}
+	return l
+}
+
+// meanAround returns the mean brightness around a position, from 0 to 255.
+func (l integralImage) meanAround(x, y, reach float64) float64 {
+	left, top := max(int(x-reach), 0), max(int(y-reach), 0)
+	right, below := min(int(x+reach)+1, l.w), min(int(y+reach)+1, l.h)
+	if left >= right || top >= below {
+		return 255
+	}
+	at := func(x, y int) float64 { return l.sum[y*(l.w+1)+x] }
+	return (at(right, below) - at(left, below) - at(right, top) + at(left, top)) / float64((right-left)*(below-top))
+}
+
+// rect is an area of the screen in CSS pixels.
+type rect struct{ x, y, w, h float64 }
+
+// colourAt returns a pixel's colour, or black outside the image. It has a fast path for RGBA because tests read
+// millions of pixels.
+func colourAt(img image.Image, x, y int) (r, g, b int) {
+	if p, ok := img.(*image.RGBA); ok {
+		if !(image.Point{X: x, Y: y}).In(p.Rect) {
+			return 0, 0, 0
+		}
+		at := p.PixOffset(x, y)
+		return int(p.Pix[at]), int(p.Pix[at+1]), int(p.Pix[at+2])
+	}
+	c := color.RGBAModel.Convert(img.At(x, y)).(color.RGBA)
+	return int(c.R), int(c.G), int(c.B)
+}
+
+func isWhite(img image.Image, x, y int) bool {
+	r, g, b := colourAt(img, x, y)
+	return r >= 253 && g >= 253 && b >= 253
+}
+
+// isPrimaryColour reports whether a pixel has the colour of the primary button.
+func isPrimaryColour(img image.Image, x, y int) bool {
+	r, g, b := colourAt(img, x, y)
+	near := func(v, to int) bool { return v-to <= 6 && to-v <= 6 }
+	return near(r, 7) && near(g, 74) && near(b, 117)
+}
+
+// findPage finds the page: the white area between the bars. ratio is its height divided by its width.
+func (b *browserTab) findPage(img image.Image, ratio float64) (rect, bool) {
+	size := img.Bounds().Size()
+	left, right, top, count := size.X, -1, size.Y, 0
+	for y := size.Y * 10 / 100; y < size.Y*80/100; y += 2 {
+		first, last := -1, -1
+		for x := 0; x < size.X; x++ {
+			if isWhite(img, x, y) {
+				if first < 0 {
+					first = x
+				}
+				last = x
+			}
+		}
+		if first < 0 || last-first < size.X/5 {
+			continue
+		}
+		left, right, top, count = min(left, first), max(right, last), min(top, y), count+1
+	}
+	if count < size.Y/10 {
+		return rect{}, false
+	}
+	// The page may start above the first row that was scanned.
+	for middle := (left + right) / 2; top > 0 && isWhite(img, middle, top-1); {
+		top--
+	}
+	w := float64(right-left+1) / b.scale
+	return rect{float64(left) / b.scale, float64(top) / b.scale, w, w * ratio}, true
+}
+
+// pageDistance returns how much a part of the screen differs from a page placed at in, from 0 to 255 per sample. Both
+// are blurred, so that edges do not dominate.
+func (b *browserTab) pageDistance(screen, page integralImage, in, part rect) float64 {
+	const (
+		steps = 40
+		reach = 4.0 // CSS pixels
+	)
+	sum, n := 0.0, 0
+	for j := range steps {
+		for i := range steps {
+			x, y := part.x+part.w*(float64(i)+0.5)/steps, part.y+part.h*(float64(j)+0.5)/steps
+			u, v := (x-in.x)/in.w, (y-in.y)/in.h
+			if u < 0.02 || v < 0.02 || u > 0.98 || v > 0.98 {
+				continue
+			}
+			sum += math.Abs(screen.meanAround(x*b.scale, y*b.scale, reach*b.scale) - page.meanAround(u*float64(page.w), v*float64(page.h), reach*float64(page.w)/in.w))
+			n++
+		}
+	}
+	if n == 0 {
+		return 255
+	}
+	return sum / float64(n)
+}
+
+// findPrimaryButton finds the primary button. It skips card borders, which have the same colour but are thin.
+func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
+	size := img.Bounds().Size()
+	best, at, thick := 0, image.Point{}, int(8*b.scale)
+	for y := 0; y < size.Y; y += 4 {
+		run := 0
+		for x := 0; x < size.X; x++ {
+			if !isPrimaryColour(img, x, y) || !isPrimaryColour(img, x, y+thick) {
+				run = 0
+				continue
+			}
+			if run++; run > best {
+				best, at = run, image.Pt(x-run/2, y)
+			}
+		}
+	}
+	if float64(best) < 40*b.scale {
+		return point{}, false
+	}
+	return point{float64(at.X) / b.scale, float64(at.Y)/b.scale + 8}, true
+}
+
+// findFirstWhiteRow returns the y of the topmost wide white area.
+func (b *browserTab) findFirstWhiteRow(img image.Image) (float64, bool) {
+	size := img.Bounds().Size()
+	for y := 0; y < size.Y; y++ {
+		run := 0
+		for x := size.X / 4; x < size.X*3/4 && isWhite(img, x, y); x++ {
+			run++
+		}
+		if run >= size.X/2-1 {
+			return float64(y) / b.scale, true
+		}
+	}
+	return 0, false
+}

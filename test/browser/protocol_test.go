@@ -1,0 +1,103 @@
+package browser
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/shared/protocol"
+)
+
+// bumpProtocolVersion increments the protocol version in the overlay.
+func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", "..", "shared", "protocol", "protocol.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	was, is := "const Version = "+strconv.Itoa(protocol.Version)+"\n", "const Version = "+strconv.Itoa(protocol.Version+1)+"\n"
+	if !strings.Contains(string(text), was) {
+		t.Fatalf("protocol.go has no %q", was)
+	}
+	file := filepath.Join(t.TempDir(), "protocol.go")
+	if err := os.WriteFile(file, []byte(strings.Replace(string(text), was, is, 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.replace(t, "shared/protocol/protocol.go", file)
+}
+
+// buildWebClient builds the web client with the overlay.
+func (s buildOverlay) buildWebClient(t *testing.T) (folder string) {
+	t.Helper()
+	folder = t.TempDir()
+	cmd := exec.Command("sh", filepath.Join("..", "..", "packaging", "browser.sh"), "later")
+	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+folder, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.flag(t))
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("build the later client: %v\n%s", err, out)
+	}
+	return folder
+}
+
+// The server is upgraded to a newer protocol and then downgraded. Each time the open tab reloads the matching client
+// once and sends its pending commands.
+func TestProtocolChangeReloadsClient(t *testing.T) {
+	t.Parallel()
+	h, b, all := startWithPresenterTab(t)
+	first := buildServer(t)
+	later := buildOverlay{}
+	later.bumpProtocolVersion(t)
+	later.useWebClient(t, later.buildWebClient(t))
+	program := later.buildServer(t)
+	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
+	h.replaceServer(b, all, 2, program)
+	h.waitCommandSent(b, all, 2)
+	if n := loads.Load(); n != 1 {
+		t.Errorf("the page was loaded anew %d times, want once", n)
+	}
+	b.saveScreenshot("later-protocol")
+	h.waitClientUpdated(b, all, 2, before[0], old)
+	b.waitForPage(all, 2)
+
+	eval[int](b, `sessionStorage.removeItem("phonghop-loaded"), 0`) // simulate a minute passing: a page reloads at most once a minute
+	since, middle := b.clientCaches(), b.clientURL()
+	h.replaceServer(b, all, 3, first)
+	h.waitCommandSent(b, all, 3)
+	if is := b.clientURL(); is != old {
+		t.Errorf("after the old server came back %s runs, not %s", is, old)
+	}
+	h.waitClientUpdated(b, all, 3, since[0], middle)
+	b.assertNoConsoleErrors()
+}
+
+// The client reports the mismatch, does not hang or loop, and keeps its pending commands.
+func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
+	t.Parallel()
+	h, b, all := startWithPresenterTab(t)
+	first := buildServer(t)
+	later := buildOverlay{}
+	later.bumpProtocolVersion(t)
+	program := later.buildServer(t)
+	loads := b.countLoads()
+	h.replaceServer(b, all, 2, program)
+	b.waitFor("the page is loaded anew", func() bool { return loads.Load() > 0 })
+	b.waitForClient()
+	time.Sleep(5 * time.Second)
+	b.waitStable()
+	b.saveScreenshot("fits-no-server")
+	if n := loads.Load(); n != 1 {
+		t.Errorf("the page was loaded anew %d times, want once", n)
+	}
+	if n := b.countPendingShow(2); n != 1 {
+		t.Errorf("%d outboxes have the wish, want one", n)
+	}
+	h.stop()
+	h.serve(first, nil)
+	h.redirectProxy(h.url)
+	b.reload()
+	h.waitCommandSent(b, all, 2)
+	b.assertNoConsoleErrors()
+}

@@ -1,0 +1,179 @@
+package browser
+
+import (
+	"context"
+	"io"
+	"net"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+// tcpProxy sits between the browsers and the server. It can cut, throttle and delay connections.
+type tcpProxy struct {
+	net.Listener
+	wg sync.WaitGroup
+
+	mu             sync.Mutex
+	target         string
+	cut            bool
+	bytesPerSecond int           // 0 means unlimited
+	latency        time.Duration // one-way
+	conns          map[net.Conn]bool
+}
+
+// startProxy starts a proxy to an address.
+func startProxy(t testing.TB, to string) *tcpProxy {
+	t.Helper()
+	var lc net.ListenConfig
+	l, err := lc.Listen(context.Background(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := &tcpProxy{Listener: l, target: to, conns: map[net.Conn]bool{}}
+	w.wg.Go(w.serve)
+	t.Cleanup(func() {
+		_ = l.Close()
+		w.setCut(true)
+		w.wg.Wait()
+	})
+	return w
+}
+
+func (w *tcpProxy) serve() {
+	for {
+		c, err := w.Accept()
+		if err != nil {
+			return
+		}
+		w.wg.Go(func() { w.forward(c) })
+	}
+}
+
+func (w *tcpProxy) forward(c net.Conn) {
+	defer func() { _ = c.Close() }()
+	var d net.Dialer
+	w.mu.Lock()
+	to := w.target
+	w.mu.Unlock()
+	s, err := d.DialContext(context.Background(), "tcp", to)
+	if err != nil {
+		return
+	}
+	defer func() { _ = s.Close() }()
+	w.mu.Lock()
+	if w.cut {
+		w.mu.Unlock()
+		return
+	}
+	w.conns[c], w.conns[s] = true, true
+	w.mu.Unlock()
+	var both sync.WaitGroup
+	for _, way := range [][2]net.Conn{{s, c}, {c, s}} {
+		both.Go(func() {
+			w.relay(way[0], &throttledReader{w, way[1]})
+			_ = way[0].Close()
+			_ = way[1].Close()
+		})
+	}
+	both.Wait()
+	w.mu.Lock()
+	delete(w.conns, c)
+	delete(w.conns, s)
+	w.mu.Unlock()
+}
+
+// setCut cuts or restores the network. Cutting resets all open connections.
+func (w *tcpProxy) setCut(cut bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.cut = cut
+	if !cut {
+		return
+	}
+	for c := range w.conns {
+		if tcp, ok := c.(*net.TCPConn); ok {
+			_ = tcp.SetLinger(0) // close with a TCP reset
+		}
+		_ = c.Close()
+	}
+}
+
+// setTarget sends new connections to another address.
+func (w *tcpProxy) setTarget(to string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.target = to
+}
+
+// redirectProxy points the browsers' proxy to the server at url.
+func (h *testServer) redirectProxy(url string) {
+	h.proxy.setTarget(strings.TrimPrefix(url, "https://"))
+}
+
+// setBandwidth limits each connection, in bytes per second.
+func (w *tcpProxy) setBandwidth(bytes int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.bytesPerSecond = bytes
+}
+
+// setLatency delays all data.
+func (w *tcpProxy) setLatency(late time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.latency = late
+}
+
+// relay copies data with the configured latency until one side closes.
+func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
+	type parcel struct {
+		data []byte
+		due  time.Time
+	}
+	under := make(chan parcel, 64) // data in flight; when it is full, reading pauses
+	var writer sync.WaitGroup
+	writer.Go(func() {
+		for p := range under {
+			time.Sleep(time.Until(p.due))
+			if _, err := to.Write(p.data); err != nil {
+				for range under { // the receiver has closed
+				}
+			}
+		}
+	})
+	for {
+		data := make([]byte, 16<<10)
+		n, err := from.Read(data)
+		w.mu.Lock()
+		due := time.Now().Add(w.latency)
+		w.mu.Unlock()
+		if n > 0 {
+			under <- parcel{data[:n], due}
+		}
+		if err != nil {
+			break
+		}
+	}
+	close(under)
+	writer.Wait()
+}
+
+// throttledReader reads no faster than the proxy's bandwidth.
+type throttledReader struct {
+	w    *tcpProxy
+	from io.Reader
+}
+
+func (p *throttledReader) Read(b []byte) (int, error) {
+	p.w.mu.Lock()
+	slow := p.w.bytesPerSecond
+	p.w.mu.Unlock()
+	if slow == 0 {
+		return p.from.Read(b)
+	}
+	n, err := p.from.Read(b[:min(len(b), 16<<10)])
+	time.Sleep(time.Duration(n) * time.Second / time.Duration(slow))
+	return n, err
+}

@@ -1,0 +1,202 @@
+package browser
+
+import (
+	"bytes"
+	"encoding/base64"
+	"image/png"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/heapprofiler"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// Performance limits of the reader.
+const (
+	blockingLimit = 50  // ms for which the page's thread may be blocked
+	frameLimit    = 33  // ms between frames during a pinch
+	memoryLimit   = 350 // MB after 300 pages
+)
+
+// recorderScript records the gaps between frames in ms, and the WebAssembly memories.
+const recorderScript = `(() => {
+	window.gaps = []; window.memories = [];
+	let last = 0;
+	const frame = now => { if (last) window.gaps.push(now - last); last = now; requestAnimationFrame(frame) };
+	requestAnimationFrame(frame);
+	for (const name of ["instantiate", "instantiateStreaming"]) {
+		const made = WebAssembly[name];
+		if (made) WebAssembly[name] = async (...all) => { const out = await made.apply(WebAssembly, all); window.memories.push((out.instance || out).exports.mem); return out };
+	}
+})()`
+
+// baselineScript does, in an empty page, the minimum that any reader must do: it decodes an image and uploads it to
+// the GPU 50 times, then zooms it for two seconds.
+const baselineScript = `(async () => {
+	window.gaps = []; window.uploads = 0; window.finished = false;
+	const canvas = document.createElement("canvas");
+	canvas.width = innerWidth; canvas.height = innerHeight;
+	document.body.style.margin = 0; document.body.append(canvas);
+	const gl = canvas.getContext("webgl"), program = gl.createProgram();
+	for (const [kind, text] of [[gl.VERTEX_SHADER, "attribute vec2 at; uniform float by; varying vec2 on; void main() { on = at * .5 + .5; gl_Position = vec4(at * by, 0, 1); }"],
+		[gl.FRAGMENT_SHADER, "precision mediump float; uniform sampler2D page; varying vec2 on; void main() { gl_FragColor = texture2D(page, on); }"]]) {
+		const shader = gl.createShader(kind);
+		gl.shaderSource(shader, text); gl.compileShader(shader); gl.attachShader(program, shader);
+	}
+	gl.linkProgram(program); gl.useProgram(program);
+	gl.bindBuffer(gl.ARRAY_BUFFER, gl.createBuffer());
+	gl.bufferData(gl.ARRAY_BUFFER, new Float32Array([-1, -1, 1, -1, -1, 1, 1, 1]), gl.STATIC_DRAW);
+	gl.enableVertexAttribArray(0); gl.vertexAttribPointer(0, 2, gl.FLOAT, false, 0, 0);
+	gl.bindTexture(gl.TEXTURE_2D, gl.createTexture());
+	for (const [name, to] of [["TEXTURE_WRAP_S", "CLAMP_TO_EDGE"], ["TEXTURE_WRAP_T", "CLAMP_TO_EDGE"], ["TEXTURE_MIN_FILTER", "LINEAR"]]) gl.texParameteri(gl.TEXTURE_2D, gl[name], gl[to]);
+	const by = gl.getUniformLocation(program, "by");
+	const draw = scale => { gl.uniform1f(by, scale); gl.clear(gl.COLOR_BUFFER_BIT); gl.drawArrays(gl.TRIANGLE_STRIP, 0, 4) };
+	const blob = new Blob([Uint8Array.from(atob(window.picture), c => c.charCodeAt(0))]);
+	const frame = () => new Promise(requestAnimationFrame);
+	for (; window.uploads < 50; window.uploads++) {
+		await frame();
+		const bitmap = await createImageBitmap(blob);
+		const pixels = new OffscreenCanvas(bitmap.width, bitmap.height).getContext("2d", {willReadFrequently: true, alpha: false});
+		pixels.drawImage(bitmap, 0, 0);
+		gl.texImage2D(gl.TEXTURE_2D, 0, gl.RGBA, bitmap.width, bitmap.height, 0, gl.RGBA, gl.UNSIGNED_BYTE, new Uint8Array(pixels.getImageData(0, 0, bitmap.width, bitmap.height).data.buffer));
+		draw(1);
+		bitmap.close();
+		console.timeStamp("mark");
+	}
+	for (let from = await frame(), last = from, now; (now = await frame()) - from < 2000; last = now) {
+		window.gaps.push(now - last);
+		draw(1 + (now - from) / 2000);
+	}
+	window.finished = true;
+})(), 0`
+
+// frameGaps returns the gaps between frames in ms, in ascending order.
+func (b *browserTab) frameGaps() []float64 {
+	return eval[[]float64](b, `window.gaps.sort((a, b) => a - b)`)
+}
+
+// measureBaseline runs baselineScript and returns the thread CPU time per page and the gap between frames, in ms.
+func (h *testServer) measureBaseline(b *testing.B, t *browserTab) (page, frame float64) {
+	b.Helper()
+	var file bytes.Buffer
+	if err := png.Encode(&file, h.renderPage(1, 1600)); err != nil {
+		b.Fatal(err)
+	}
+	eval[int](t, `(window.picture = "`+base64.StdEncoding.EncodeToString(file.Bytes())+`", 0)`)
+	all := t.traceTasks(func() {
+		eval[int](t, baselineScript)
+		t.waitFor("the empty page is done", func() bool { return eval[bool](t, `window.finished`) })
+	})
+	for i := range all { // each task sets its own mark at its end
+		all[i].marksBefore++
+	}
+	return quantile(longestTaskPerMark(all), 0.5), quantile(t.frameGaps(), 0.95)
+}
+
+// setUpReaderBench returns a delegate's tab in the reader with recording enabled, and the baseline for the same
+// browser.
+func setUpReaderBench(b *testing.B) (h *testServer, all referencePages, t *browserTab, page, frame float64) {
+	b.Helper()
+	h = startServerWithAllDocuments(b)
+	h.signInChair()
+	h.openMeeting()
+	all = h.renderReferencePages()
+	t = newTab(b, startFullBrowser(b, h), portrait)
+	page, frame = h.measureBaseline(b, t)
+	t.addInitScript(recorderScript)
+	t.visit(h.proxyURL + "/")
+	t.signIn(h.personWithRole("delegate"))
+	t.tapThroughToPage(all, 1)
+	t.waitFor("the documents are kept", func() bool { return t.countStoredKeys("pages", `-800\.\d+$`) >= 77 })
+	return h, all, t, page, frame
+}
+
+// pressRepeatedly presses a key at the given pace, with a trace mark before each press.
+func (b *browserTab) pressRepeatedly(key string, times int, pace time.Duration) {
+	b.t.Helper()
+	for range times {
+		b.markTrace()
+		b.pressKeys(key)
+		b.do("read", chromedp.Sleep(pace))
+	}
+}
+
+// memoryUsage returns the page's memory in MB after garbage collection: the total, and the WebAssembly part.
+func (b *browserTab) memoryUsage() (all, program float64) {
+	b.t.Helper()
+	callCDP(b, heapprofiler.CollectGarbage, cdp.Empty{})
+	used := callCDP(b, runtime.GetHeapUsage, cdp.Empty{})
+	program = eval[float64](b, `window.memories.reduce((n, m) => n + m.buffer.byteLength, 0)`)
+	all = used.UsedSize + used.EmbedderHeapUsedSize + max(used.BackingStorageSize, program) // the WebAssembly memory is one of the buffers
+	return all / 1e6, program / 1e6
+}
+
+// BenchmarkTurning turns 50 pages and then reads on to page 300. It measures how long each turn blocks the thread, the
+// time until the page is on screen, and memory. Metrics named "own" exclude waiting for the emulated GPU and for other
+// programs.
+func BenchmarkTurning(b *testing.B) {
+	h, all, t, page, _ := setUpReaderBench(b)
+	all[51] = newIntegralImage(h.renderPage(51, 200))
+	for b.Loop() {
+		tasks := t.traceTasks(func() { t.pressRepeatedly(kb.ArrowRight, 50, 400*time.Millisecond) })
+		t.waitForPage(all, 51)
+		stops := longestTaskPerMark(tasks)
+		reportWithLimit(b, quantile(stops, 0.5), "ms-own-stop-p50", blockingLimit)
+		reportWithLimit(b, quantile(stops, 0.95), "ms-own-stop-p95", blockingLimit)
+		reportWithLimit(b, quantile(stops, 1), "ms-own-stop-most", blockingLimit)
+		b.ReportMetric(page, "ms-bare-page")
+		b.ReportMetric(quantile(stops, 0.5)/page, "stop/bare")
+		own, wall := 0.0, 0.0
+		for _, x := range tasks {
+			own, wall = own+x.cpu, wall+x.wall
+		}
+		b.ReportMetric(own/50, "ms-own/page")
+		b.ReportMetric((wall-own)/50, "ms-waiting/page")
+		t.pressRepeatedly(kb.ArrowLeft, 50, 150*time.Millisecond)
+		t.waitForPage(all, 1)
+		from := time.Now()
+		t.pressKeys(kb.ArrowRight)
+		t.waitForPage(all, 2)
+		reportWithLimit(b, float64(time.Since(from).Milliseconds()), "ms-next-page", 500)
+		for range 2 {
+			t.pressRepeatedly(kb.ArrowRight, 50, 150*time.Millisecond)
+			t.pressRepeatedly(kb.ArrowLeft, 50, 150*time.Millisecond)
+		}
+		t.waitForPage(all, 2)
+		whole, program := t.memoryUsage()
+		b.ReportMetric(program, "MB-program")
+		reportWithLimit(b, whole, "MB-after-300-pages", memoryLimit)
+		t.saveProfile("turning", func() { t.pressRepeatedly(kb.ArrowRight, 20, 400*time.Millisecond) })
+		t.pressRepeatedly(kb.ArrowLeft, 21, 150*time.Millisecond)
+	}
+}
+
+// BenchmarkPinching measures the gaps between frames during a pinch zoom, relative to an empty page.
+func BenchmarkPinching(b *testing.B) {
+	_, _, t, _, frame := setUpReaderBench(b)
+	for b.Loop() {
+		eval[int](t, `(window.gaps.length = 0, 0)`)
+		tasks := t.traceTasks(func() {
+			for range 4 {
+				t.markTrace()
+				t.drag(30, [2]point{{360, 500}, {200, 500}}, [2]point{{440, 500}, {600, 500}})
+				t.markTrace()
+				t.drag(30, [2]point{{200, 500}, {360, 500}}, [2]point{{600, 500}, {440, 500}})
+			}
+		})
+		gaps := t.frameGaps()
+		reportWithLimit(b, quantile(gaps, 0.5), "ms-frame-p50", frameLimit)
+		reportWithLimit(b, quantile(gaps, 0.95), "ms-frame-p95", frameLimit)
+		b.ReportMetric(frame, "ms-bare-frame-p95")
+		b.ReportMetric(quantile(gaps, 0.95)/frame, "frame/bare")
+		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 0.5), "ms-own-stop-p50", blockingLimit)
+		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 1), "ms-own-stop-most", blockingLimit)
+		t.saveProfile("pinching", func() {
+			t.drag(30, [2]point{{360, 500}, {200, 500}}, [2]point{{440, 500}, {600, 500}})
+			t.drag(30, [2]point{{200, 500}, {360, 500}}, [2]point{{600, 500}, {440, 500}})
+		})
+	}
+}

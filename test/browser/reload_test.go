@@ -1,0 +1,264 @@
+package browser
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/storage"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"phonghop/shared/protocol"
+)
+
+// reload reloads the page and waits until the client is displayed.
+func (b *browserTab) reload() {
+	b.t.Helper()
+	b.navigate(eval[string](b, `location.href`))
+	b.waitForClient()
+}
+
+// waitOfflineReady waits until the service worker can start the client offline.
+func (b *browserTab) waitOfflineReady() {
+	b.t.Helper()
+	eval[int](b, `navigator.serviceWorker.ready.then(r => { window.startable = r.active && r.active.state; if (r.active) r.active.onstatechange = () => { window.startable = r.active.state } }), 0`)
+	b.waitFor("the client's files are kept", func() bool { return eval[bool](b, `window.startable === "activated"`) })
+}
+
+// countStoredKeys counts the keys in an IndexedDB store that match a pattern.
+func (b *browserTab) countStoredKeys(part, pattern string) int {
+	b.t.Helper()
+	return b.countInDB(part, "getAllKeys", "k => /"+pattern+"/.test(k)")
+}
+
+// countRecordsContaining counts the records in the "small" store that contain a text.
+func (b *browserTab) countRecordsContaining(text string) int {
+	b.t.Helper()
+	return b.countInDB("small", "getAll", "d => new TextDecoder().decode(d).includes("+strconv.Quote(text)+")")
+}
+
+// countOutboxes counts the stored outboxes. A record starts with its seal, followed by its name.
+func (b *browserTab) countOutboxes() int {
+	b.t.Helper()
+	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(36, 43)) === "outbox/"`)
+}
+
+// countPendingShow counts the outboxes with an unacknowledged command to show the page. It ignores other pending
+// commands, such as reading positions.
+func (b *browserTab) countPendingShow(number int) int {
+	b.t.Helper()
+	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(36)), at = t.indexOf("{");
+		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.stream.startsWith("item/") && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(number)+`) }`)
+}
+
+// waitPendingShow waits until the command to show the page is stored on the device.
+func (b *browserTab) waitPendingShow(number int) {
+	b.t.Helper()
+	b.waitFor("the wish is kept", func() bool { return b.countPendingShow(number) == 1 })
+}
+
+func (b *browserTab) countInDB(part, get, which string) int {
+	b.t.Helper()
+	eval[int](b, `(() => { window.counted = -1; const open = indexedDB.open("phonghop", 1);
+		open.onsuccess = () => { const db = open.result, all = db.transaction("`+part+`").objectStore("`+part+`").`+get+`();
+		all.onsuccess = () => { window.counted = all.result.filter(`+which+`).length; db.close(); }; };
+		return 0; })()`)
+	b.waitFor("the database answers", func() bool { return eval[bool](b, `window.counted >= 0`) })
+	return eval[int](b, `window.counted`)
+}
+
+// recordCommands counts the agenda item commands that the tab sends, by command ID.
+func (b *browserTab) recordCommands() func() map[string]int {
+	b.t.Helper()
+	sent := map[string]int{}
+	err := chromedp.Listen(b.ctx, func(e any) {
+		frame, ok := e.(*network.EventWebSocketFrameSent)
+		var m protocol.Message
+		if !ok || json.Unmarshal(frame.Response.PayloadData, &m) != nil || m.Type != protocol.TypeCommand || !strings.HasPrefix(m.Stream, "item/") {
+			return
+		}
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		sent[m.Command]++
+	})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return func() map[string]int {
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		out := map[string]int{}
+		for id, n := range sent {
+			out[id] = n
+		}
+		return out
+	}
+}
+
+// turnByKey presses the right arrow key and waits for the next page.
+func (b *browserTab) turnByKey(all referencePages, number int) {
+	b.t.Helper()
+	b.waitFor("a key turns the page", func() bool {
+		n, _ := b.visiblePage(all)
+		if n != number-1 {
+			return n == number
+		}
+		b.pressKeys(kb.ArrowRight)
+		return b.waitBriefly(func() bool { n, _ = b.visiblePage(all); return n == number })
+	})
+}
+
+// waitPresented waits until the server's state has the page as presented.
+func (h *testServer) waitPresented(b *browserTab, number int) {
+	b.t.Helper()
+	b.waitFor("the server shows the page", func() bool { return h.state().Contents[h.item].Shown.Page == number })
+}
+
+// The presenter's tablet goes offline, turns the page and reloads. It restarts offline on the same page, and sends the
+// command once when back online.
+func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("chair"))
+	b.tapThroughToPage(all, 1)
+	b.waitOfflineReady()
+
+	from := time.Now()
+	b.reload()
+	b.waitForPage(all, 1)
+	t.Logf("loaded anew: at the page after %v", time.Since(from).Round(10*time.Millisecond))
+	b.turnByKey(all, 2)
+	h.waitPresented(b, 2)
+	b.waitFor("the documents are kept", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+
+	h.proxy.setCut(true)
+	b.turnByKey(all, 3)
+	b.waitPendingShow(3)
+	sent := b.recordCommands()
+	from = time.Now()
+	b.reload()
+	b.waitForPage(all, 3)
+	t.Logf("without the network: at the page after %v", time.Since(from).Round(10*time.Millisecond))
+	b.saveScreenshot("without-network")
+	b.turnByKey(all, 4)
+	b.waitPendingShow(4)
+	if n := b.countPendingShow(3); n != 1 {
+		t.Errorf("the first wish is kept %d times", n)
+	}
+	if n := len(sent()); n != 0 {
+		t.Errorf("%d commands were sent to nobody", n)
+	}
+	h.proxy.setCut(false)
+	h.waitPresented(b, 4)
+	b.waitFor("nothing waits any more", func() bool { return b.countOutboxes() == 0 })
+	for id, n := range sent() {
+		if n != 1 {
+			t.Errorf("command %s was sent %d times", id, n)
+		}
+	}
+	if n := len(sent()); n != 2 {
+		t.Errorf("%d commands were sent, want 2", n)
+	}
+	b.assertNoConsoleErrors()
+}
+
+// limitQuota limits an origin's storage to a few pages.
+func (b *browserTab) limitQuota(origin string) {
+	b.t.Helper()
+	quota := 600_000.0
+	callCDP(b, storage.OverrideQuotaForOrigin, storage.OverrideQuotaForOriginParams{Origin: origin, QuotaSize: &quota})
+}
+
+func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	browser := startBrowser(t, h)
+	one, two := newTab(t, browser, portrait), newTab(t, browser, portrait)
+	front := func(b *browserTab) { callCDP(b, page.BringToFront, cdp.Empty{}) }
+	front(one)
+	one.visit(h.proxyURL + "/")
+	one.signIn(h.personWithRole("chair"))
+	one.tapThroughToPage(all, 1)
+	front(two)
+	two.visit(h.proxyURL + "/")
+	two.tapThroughToPage(all, 1)
+	two.waitFor("the documents are kept", func() bool { return two.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	sent := two.recordCommands()
+	front(one)
+	one.turnByKey(all, 2)
+	front(two)
+	two.waitForPage(all, 2)
+
+	h.proxy.setCut(true)
+	front(one)
+	one.turnByKey(all, 3)
+	one.waitPendingShow(3)
+	if err := chromedp.Cancel(one.ctx); err != nil {
+		t.Fatal(err)
+	}
+	front(two)
+	h.proxy.setCut(false)
+	h.waitPresented(two, 3)
+	two.waitForPage(all, 3)
+	two.waitFor("nothing waits any more", func() bool { return two.countOutboxes() == 0 })
+	if got := sent(); len(got) != 1 {
+		t.Errorf("the other tab sent %v", got)
+	}
+	two.assertNoConsoleErrors()
+}
+
+func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	try := func(t *testing.T, b *browserTab) {
+		t.Helper()
+		h.t = t
+		h.present(1)
+		b.visit(h.proxyURL + "/")
+		b.signIn(h.personWithRole("delegate"))
+		b.tapThroughToPage(all, 1)
+		h.present(2)
+		b.waitForPage(all, 2)
+		time.Sleep(3 * time.Second)
+		b.saveScreenshot(strings.ReplaceAll(t.Name(), "/", "-"))
+		h.present(3)
+		b.waitForPage(all, 3)
+		b.reload()
+		b.tapThroughToPage(all, 3)
+		b.assertNoConsoleErrors()
+	}
+	t.Run("refused", func(t *testing.T) {
+		b := newTab(t, startBrowser(t, h), portrait)
+		callCDP(b, page.Enable, page.EnableParams{})
+		callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
+			Source: `IDBFactory.prototype.open = () => { throw new DOMException("no", "SecurityError") }; ServiceWorkerContainer.prototype.register = () => Promise.reject(new DOMException("no", "SecurityError"))`})
+		try(t, b)
+	})
+	t.Run("full", func(t *testing.T) {
+		b := newTab(t, startBrowser(t, h), portrait)
+		b.limitQuota(h.proxyURL)
+		try(t, b)
+	})
+	t.Run("private", func(t *testing.T) {
+		ctx, end := launch(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("incognito", true))
+		t.Cleanup(end)
+		try(t, newTab(t, ctx, portrait))
+	})
+}

@@ -1,0 +1,115 @@
+package browser
+
+import (
+	"image"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+)
+
+// fling drags a finger upwards and releases it while moving. speed is in CSS pixels per second, by event timestamps,
+// so it does not depend on machine load.
+func (b *browserTab) fling(from point, way, speed float64) {
+	b.t.Helper()
+	const steps = 10
+	began := float64(time.Now().UnixMicro()) / 1e6
+	touch := func(kind input.DispatchTouchEventType, part float64, points ...point) {
+		p := input.DispatchTouchEventParams{Type: kind, TouchPoints: []*input.TouchPoint{}, Timestamp: input.TimeSinceEpoch(began + way/speed*part)}
+		for i, at := range points {
+			id := float64(i)
+			p.TouchPoints = append(p.TouchPoints, &input.TouchPoint{X: at.x, Y: at.y, ID: &id})
+		}
+		callCDP(b, input.DispatchTouchEvent, p)
+	}
+	touch(input.DispatchTouchEventTypeTouchStart, 0, from)
+	for i := 1; i <= steps; i++ {
+		part := float64(i) / steps
+		touch(input.DispatchTouchEventTypeTouchMove, part, point{from.x, from.y - way*part})
+	}
+	touch(input.DispatchTouchEventTypeTouchEnd, 1.02)
+}
+
+// rowBrightness returns the brightness of a vertical strip for each row of CSS pixels.
+func (b *browserTab) rowBrightness(img image.Image, left, right float64) (all []float64) {
+	l := newIntegralImage(img)
+	for y := range int(b.height) {
+		x, half := (left+right)/2*b.scale, (right-left)/2*b.scale
+		top, below := int(float64(y)*b.scale), int(float64(y+1)*b.scale)
+		at := func(x, y int) float64 { return l.sum[y*(l.w+1)+x] }
+		x0, x1 := int(x-half), int(x+half)
+		all = append(all, (at(x1, below)-at(x0, below)-at(x1, top)+at(x0, top))/float64((x1-x0)*(below-top)))
+	}
+	return all
+}
+
+// scrollOffset returns how far a list scrolled up between two screenshots, comparing the rows from top to below. It
+// returns -1 if they do not overlap.
+func scrollOffset(before, after []float64, top, below int) int {
+	best, least := -1, 6.0
+	for by := 0; by < (below-top)*3/4; by++ {
+		sum, n := 0.0, 0
+		for y := top; y+by < below; y++ {
+			d := before[y+by] - after[y]
+			sum += max(d, -d)
+			n++
+		}
+		if mean := sum / float64(n); mean < least {
+			best, least = by, mean
+		}
+	}
+	return best
+}
+
+// On every device, a flung list keeps moving and then stops. A touch stops it without pressing anything.
+func TestListsScrollWithMomentum(t *testing.T) {
+	h := startServer(t)
+	browser := startBrowser(t, h)
+	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait, "phone": phone} {
+		t.Run(name, func(t *testing.T) {
+			b := newTab(t, browser, d.lowDPI())
+			b.visit(h.proxyURL + "/")
+			time.Sleep(time.Second)
+			b.waitStable()
+			from := point{float64(b.width) / 2, float64(b.height) * 0.75}
+			left, right, top, below := float64(b.width)*0.1, float64(b.width)*0.9, int(b.height)*45/100, int(b.height)*95/100
+			const way = 60.0
+			went := func(least float64, do func()) int {
+				t.Helper()
+				before := b.rowBrightness(b.screenshot(), left, right)
+				do()
+				b.waitFor("the list has moved", func() bool {
+					return float64(scrollOffset(before, b.rowBrightness(b.screenshot(), left, right), top, below)) >= least
+				})
+				return scrollOffset(before, b.rowBrightness(b.waitStable(), left, right), top, below)
+			}
+			slow := went(way*0.6, func() { b.fling(from, way, 40) })
+			far := went(way*2, func() { b.fling(from, way, 400) })
+			short, stopped := 0, false
+			for try := 0; try < 5 && !stopped; try++ {
+				if try > 0 { // the machine was so busy that the touch came too late
+					b.visit(h.proxyURL + "/")
+					b.waitStable()
+				}
+				short = went(way*0.6, func() {
+					b.fling(from, way, 400)
+					time.Sleep(100 * time.Millisecond)
+					b.tap(from.x, from.y-way)
+				})
+				stopped = short >= 0 && float64(short) <= float64(far)*0.9
+			}
+			t.Logf("a finger went %.0f: put down the list went %d, thrown %d, stopped %d", way, slow, far, short)
+			b.saveScreenshot("glide-" + name)
+			if slow < way*0.6 || slow > way*1.2 {
+				t.Errorf("put down, the list went %d, the finger %.0f", slow, way)
+			}
+			if !stopped {
+				t.Errorf("the next finger stopped it after %d of %d", short, far)
+			}
+			if open := eval[string](b, `document.getElementById("keyboard").className`); open != "" {
+				t.Errorf("the finger that stopped the list pressed something: the keyboard is %s", open)
+			}
+			b.assertNoConsoleErrors()
+		})
+	}
+}

@@ -1,0 +1,332 @@
+package browser
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"crypto/tls"
+	"encoding/base64"
+	"encoding/json"
+	"image"
+	_ "image/jpeg" // pages come as one of these
+	_ "image/png"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+	"phonghop/test/fixtures"
+	"phonghop/test/harness"
+)
+
+type person = harness.Person
+
+// testServer is a real server process with the sample meeting.
+type testServer struct {
+	t         testing.TB
+	url       string // the server's own URL
+	proxyURL  string // for browsers; goes through the proxy
+	plainURL  string // plain HTTP; "" if it is disabled
+	proxy     *tcpProxy
+	folder    string
+	people    []person
+	http      *http.Client
+	token     string
+	client    string
+	stop      func() // stops the server; idempotent
+	meetingID string
+	item      meeting.ItemID
+	position  meeting.PageRef // what the chair presents
+}
+
+// webClientDir holds the built web client.
+var webClientDir = filepath.Join("..", "..", "server", "internal", "webclient", "files")
+
+var sharedFixtures *fixtures.Cache
+
+func TestMain(m *testing.M) {
+	var err error
+	if sharedFixtures, err = fixtures.Open(); err != nil {
+		panic(err)
+	}
+	code := m.Run()
+	_ = sharedFixtures.Close()
+	os.Exit(code)
+}
+
+// buildServer builds the server with the web client embedded, or skips the test if the web client was not built.
+func buildServer(t testing.TB) string {
+	t.Helper()
+	if _, err := os.Stat(filepath.Join(webClientDir, "built.json")); err != nil {
+		t.Skip("the client for browsers was not built: make browser builds it")
+	}
+	program, err := serverProgram()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return program
+}
+
+func serverProgram() (string, error) {
+	if ready := os.Getenv("PHONGHOP_SERVER_PROGRAM"); ready != "" {
+		return ready, nil
+	}
+	return sharedFixtures.Server()
+}
+
+func startServer(t testing.TB, more ...string) *testServer {
+	t.Helper()
+	return startServerWith(t, fixtures.ShortDocuments, more)
+}
+
+func startServerWithAllDocuments(t testing.TB) *testServer {
+	t.Helper()
+	return startServerWith(t, fixtures.AllDocuments, nil)
+}
+
+// startServerWith starts a server with the sample meeting on a free port. more holds extra command-line arguments.
+func startServerWith(t testing.TB, papers fixtures.DocumentSet, more []string) *testServer {
+	t.Helper()
+	folder := t.TempDir()
+	program := buildServer(t)
+	h := &testServer{t: t, folder: folder, client: uuid.NewString()}
+	data := filepath.Join(folder, "data")
+	var err error
+	if h.people, err = sharedFixtures.CopySample(t.Context(), papers, data); err != nil {
+		t.Fatalf("fill the sample: %v", err)
+	}
+	t.Cleanup(func() {
+		if err := sharedFixtures.SaveRenderedPages(papers, data); err != nil {
+			t.Error(err)
+		}
+	})
+	h.serve(program, more)
+	h.proxy = startProxy(t, strings.TrimPrefix(h.url, "https://"))
+	h.proxyURL = "https://" + h.proxy.Addr().String()
+	h.http = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}}
+	t.Cleanup(h.http.CloseIdleConnections)
+	return h
+}
+
+var (
+	listenPattern    = regexp.MustCompile(`address=\S*:(\d+)`)
+	plainHTTPPattern = regexp.MustCompile(`without encryption.* at=(\S+)`)
+)
+
+// serve runs the server until stop is called or the test ends.
+func (h *testServer) serve(program string, more []string) {
+	h.t.Helper()
+	args := append([]string{"serve", "--data", filepath.Join(h.folder, "data"), "--listen", "127.0.0.1:0", "--no-mdns"}, more...)
+	cmd := exec.Command(program, args...) //nolint:gosec // as above
+	log, err := cmd.StderrPipe()
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	if err := cmd.Start(); err != nil {
+		h.t.Fatal(err)
+	}
+	port, ended := make(chan string, 1), make(chan struct{})
+	go func() {
+		defer close(ended)
+		var output bytes.Buffer
+		for lines := bufio.NewScanner(io.TeeReader(log, &output)); lines.Scan(); {
+			if m := plainHTTPPattern.FindStringSubmatch(lines.Text()); m != nil {
+				h.plainURL = "http://" + m[1] // logged before the port, which the test waits for
+			}
+			if m := listenPattern.FindStringSubmatch(lines.Text()); m != nil {
+				select {
+				case port <- m[1]:
+				default:
+				}
+			}
+		}
+		if h.t.Failed() {
+			h.t.Logf("the server said:\n%s", output.String())
+		}
+	}()
+	h.stop = sync.OnceFunc(func() {
+		_ = cmd.Process.Signal(syscall.SIGTERM)
+		<-ended
+		if err := cmd.Wait(); err != nil {
+			h.t.Errorf("the server ended with %v", err)
+		}
+	})
+	h.t.Cleanup(h.stop)
+	select {
+	case p := <-port:
+		h.url = "https://127.0.0.1:" + p
+	case <-ended:
+		h.t.Fatal("the server ended at once")
+	case <-time.After(2 * time.Minute):
+		h.t.Fatal("the server does not listen")
+	}
+}
+
+func (h *testServer) personWithRole(role string) person {
+	h.t.Helper()
+	for _, p := range h.people {
+		if p.Role == role {
+			return p
+		}
+	}
+	h.t.Fatalf("the sample has no %s", role)
+	return person{}
+}
+
+// call sends a request with JSON in and out, and returns the status code.
+func (h *testServer) call(method, path string, in, out any) int {
+	h.t.Helper()
+	var body io.Reader
+	if in != nil {
+		data, err := json.Marshal(in)
+		if err != nil {
+			h.t.Fatal(err)
+		}
+		body = bytes.NewReader(data)
+	}
+	req, err := http.NewRequestWithContext(context.Background(), method, h.url+path, body)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	req.Header.Set("Content-Type", "application/json")
+	if h.token != "" {
+		req.Header.Set("Authorization", "Bearer "+h.token)
+	}
+	resp, err := h.http.Do(req)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	defer func() { _ = resp.Body.Close() }()
+	data, err := io.ReadAll(resp.Body)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	if resp.StatusCode >= http.StatusBadRequest {
+		h.t.Fatalf("%s %s: %s %s", method, path, resp.Status, data)
+	}
+	switch o := out.(type) {
+	case nil:
+	case *[]byte:
+		*o = data
+	default:
+		if err := json.Unmarshal(data, out); err != nil {
+			h.t.Fatalf("%s %s: %v", method, path, err)
+		}
+	}
+	return resp.StatusCode
+}
+
+// signInChair signs the chair in and finds the published meeting.
+func (h *testServer) signInChair() {
+	h.t.Helper()
+	p := h.personWithRole("chair")
+	var s protocol.Session
+	h.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: h.client, Name: "test"}}, &s)
+	h.token = s.Token
+	var all protocol.Meetings
+	h.call("GET", "/v1/meetings", nil, &all)
+	for _, m := range all.Meetings {
+		if m.Phase == string(meeting.Published) {
+			h.meetingID = m.ID
+			return
+		}
+	}
+	h.t.Fatal("no meeting waits to be opened")
+}
+
+// do sends commands as the chair.
+func (h *testServer) do(commands ...meeting.Command) {
+	h.t.Helper()
+	for _, c := range commands {
+		body, err := meeting.EncodeCommand(c)
+		if err != nil {
+			h.t.Fatal(err)
+		}
+		h.call("POST", "/v1/meetings/"+h.meetingID+"/commands", protocol.CommandRequest{Client: h.client, Command: uuid.NewString(), Body: body}, nil)
+	}
+}
+
+// state returns the meeting as the chair sees it.
+func (h *testServer) state() meeting.State {
+	h.t.Helper()
+	var s meeting.State
+	var view protocol.MeetingView
+	h.call("GET", "/v1/meetings/"+h.meetingID, nil, &view)
+	for _, v := range view.Streams {
+		name, ok := protocol.ParseStream(v.Stream)
+		if !ok || name.Meeting != h.meetingID || name.Desk || name.Absence || name.Person != "" {
+			continue
+		}
+		var err error
+		if name.Item == "" {
+			s, err = s.RestoreMeeting(v.Snapshot)
+		} else {
+			s, err = s.RestoreItem(meeting.ItemID(name.Item), v.Snapshot)
+		}
+		if err != nil && !strings.Contains(v.Stream, "vote") {
+			h.t.Fatalf("%s: %v", v.Stream, err)
+		}
+	}
+	return s
+}
+
+// openMeeting opens the sitting and presents the first page of the first document.
+func (h *testServer) openMeeting() {
+	h.t.Helper()
+	s := h.state()
+	h.item = s.Agenda[0]
+	d := s.Contents[h.item].Documents[0]
+	h.position = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	h.do(meeting.OpenSitting{}, meeting.SetItemState{Item: h.item, To: meeting.Running},
+		meeting.GivePresenter{Item: h.item, To: meeting.PersonID(h.personWithRole("chair").ID)}, meeting.ShowPage{Item: h.item, PageRef: h.position})
+}
+
+// present has the chair present a page.
+func (h *testServer) present(page int) {
+	h.t.Helper()
+	h.position.Page = page
+	h.do(meeting.ShowPage{Item: h.item, PageRef: h.position})
+}
+
+// spkiHash returns the base64 SHA-256 of the server's public key, as Chromium expects it.
+func (h *testServer) spkiHash() string {
+	h.t.Helper()
+	conn, err := tls.Dial("tcp", strings.TrimPrefix(h.url, "https://"), &tls.Config{InsecureSkipVerify: true}) //nolint:gosec // only to read the key
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	defer func() { _ = conn.Close() }()
+	sum := sha256.Sum256(conn.ConnectionState().PeerCertificates[0].RawSubjectPublicKeyInfo)
+	return base64.StdEncoding.EncodeToString(sum[:])
+}
+
+// renderPage returns a page of the presented document as rendered by the server.
+func (h *testServer) renderPage(page, width int) image.Image {
+	h.t.Helper()
+	s := h.state()
+	var data []byte
+	for _, d := range s.Contents[h.item].Documents {
+		if d.ID == h.position.Document {
+			h.call("GET", "/v1/meetings/"+h.meetingID+"/items/"+string(h.item)+"/documents/"+d.Latest().Hash+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), nil, &data)
+		}
+	}
+	img, _, err := image.Decode(bytes.NewReader(data))
+	if err != nil {
+		h.t.Fatalf("page %d: %v", page, err)
+	}
+	return img
+}

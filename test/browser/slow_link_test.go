@@ -1,0 +1,45 @@
+package browser
+
+import (
+	"testing"
+	"time"
+)
+
+// An old mobile network: 50 kB/s and a 300 ms round trip.
+const (
+	slowBytes = 50_000
+	slowDelay = 150 * time.Millisecond
+)
+
+// The presented page loads before the rest of the documents, however far into them it is, and before pages that the
+// presenter has already left.
+func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
+	t.Parallel()
+	h := startServerWithAllDocuments(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), phone.lowDPI())
+	b.visit(h.proxyURL + "/")
+	h.proxy.setBandwidth(slowBytes)
+	h.proxy.setLatency(slowDelay)
+	b.signIn(h.personWithRole("delegate"))
+	b.tapThroughToPage(all, 1)
+	for _, way := range [][]int{{9}, {3, 4, 5, 6, 10}} {
+		from := time.Now()
+		for _, to := range way {
+			h.present(to)
+		}
+		b.waitForPage(all, way[len(way)-1])
+		t.Logf("%d turned at once: the last was shown after %v", len(way), time.Since(from).Round(100*time.Millisecond))
+	}
+	if n := b.countStoredKeys("pages", `-800\.\d+$`); n >= 77 {
+		t.Errorf("%d pages were fetched before the presented one", n)
+	}
+	b.saveScreenshot("slow-link")
+	h.proxy.setBandwidth(0)
+	h.proxy.setLatency(0)
+	h.present(1)
+	b.waitForPage(all, 1)
+	b.assertNoConsoleErrors()
+}

@@ -1,0 +1,198 @@
+package browser
+
+import (
+	"image"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+	"golang.org/x/text/unicode/norm"
+)
+
+// handPoints returns ten touch points around the centre of the screen, reach CSS pixels apart, like a flat hand.
+func (b *browserTab) handPoints(reach float64) (all []point) {
+	for i := range 10 {
+		row, column := float64(i/5), float64(i%5)
+		all = append(all, point{float64(b.width)/2 + (column-2)*reach, float64(b.height)/2 + (row-0.5)*reach*1.5})
+	}
+	return all
+}
+
+// waitStable waits until the screen stops changing and returns the last screenshot.
+func (b *browserTab) waitStable() (last image.Image) {
+	b.t.Helper()
+	b.waitFor("the screen stands still", func() bool {
+		before := b.screenshot()
+		time.Sleep(300 * time.Millisecond)
+		last = b.screenshot()
+		return changedRatio(before, last) == 0
+	})
+	return last
+}
+
+// assertResponsive presents a page and waits until the tab shows it.
+func (h *testServer) assertResponsive(b *browserTab, all referencePages, page int) {
+	b.t.Helper()
+	h.present(page)
+	b.tapThroughToPage(all, page)
+}
+
+// A flat hand, ten spreading fingers and cancelled touches neither turn pages nor draw, and the client stays
+// responsive.
+func TestAccidentalTouchesAreIgnored(outer *testing.T) {
+	t := outer
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("delegate"))
+	b.tapThroughToPage(all, 1)
+	h.assertResponsive(b, all, 3)
+	b.waitStable()
+
+	for name, do := range map[string]func(){
+		"a flat hand":          b.layHand,
+		"a hand that is moved": b.moveHand,
+		"ten fingers spread":   b.spreadHand,
+		"a swipe taken away":   b.cancelledSwipe,
+		"a pinch taken away":   b.cancelledPinch,
+	} {
+		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
+			h.t, b.t = t, t
+			defer func() { h.t, b.t = outer, outer }()
+			do()
+			b.waitStable()
+			if n := h.state().Contents[h.item].Shown.Page; n != 3 {
+				t.Errorf("the room was taken to page %d", n)
+			}
+			switch n, _ := b.visiblePage(all); n {
+			case 3:
+			case 0: // zoomed in on part of the page
+				b.resetZoom(all, 3)
+			default:
+				t.Errorf("page %d is shown", n)
+			}
+			h.assertResponsive(b, all, 4)
+			h.assertResponsive(b, all, 3)
+		})
+	}
+	b.assertNoConsoleErrors()
+}
+
+func (b *browserTab) layHand() {
+	b.touch(input.DispatchTouchEventTypeTouchStart, b.handPoints(60)...)
+	time.Sleep(400 * time.Millisecond)
+	b.touch(input.DispatchTouchEventTypeTouchEnd)
+}
+
+func (b *browserTab) moveHand() {
+	hand := b.handPoints(60)
+	lines := make([][2]point, len(hand))
+	for i, p := range hand {
+		lines[i] = [2]point{p, {p.x + 14, p.y - 9}}
+	}
+	b.drag(8, lines...)
+}
+
+func (b *browserTab) spreadHand() {
+	from, to := b.handPoints(30), b.handPoints(80)
+	lines := make([][2]point, len(from))
+	for i := range from {
+		lines[i] = [2]point{from[i], to[i]}
+	}
+	b.drag(10, lines...)
+}
+
+// cancelledDrag starts a drag and cancels it, as the system does for its own gestures.
+func (b *browserTab) cancelledDrag(lines ...[2]point) {
+	at := func(part float64) (all []point) {
+		for _, l := range lines {
+			all = append(all, point{l[0].x + (l[1].x-l[0].x)*part, l[0].y + (l[1].y-l[0].y)*part})
+		}
+		return all
+	}
+	b.touch(input.DispatchTouchEventTypeTouchStart, at(0)...)
+	for i := 1; i <= 5; i++ {
+		b.touch(input.DispatchTouchEventTypeTouchMove, at(float64(i)/8)...)
+		time.Sleep(16 * time.Millisecond)
+	}
+	b.touch(input.DispatchTouchEventTypeTouchCancel)
+}
+
+func (b *browserTab) cancelledSwipe() {
+	b.cancelledDrag([2]point{{float64(b.width) * 0.8, 600}, {float64(b.width) * 0.2, 606}})
+}
+
+func (b *browserTab) cancelledPinch() {
+	b.cancelledDrag([2]point{{360, 600}, {200, 600}}, [2]point{{440, 600}, {600, 600}})
+}
+
+// telexSteps returns the stages in which a Vietnamese keyboard composes a word: each base letter, then its diacritic,
+// and the tone mark last.
+func telexSteps(word string) (steps []string) {
+	const tones = "\u0300\u0301\u0303\u0309\u0323"
+	flat := norm.NFC.String(strings.Map(func(r rune) rune {
+		if strings.ContainsRune(tones, r) {
+			return -1
+		}
+		return r
+	}, norm.NFD.String(word)))
+	before := ""
+	for _, r := range flat {
+		bare := []rune(norm.NFD.String(string(r)))[0]
+		if bare == 'đ' {
+			bare = 'd'
+		}
+		steps = append(steps, before+string(bare))
+		before += string(r)
+		if bare != r {
+			steps = append(steps, before)
+		}
+	}
+	if flat != word {
+		steps = append(steps, word)
+	}
+	return steps
+}
+
+func TestTelexSteps(t *testing.T) {
+	for word, want := range map[string]string{
+		"Nguyễn": "N Ng Ngu Nguy Nguye Nguyê Nguyên Nguyễn",
+		"Phượng": "P Ph Phu Phư Phưo Phươ Phươn Phương Phượng",
+		"quận":   "q qu qua quâ quân quận",
+		"Bình":   "B Bi Bin Binh Bình",
+		"đi":     "d đ đi",
+	} {
+		if got := strings.Join(telexSteps(word), " "); got != want {
+			t.Errorf("%s: %s, want %s", word, got, want)
+		}
+	}
+}
+
+// A Vietnamese keyboard replaces letters already typed. After each key the field must show exactly the word so far.
+func TestVietnameseByTelex(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.waitFor("the field is open", func() bool {
+		return b.tapField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+	})
+	field := func() string { return eval[string](b, `document.getElementById("keyboard").value`) }
+	written := ""
+	for _, word := range strings.SplitAfter("Nguyễn Thị Phượng, quận Bình Thạnh", " ") {
+		for _, step := range telexSteps(strings.TrimRight(word, ", ")) {
+			at := int64(len([]rune(step)))
+			callCDP(b, input.ImeSetComposition, input.ImeSetCompositionParams{Text: step, SelectionStart: at, SelectionEnd: at})
+			b.waitFor(written+step+" stands in the field", func() bool { return field() == written+step })
+		}
+		callCDP(b, input.InsertText, input.InsertTextParams{Text: word})
+		written += word
+		b.waitFor(written+" stands in the field", func() bool { return field() == written })
+	}
+	b.saveScreenshot("telex")
+	b.assertNoConsoleErrors()
+}

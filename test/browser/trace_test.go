@@ -1,0 +1,206 @@
+package browser
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/profiler"
+	"github.com/chromedp/cdproto/tracing"
+	"github.com/chromedp/chromedp"
+)
+
+// A page has one thread for the client, drawing and input, so a long task blocks everything. The browser's trace gives
+// each task's wall time and thread CPU time. The difference is time spent waiting for the emulated GPU process and for
+// other programs. Only the CPU time is due to the client, and it does not depend on machine load.
+
+// threadTask is one task of a page's main thread, with times in ms.
+type threadTask struct {
+	wall, cpu   float64
+	marksBefore int
+}
+
+// thread identifies a browser thread in the trace.
+type thread struct {
+	PID int64 `json:"pid"`
+	TID int64 `json:"tid"`
+}
+
+// traceEvent is an event of the browser's trace. Times are in µs; Own is thread CPU time.
+type traceEvent struct {
+	thread
+	Name     string  `json:"name"`
+	Phase    string  `json:"ph"`
+	At       float64 `json:"ts"`
+	Duration float64 `json:"dur"`
+	Own      float64 `json:"tdur"`
+	Args     struct {
+		Name string `json:"name"`
+	} `json:"args"`
+}
+
+// Names of the trace events in use.
+const (
+	eventThreadName = "thread_name"
+	eventRunTask    = "RunTask"
+	eventTimeStamp  = "TimeStamp"
+)
+
+// markTrace adds a mark to the trace.
+func (b *browserTab) markTrace() {
+	b.t.Helper()
+	eval[int](b, `(console.timeStamp("mark"), 0)`)
+}
+
+// traceTasks returns the tasks that the tab's thread ran during do, in order. The tab must be the busiest of its
+// browser.
+func (b *browserTab) traceTasks(do func()) []threadTask {
+	b.t.Helper()
+	var mu sync.Mutex
+	var all []traceEvent
+	done := make(chan struct{})
+	finish := sync.OnceFunc(func() { close(done) })
+	ctx, stop := context.WithCancel(b.ctx)
+	defer stop()
+	err := chromedp.Listen(ctx, func(e any) {
+		switch e := e.(type) {
+		case *tracing.EventDataCollected:
+			mu.Lock()
+			defer mu.Unlock()
+			for _, v := range e.Value {
+				var t traceEvent
+				if json.Unmarshal(v, &t) == nil && (t.Name == eventThreadName || t.Name == eventRunTask || t.Name == eventTimeStamp) {
+					all = append(all, t)
+				}
+			}
+		case *tracing.EventTracingComplete:
+			finish()
+		}
+	})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	callCDP(b, tracing.Start, tracing.StartParams{
+		TransferMode: tracing.StartTransferModeReportEvents,
+		TraceConfig: &tracing.TraceConfig{
+			IncludedCategories: []string{"__metadata", "devtools.timeline", "disabled-by-default-devtools.timeline"}, ExcludedCategories: []string{"*"},
+		},
+	})
+	do()
+	callCDP(b, tracing.End, cdp.Empty{})
+	select {
+	case <-done:
+	case <-time.After(waitTimeout):
+		b.t.Fatal("the browser hands out no trace")
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	return busiestThreadTasks(all)
+}
+
+// busiestThreadTasks returns the tasks of the busiest renderer thread, in order.
+func busiestThreadTasks(all []traceEvent) (out []threadTask) {
+	pages, sums := map[thread]bool{}, map[thread]float64{}
+	for _, e := range all {
+		if e.Name == eventThreadName && e.Args.Name == "CrRendererMain" {
+			pages[e.thread] = true
+		}
+	}
+	for _, e := range all {
+		if e.Name == eventRunTask && pages[e.thread] {
+			sums[e.thread] += e.Own
+		}
+	}
+	var best thread
+	for at, sum := range sums {
+		if sum > sums[best] {
+			best = at
+		}
+	}
+	slices.SortStableFunc(all, func(a, b traceEvent) int { return cmp.Compare(a.At, b.At) })
+	marks := 0
+	for _, e := range all {
+		switch {
+		case e.Name == eventTimeStamp:
+			marks++
+		case e.Name == eventRunTask && e.Phase == "X" && e.thread == best:
+			out = append(out, threadTask{e.Duration / 1000, e.Own / 1000, marks})
+		}
+	}
+	return out
+}
+
+// longestTaskPerMark returns the longest CPU time of a task after each mark, sorted in ascending order.
+func longestTaskPerMark(all []threadTask) (out []float64) {
+	most := map[int]float64{}
+	for _, t := range all {
+		if t.marksBefore > 0 {
+			most[t.marksBefore] = max(most[t.marksBefore], t.cpu)
+		}
+	}
+	for _, own := range most {
+		out = append(out, own)
+	}
+	slices.Sort(out)
+	return out
+}
+
+// quantile returns a quantile (0 to 1) of sorted values, or 0 if there are none.
+func quantile(sorted []float64, of float64) float64 {
+	if len(sorted) == 0 {
+		return 0
+	}
+	return sorted[min(int(of*float64(len(sorted))), len(sorted)-1)]
+}
+
+// saveProfile runs do under the CPU profiler and saves the profile, but only if PHONGHOP_PICTURES is set. Profiling
+// slows the page, so do not use it for measurements.
+func (b *browserTab) saveProfile(name string, do func()) {
+	b.t.Helper()
+	folder := os.Getenv("PHONGHOP_PICTURES")
+	if folder == "" {
+		return
+	}
+	callCDP(b, profiler.Enable, cdp.Empty{})
+	callCDP(b, profiler.Start, cdp.Empty{})
+	do()
+	profile, err := json.Marshal(callCDP(b, profiler.Stop, cdp.Empty{}).Profile)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(folder, name+".cpuprofile"), profile, 0o600); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func TestBusiestThreadTasks(t *testing.T) {
+	one, other, gpu := thread{1, 1}, thread{2, 1}, thread{3, 1}
+	named := func(at thread, name string) (e traceEvent) {
+		e.thread, e.Name, e.Phase, e.Args.Name = at, eventThreadName, "M", name
+		return e
+	}
+	ran := func(at thread, from, wall, own float64) traceEvent {
+		return traceEvent{thread: at, Name: eventRunTask, Phase: "X", At: from, Duration: wall, Own: own}
+	}
+	got := busiestThreadTasks([]traceEvent{
+		ran(gpu, 0, 90_000, 90_000), named(one, "CrRendererMain"), named(other, "CrRendererMain"), named(gpu, "CrGpuMain"),
+		ran(other, 1, 70_000, 2000), ran(one, 40, 9000, 6000), {thread: one, Name: eventTimeStamp, Phase: "I", At: 30}, ran(one, 20, 8000, 7000),
+		ran(one, 50, 4000, 3000), {thread: one, Name: eventTimeStamp, Phase: "I", At: 60}, ran(one, 70, 1000, 1000),
+	})
+	if want := []threadTask{{8, 7, 0}, {9, 6, 1}, {4, 3, 1}, {1, 1, 2}}; !slices.Equal(got, want) {
+		t.Fatalf("the tasks are %v, want %v", got, want)
+	}
+	if got, want := longestTaskPerMark(got), []float64{1, 6}; !slices.Equal(got, want) {
+		t.Errorf("the longest after each mark are %v, want %v", got, want)
+	}
+	if got := quantile([]float64{1, 2, 3, 4}, 0.5); got != 3 {
+		t.Errorf("the middle is %v", got)
+	}
+}

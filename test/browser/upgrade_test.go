@@ -1,0 +1,289 @@
+package browser
+
+import (
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/andybalholm/brotli"
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/serviceworker"
+	"github.com/chromedp/chromedp"
+
+	"phonghop/test/fixtures"
+)
+
+// buildOverlay maps source files to their replacements, for go build -overlay.
+type buildOverlay map[string]string
+
+// replace replaces a file, given by its path from the repository root.
+func (s buildOverlay) replace(t testing.TB, place, other string) {
+	t.Helper()
+	from, err := filepath.Abs(filepath.Join("..", "..", place))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s[from] = other
+}
+
+// flag writes the overlay file and returns the -overlay flag.
+func (s buildOverlay) flag(t testing.TB) string {
+	t.Helper()
+	data, err := json.Marshal(map[string]buildOverlay{"Replace": s})
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), "swap.json")
+	if err := os.WriteFile(file, data, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return "-overlay=" + file
+}
+
+// buildServer builds the server with the overlay.
+func (s buildOverlay) buildServer(t testing.TB) (program string) {
+	t.Helper()
+	program = filepath.Join(t.TempDir(), "phonghop-server")
+	cmd := exec.Command("go", "build", "-trimpath", fixtures.FastLinkFlag, s.flag(t), "-o", program, "phonghop/server") //nolint:gosec // a fixed program
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("build another server: %v\n%s", err, out)
+	}
+	return program
+}
+
+// useWebClient replaces the embedded web client with the one in a directory.
+func (s buildOverlay) useWebClient(t testing.TB, folder string) {
+	t.Helper()
+	for _, name := range []string{"phonghop.wasm.br", "phonghop.wasm.gz", "wasm_exec.js", "built.json"} {
+		s.replace(t, "server/internal/webclient/files/"+name, filepath.Join(folder, name))
+	}
+}
+
+// modifiedWebClient returns a directory with a web client that has different bytes but the same behaviour.
+func modifiedWebClient(t *testing.T) (folder string) {
+	t.Helper()
+	packed, err := os.Open(filepath.Join(webClientDir, "phonghop.wasm.gz"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = packed.Close() }()
+	unpacked, err := gzip.NewReader(packed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	program, err := io.ReadAll(unpacked)
+	if err != nil {
+		t.Fatal(err)
+	}
+	program = append(program, "\x00\x06\x05other"...) // a custom WebAssembly section, which is ignored
+	runtime, err := os.ReadFile(filepath.Join(webClientDir, "wasm_exec.js"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var br, gz bytes.Buffer
+	quick, err := gzip.NewWriterLevel(&gz, gzip.BestSpeed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, w := range []io.WriteCloser{brotli.NewWriterLevel(&br, 1), quick} {
+		if _, err := w.Write(program); err != nil {
+			t.Fatal(err)
+		}
+		if err := w.Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	sum := sha256.Sum256(program)
+	folder = t.TempDir()
+	for name, data := range map[string][]byte{
+		"phonghop.wasm.br": br.Bytes(), "phonghop.wasm.gz": gz.Bytes(), "wasm_exec.js": runtime,
+		"built.json": []byte(`{"hash":"` + hex.EncodeToString(sum[:]) + `","bytes":` + strconv.Itoa(len(program)) + `}`),
+	} {
+		if err := os.WriteFile(filepath.Join(folder, name), data, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return folder
+}
+
+// clientURL returns the URL of the client binary that the tab runs.
+func (b *browserTab) clientURL() string {
+	b.t.Helper()
+	return eval[string](b, `document.body.dataset.program`)
+}
+
+// clientCaches lists the browser's caches of client files, one per version.
+func (b *browserTab) clientCaches() []string {
+	b.t.Helper()
+	eval[int](b, `(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`)
+	b.waitFor("the caches answer", func() bool { return eval[bool](b, `!!window.kept`) })
+	return eval[[]string](b, `window.kept`)
+}
+
+// replaceServer stops the server, turns the page in the chair's tab, and starts another server behind the same proxy.
+func (h *testServer) replaceServer(b *browserTab, all referencePages, page int, program string) {
+	h.t.Helper()
+	h.stop()
+	b.turnByKey(all, page)
+	b.waitPendingShow(page)
+	h.serve(program, nil)
+	h.redirectProxy(h.url)
+}
+
+// waitCommandSent waits until the server has the page turn and the outbox is empty.
+func (h *testServer) waitCommandSent(b *browserTab, all referencePages, page int) {
+	h.t.Helper()
+	h.waitPresented(b, page)
+	b.waitForPage(all, page)
+	b.waitFor("nothing waits any more", func() bool { return b.countOutboxes() == 0 })
+}
+
+// countLoads counts the tab's page loads from now on.
+func (b *browserTab) countLoads() *atomic.Int32 {
+	b.t.Helper()
+	var n atomic.Int32
+	callCDP(b, page.Enable, page.EnableParams{})
+	if err := chromedp.Listen(b.ctx, func(e any) {
+		if at, ok := e.(*page.EventFrameNavigated); ok && at.Frame.ParentID == "" {
+			n.Add(1)
+		}
+	}); err != nil {
+		b.t.Fatal(err)
+	}
+	return &n
+}
+
+// startWithPresenterTab opens a meeting whose chair presents in a tab that can start the client offline.
+func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePages) {
+	t.Helper()
+	h := startServer(t)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.signIn(h.personWithRole("chair"))
+	b.tapThroughToPage(all, 1)
+	b.waitOfflineReady()
+	b.reload() // now controlled by the service worker
+	b.waitForPage(all, 1)
+	return h, b, all
+}
+
+// waitClientUpdated waits until the browser caches only the running client's files and can start from them offline.
+func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page int, before, old string) {
+	h.t.Helper()
+	var now string
+	// Do not stop a worker while it is activating: it must be waiting or active.
+	b.waitFor("the new client's files are there", func() bool {
+		eval[int](b, `navigator.serviceWorker.getRegistration().then(r => { window.waiting = !!r.waiting }), 0`)
+		sets := b.clientCaches()
+		return len(sets) > 1 && eval[bool](b, `!!window.waiting`) || !slices.Contains(sets, before)
+	})
+	// With a debugger attached, the browser does not stop an idle worker, which blocks the next one.
+	callCDP(b, serviceworker.Enable, cdp.Empty{})
+	callCDP(b, serviceworker.StopAllWorkers, cdp.Empty{})
+	b.waitFor("one set of files is kept, a new one", func() bool {
+		sets := b.clientCaches()
+		if len(sets) == 1 {
+			now = sets[0]
+		}
+		return now != "" && now != before
+	})
+	running := b.clientURL()
+	if running == old {
+		h.t.Errorf("the client that runs is still %s", old)
+	}
+	h.proxy.setCut(true)
+	b.reload()
+	b.waitForPage(all, page)
+	if is := b.clientURL(); is != running {
+		h.t.Errorf("without the network %s runs, not %s", is, running)
+	}
+	h.proxy.setCut(false)
+}
+
+// The open tab continues and sends its pending commands. The next page load runs the new client, and the old files are
+// deleted.
+func TestServerUpgradeReplacesCachedClient(t *testing.T) {
+	t.Parallel()
+	h, b, all := startWithPresenterTab(t)
+	other := buildOverlay{}
+	other.useWebClient(t, modifiedWebClient(t))
+	program := other.buildServer(t)
+	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
+	if len(before) != 1 {
+		t.Fatalf("the browser keeps %v", before)
+	}
+	h.replaceServer(b, all, 2, program)
+	h.waitCommandSent(b, all, 2)
+	if n := loads.Load(); n != 0 {
+		t.Errorf("the page was loaded anew %d times in a reader's hands", n)
+	}
+	if b.clientURL() != old {
+		t.Error("the open page is another one")
+	}
+	b.reload()
+	b.waitForPage(all, 2)
+	b.turnByKey(all, 3)
+	h.waitCommandSent(b, all, 3)
+	h.waitClientUpdated(b, all, 3, before[0], old)
+	b.assertNoConsoleErrors()
+}
+
+// If the network fails while the client's files are being cached, caching resumes without a reload.
+func TestClientFilesAreCachedAfterNetworkReturns(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
+	b.waitFor("the program has come", func() bool {
+		return eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`)
+	})
+	h.proxy.setCut(true)
+	b.waitForClient()
+	time.Sleep(2 * time.Second)
+	if eval[bool](b, `!!navigator.serviceWorker.controller`) {
+		t.Error("the files were kept without the network")
+	}
+	h.proxy.setCut(false)
+	b.waitOfflineReady()
+	if sets := b.clientCaches(); len(sets) != 1 {
+		t.Errorf("the browser keeps %v", sets)
+	}
+	b.assertNoConsoleErrors()
+}
+
+// A worker that is killed while activating leaves the old cache behind. The next page load deletes it.
+func TestStaleClientCachesAreDeleted(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	b := newTab(t, startBrowser(t, h), portrait)
+	b.visit(h.proxyURL + "/")
+	b.waitOfflineReady()
+	b.reload() // now controlled by the service worker
+	eval[int](b, `(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`)
+	b.waitFor("the old files are there", func() bool { return eval[bool](b, `window.planted`) })
+	if sets := b.clientCaches(); len(sets) != 2 {
+		t.Fatalf("the browser keeps %v", sets)
+	}
+	b.reload()
+	b.waitFor("the old files are gone", func() bool { return len(b.clientCaches()) == 1 })
+	if sets := b.clientCaches(); sets[0] == "phonghop-client-earlier" {
+		t.Errorf("the browser keeps %v", sets)
+	}
+	b.assertNoConsoleErrors()
+}

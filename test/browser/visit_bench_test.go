@@ -1,0 +1,154 @@
+package browser
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+)
+
+// BenchmarkVisits measures the bytes and the time until the client is displayed, and the time until a page turn is on
+// screen. Each metric is also reported relative to its limit. A slow device is emulated by throttling the CPU to a
+// quarter. Times are medians over several idle browsers, run one at a time.
+func BenchmarkVisits(b *testing.B) {
+	h := startServerWithAllDocuments(b)
+	h.signInChair()
+	h.openMeeting()
+	all := h.renderReferencePages()
+	for b.Loop() {
+		var took, slow [len(visitLimits)][]float64
+		for range browsersPerSample {
+			withIdleBrowser(b, h, func(browser context.Context) {
+				for visit := range visitLimits {
+					t := newTab(b, browser, portrait)
+					took[visit] = append(took[visit], t.timeVisit(h))
+					t.do("let the rest come", chromedp.Sleep(3*time.Second))
+					reportWithLimit(b, t.receivedBytes()/1e3, "kB-"+visitNames[visit], visitLimits[visit].kB)
+					t.closeTab()
+				}
+			})
+			withIdleBrowser(b, h, func(browser context.Context) {
+				for visit := range visitLimits[:2] {
+					t := newTab(b, browser, portrait)
+					callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
+					slow[visit] = append(slow[visit], t.timeVisit(h))
+					t.do("let the rest come", chromedp.Sleep(5*time.Second))
+					t.closeTab()
+				}
+			})
+		}
+		for visit, name := range visitNames {
+			reportWithLimit(b, median(took[visit]), "ms-"+name, visitLimits[visit].ms)
+			if len(slow[visit]) > 0 {
+				reportWithLimit(b, median(slow[visit]), "ms-slow-device-"+name, 5000)
+			}
+		}
+		withIdleBrowser(b, h, func(browser context.Context) {
+			t := newTab(b, browser, portrait)
+			t.visit(h.proxyURL + "/")
+			t.signIn(h.personWithRole("delegate"))
+			t.tapThroughToPage(all, 1)
+			h.present(2)
+			from := time.Now()
+			t.waitForPage(all, 2)
+			reportWithLimit(b, float64(time.Since(from).Milliseconds()), "ms-turned", 1000)
+			h.present(1)
+		})
+	}
+}
+
+// BenchmarkFirstVisit compares a slow device's first visit with that of an empty, unpatched Fyne window, served by the
+// same page in the same browser.
+func BenchmarkFirstVisit(b *testing.B) {
+	ours := startServerWithAllDocuments(b)
+	b.Setenv("PHONGHOP_SERVER_PROGRAM", emptyServer(b))
+	empty := startServerWithAllDocuments(b)
+	for b.Loop() {
+		took := map[*testServer][]float64{}
+		for _, h := range slices.Repeat([]*testServer{ours, empty}, 3*browsersPerSample) { // single visits vary by a third
+			withIdleBrowser(b, h, func(browser context.Context) {
+				t := newTab(b, browser, portrait)
+				callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
+				took[h] = append(took[h], t.timeVisit(h))
+			})
+		}
+		b.ReportMetric(median(took[empty]), "ms-empty")
+		reportWithLimit(b, median(took[ours]), "ms", 1.5*median(took[empty]))
+	}
+}
+
+// emptyServer builds a server whose web client is an empty window.
+func emptyServer(b *testing.B) (program string) {
+	b.Helper()
+	wasm, folder := filepath.Join(b.TempDir(), "empty.wasm"), b.TempDir()
+	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
+	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	pack := exec.Command("go", "run", "../../packaging/browser", "-quality", "5", wasm, filepath.Join(webClientDir, "wasm_exec.js"), folder) //nolint:gosec // likewise
+	for _, cmd := range []*exec.Cmd{build, pack} {
+		if out, err := cmd.CombinedOutput(); err != nil {
+			b.Fatalf("%s: %v\n%s", cmd, err, out)
+		}
+	}
+	s := buildOverlay{}
+	s.useWebClient(b, folder)
+	return s.buildServer(b)
+}
+
+// browsersPerSample is the number of browsers over which the median is taken.
+const browsersPerSample = 3
+
+// withIdleBrowser starts a browser, lets it become idle, calls do, and closes it so that it does not slow down the
+// next one.
+func withIdleBrowser(b *testing.B, h *testServer, do func(browser context.Context)) {
+	b.Helper()
+	browser, end := launch(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()))
+	defer end()
+	time.Sleep(3 * time.Second)
+	do(browser)
+}
+
+// timeVisit returns the milliseconds until the client is displayed.
+func (b *browserTab) timeVisit(h *testServer) float64 {
+	b.t.Helper()
+	from := time.Now()
+	b.visit(h.proxyURL + "/")
+	return float64(time.Since(from).Milliseconds())
+}
+
+func median(of []float64) float64 {
+	of = slices.Sorted(slices.Values(of))
+	return of[len(of)/2]
+}
+
+// closeTab closes the tab, so that it does not compete with the next one.
+func (b *browserTab) closeTab() {
+	b.t.Helper()
+	if err := chromedp.Cancel(b.ctx); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// reportWithLimit reports a metric and its ratio to the limit.
+func reportWithLimit(b *testing.B, figure float64, unit string, limit float64) {
+	b.Helper()
+	b.ReportMetric(figure, unit)
+	b.ReportMetric(figure/limit, unit+"/limit")
+}
+
+var visitNames = [len(visitLimits)]string{"first", "second", "third"}
+
+// visitLimits are the limits for the first, second and third visit.
+var visitLimits = [3]struct{ ms, kB float64 }{{5000, 10_000}, {2000, 200}, {2000, 200}}
+
+// receivedBytes returns the number of bytes received from the network.
+func (b *browserTab) receivedBytes() float64 {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.bytesReceived
+}

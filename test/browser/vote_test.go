@@ -1,0 +1,106 @@
+package browser
+
+import (
+	"net/url"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// joinByQRLink opens the link in the QR code and signs a person in.
+func (h *testServer) joinByQRLink(b *browserTab, p person) {
+	b.t.Helper()
+	link, err := url.Parse(h.joinURL())
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+link.RequestURI()))
+	b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
+	b.waitForClient()
+	b.signIn(p)
+}
+
+// openVotePlan returns the plan of a non-secret vote with the given electors.
+func (h *testServer) openVotePlan(electors []person) meeting.VotePlan {
+	h.t.Helper()
+	plan, ok := meeting.VoteTemplate(meeting.TemplateResolution)
+	if !ok || plan.Poll.Mode == poll.Secret {
+		h.t.Fatal("there is no plan of an open vote")
+	}
+	plan.Question, plan.Electors = "Thông qua dự thảo Nghị quyết", meeting.Named
+	for _, p := range electors {
+		plan.Named = append(plan.Named, meeting.PersonID(p.ID))
+	}
+	return plan
+}
+
+// openVote prepares, poses and opens a vote with openVotePlan.
+func (h *testServer) openVote(vote meeting.VoteID, electors []person) {
+	h.t.Helper()
+	h.do(meeting.PrepareVote{Item: h.item, Vote: vote, Plan: h.openVotePlan(electors)}, meeting.PoseVote{Item: h.item, Vote: vote}, meeting.OpenVote{Item: h.item, Vote: vote})
+	if v, _ := h.state().Contents[h.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
+		h.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
+	}
+}
+
+// ballotCount returns the number of ballots that the server has for a vote.
+func (h *testServer) ballotCount(vote meeting.VoteID) int {
+	h.t.Helper()
+	v, _ := h.state().Contents[h.item].FindVote(vote)
+	return v.Voted.Len()
+}
+
+// voteYes taps "yes" and confirms, until taken reports true.
+func (b *browserTab) voteYes(picture string, taken func() bool) {
+	b.t.Helper()
+	b.waitFor("the ballot asks", func() bool { _, ok := b.findYesOption(); return ok })
+	b.saveScreenshot(picture)
+	b.waitFor("the ballot is taken", func() bool {
+		if taken() {
+			return true
+		}
+		if at, ok := b.findPrimaryButton(b.screenshot()); ok { // submits the choice
+			b.saveScreenshot(picture + "-chosen")
+			b.tap(at.x, at.y)
+		} else if at, ok := b.findYesOption(); ok {
+			b.tap(at.x, at.y)
+		}
+		b.waitFrames()
+		return taken()
+	})
+}
+
+// The delegates join before the meeting opens and vote by touch. Their ballots are counted.
+func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
+	t.Parallel()
+	h := startServer(t)
+	h.signInChair()
+	h.item = h.state().Agenda[0]
+	electors := h.peopleWithRole("delegate")[:2]
+	upright, broad := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
+	h.joinByQRLink(upright, electors[0])
+	h.joinByQRLink(broad, electors[1])
+	h.openMeeting()
+	all := h.renderReferencePages()
+	upright.tapThroughToPage(all, 1)
+	broad.tapThroughToPage(all, 1)
+
+	h.openVote("v1", electors)
+	upright.voteYes("vote-upright", func() bool { return h.ballotCount("v1") == 1 })
+	broad.voteYes("vote-broad", func() bool { return h.ballotCount("v1") == 2 })
+	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
+	upright.waitFor("it is counted", func() bool {
+		v, _ := h.state().Contents[h.item].FindVote("v1")
+		return v.State == meeting.Tallied
+	})
+	h.do(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
+	v, _ := h.state().Contents[h.item].FindVote("v1")
+	if v.Result.Cast != 2 || v.Result.For != 2 {
+		t.Errorf("the result is %+v", v.Result)
+	}
+	upright.assertNoConsoleErrors()
+	broad.assertNoConsoleErrors()
+}

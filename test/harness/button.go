@@ -1,0 +1,73 @@
+package harness
+
+import "image"
+
+// A primary button is a filled area in a saturated colour, in every theme. These are its minimum dimensions in pixels.
+const (
+	minButtonWidth  = 150
+	minButtonHeight = 12 // rows that contain no text
+	minSaturation   = 60 // minimum spread between the RGB channels, out of 255
+)
+
+// pixelRun is a horizontal run of pixels of one colour.
+type pixelRun struct {
+	colour   [3]byte
+	from, to int
+}
+
+// area counts the rows with the same run. They need not be adjacent, because a button's label interrupts them.
+type area struct {
+	rows        int
+	first, last int
+}
+
+// FindPrimaryButton returns the centre of the largest filled area in a saturated colour.
+func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
+	areas := map[pixelRun]*area{}
+	b := img.Bounds()
+	for y := b.Min.Y; y < b.Max.Y; y++ {
+		for _, r := range saturatedRuns(img, y) {
+			a := areas[r]
+			if a == nil || y-a.last > 80 {
+				a = &area{first: y}
+				areas[r] = a
+			}
+			a.rows++
+			a.last = y
+		}
+	}
+	most := minButtonHeight - 1
+	for r, a := range areas {
+		if a.rows > most {
+			most, ok = a.rows, true
+			at = image.Pt((r.from+r.to)/2, (a.first+a.last)/2)
+		}
+	}
+	return at, ok
+}
+
+// saturatedRuns returns the runs of a saturated colour in row y that are wide enough for a button.
+func saturatedRuns(img *image.RGBA, y int) []pixelRun {
+	var all []pixelRun
+	b := img.Bounds()
+	for x := b.Min.X; x < b.Max.X; {
+		r := pixelRun{colour: colourAt(img, x, y), from: x}
+		for x < b.Max.X && colourAt(img, x, y) == r.colour {
+			x++
+		}
+		r.to = x
+		if r.to-r.from >= minButtonWidth && isSaturated(r.colour) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+func colourAt(img *image.RGBA, x, y int) [3]byte {
+	p := img.PixOffset(x, y)
+	return [3]byte{img.Pix[p], img.Pix[p+1], img.Pix[p+2]}
+}
+
+func isSaturated(c [3]byte) bool {
+	return int(max(c[0], c[1], c[2]))-int(min(c[0], c[1], c[2])) >= minSaturation
+}

@@ -1,0 +1,243 @@
+package harness
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/google/uuid"
+	"github.com/gorilla/websocket"
+
+	"phonghop/shared/discovery"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// programName identifies the harness to the server.
+const programName = "phonghop-demo"
+
+// Client calls the server's public API as one user, like any other client.
+type Client struct {
+	Address  discovery.Address
+	pin      *keypin.Pin // trusts the key seen on first use
+	http     *http.Client
+	token    string
+	clientID string
+}
+
+func newClient(at discovery.Address) *Client {
+	r := &Client{Address: at, pin: keypin.New(keypin.Fingerprint{}), clientID: uuid.NewString()}
+	r.http = &http.Client{
+		Timeout:   time.Minute,
+		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(r.pin), ForceAttemptHTTP2: true},
+	}
+	return r
+}
+
+// NewClient returns a client for the server at an address. It trusts the first key that it sees.
+func NewClient(at discovery.Address) *Client { return newClient(at) }
+
+// NewSession returns a new client for the same server that is not signed in.
+func (r *Client) NewSession() *Client { return newClient(r.Address) }
+
+// Call sends one request with JSON in and out; either may be nil. To upload a PDF pass a []byte, and to download a
+// file pass a *[]byte.
+func (r *Client) Call(ctx context.Context, method, path string, in, out any) (err error) {
+	kind := "application/pdf"
+	sent, file := in.([]byte)
+	if !file {
+		kind = "application/json"
+	}
+	if !file && in != nil {
+		if sent, err = json.Marshal(in); err != nil {
+			return err
+		}
+	}
+	req, err := http.NewRequestWithContext(ctx, method, r.Address.URL()+path, bytes.NewReader(sent))
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Content-Type", kind)
+	req.Header.Set("Accept-Language", "en")
+	if r.token != "" {
+		req.Header.Set("Authorization", "Bearer "+r.token)
+	}
+	res, err := r.http.Do(req)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = res.Body.Close() }()
+	answer, err := io.ReadAll(io.LimitReader(res.Body, protocol.MaxServerMessage))
+	if err != nil {
+		return err
+	}
+	if res.StatusCode >= http.StatusBadRequest {
+		var p protocol.Problem
+		if json.Unmarshal(answer, &p) == nil && p.Code != "" {
+			return fmt.Errorf("%s %s: %s %s (%s)", method, path, p.Code, p.What, p.Message)
+		}
+		return fmt.Errorf("%s %s: %s", method, path, res.Status)
+	}
+	switch out := out.(type) {
+	case nil:
+	case *[]byte:
+		*out = answer
+	default:
+		err = json.Unmarshal(answer, out)
+	}
+	return err
+}
+
+// SignIn signs p in with a new device ID.
+func (r *Client) SignIn(ctx context.Context, p Person) error {
+	var s protocol.Session
+	err := r.Call(ctx, http.MethodPost, "/v1/sessions", protocol.SignInRequest{
+		Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: uuid.NewString(), Name: programName},
+	}, &s)
+	r.token = s.Token
+	return err
+}
+
+// PublishedMeeting returns the ID of the first meeting that is published but not yet opened.
+func (r *Client) PublishedMeeting(ctx context.Context) (string, error) {
+	var all protocol.Meetings
+	if err := r.Call(ctx, http.MethodGet, "/v1/meetings", nil, &all); err != nil {
+		return "", err
+	}
+	for _, m := range all.Meetings {
+		if m.Phase == string(meeting.Published) {
+			return m.ID, nil
+		}
+	}
+	return "", fmt.Errorf("none of the %d meetings is in the published phase", len(all.Meetings))
+}
+
+// MeetingState returns the parts of a meeting that the signed-in user may read.
+func (r *Client) MeetingState(ctx context.Context, id string) (meeting.State, error) {
+	var s meeting.State
+	var view protocol.MeetingView
+	if err := r.Call(ctx, http.MethodGet, "/v1/meetings/"+id, nil, &view); err != nil {
+		return s, err
+	}
+	for _, v := range view.Streams {
+		name, ok := protocol.ParseStream(v.Stream)
+		var err error
+		switch {
+		case !ok || name.Meeting != id:
+			continue
+		case name.Person != "":
+			s, err = s.RestoreInbox(meeting.PersonID(name.Person), v.Snapshot)
+		case name.Absence:
+			s, err = s.RestoreAbsences(v.Snapshot)
+		case name.Desk:
+			s, err = s.RestoreSecretariat(meeting.ItemID(name.Item), v.Snapshot)
+		case name.Item == "":
+			s, err = s.RestoreMeeting(v.Snapshot)
+		default:
+			s, err = s.RestoreItem(meeting.ItemID(name.Item), v.Snapshot)
+		}
+		if err != nil {
+			return s, fmt.Errorf("%s: %w", v.Stream, err)
+		}
+	}
+	return s, nil
+}
+
+// Do sends a command. On success its effect is durable.
+func (r *Client) Do(ctx context.Context, id string, c meeting.Command) error {
+	body, err := meeting.EncodeCommand(c)
+	if err != nil {
+		return err
+	}
+	err = r.Call(ctx, http.MethodPost, "/v1/meetings/"+id+"/commands", protocol.CommandRequest{
+		Client: r.clientID, Command: uuid.NewString(), Body: body,
+	}, nil)
+	if err != nil {
+		return fmt.Errorf("%s: %w", c.Kind(), err)
+	}
+	return nil
+}
+
+// StartPresenting opens the sitting, starts the item, makes the chair its presenter and shows a position. The client
+// must be signed in as the chair.
+func (r *Client) StartPresenting(ctx context.Context, id string, item meeting.ItemID, chair Person, place meeting.PageRef) error {
+	return r.DoAll(ctx, id,
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: item, To: meeting.Running},
+		meeting.GivePresenter{Item: item, To: meeting.PersonID(chair.ID)},
+		meeting.ShowPage{Item: item, PageRef: place},
+	)
+}
+
+// DoAll sends commands in order and stops at the first error.
+func (r *Client) DoAll(ctx context.Context, id string, all ...meeting.Command) error {
+	for _, c := range all {
+		if err := r.Do(ctx, id, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// FollowerWatcher tracks how many people follow the presenter of an item.
+type FollowerWatcher struct {
+	ws    *websocket.Conn
+	Count atomic.Int64
+	wg    sync.WaitGroup
+}
+
+// WatchFollowers opens a socket and subscribes to the item's stream.
+func (r *Client) WatchFollowers(ctx context.Context, id, item string) (*FollowerWatcher, error) {
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(r.pin), HandshakeTimeout: protocol.HelloTimeout}
+	ws, res, err := d.DialContext(ctx, strings.Replace(r.Address.URL(), "https:", "wss:", 1)+"/v1/socket",
+		http.Header{"Authorization": {"Bearer " + r.token}})
+	if res != nil {
+		defer func() { _ = res.Body.Close() }()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("socket: %w", err)
+	}
+	stream := protocol.ItemStream(id, item)
+	if err := ws.WriteJSON(protocol.Message{
+		Type: protocol.TypeHello, Version: protocol.Version, Client: r.clientID, Program: programName,
+		Streams: []protocol.Position{{Stream: protocol.MeetingStream(id)}, {Stream: stream}},
+	}); err != nil {
+		return nil, fmt.Errorf("socket: %w", err)
+	}
+	f := &FollowerWatcher{ws: ws}
+	f.wg.Go(func() { f.listen(stream) })
+	return f, nil
+}
+
+func (f *FollowerWatcher) listen(stream string) {
+	for {
+		var m protocol.Message
+		if err := f.ws.ReadJSON(&m); err != nil {
+			return
+		}
+		if m.Type != protocol.TypePresence || m.Stream != stream {
+			continue
+		}
+		var p protocol.Presence
+		if json.Unmarshal(m.Body, &p) == nil && p.Kind == protocol.PresenceFollowers {
+			f.Count.Store(int64(p.Followers))
+		}
+	}
+}
+
+// Close closes the socket.
+func (f *FollowerWatcher) Close() {
+	_ = f.ws.Close()
+	f.wg.Wait()
+}
+
+// FingerprintCode returns the server's key fingerprint in the short form that users compare.
+func (r *Client) FingerprintCode() string { return r.pin.Fingerprint().Code() }

@@ -1,0 +1,186 @@
+// Package harness runs the sample meeting end to end: a data directory, the real server, and client windows on virtual
+// X displays, driven by real key and pointer events. The demo and the window tests use it. Env is the entry point.
+package harness
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"phonghop/shared/discovery"
+)
+
+// Person is a sample user, as listed by `phonghop-server demo --json`.
+type Person struct {
+	ID       string `json:"id"`
+	Name     string `json:"name"`
+	Position string `json:"position"`
+	Role     string `json:"role"`
+	PIN      string `json:"pin"`
+}
+
+// Env is a test environment: a room with the sample data, its server, and all processes started for it.
+type Env struct {
+	Dir           string                           // holds all files; the caller removes it after StopAll
+	BinDir        string                           // the directory of phonghop-server and phonghop
+	StepTimeout   time.Duration                    // limit for one step
+	DumpOnTimeout bool                             // on a timeout, send SIGQUIT to all processes and report their output
+	Logf          func(format string, args ...any) // prints progress; may be nil
+
+	People []Person // set by CreateSample
+	API    *Client  // set by StartServer
+	Server *Process
+
+	listen   string
+	announce bool
+	started  []*Process
+}
+
+func (h *Env) logf(format string, args ...any) {
+	if h.Logf != nil {
+		h.Logf(format, args...)
+	}
+}
+
+// WindowSpec describes a client window and its user: the person at Index (from 0) among those with Role, in order of
+// precedence.
+type WindowSpec struct {
+	Name          string // names the window and its screenshots
+	Role          string
+	Index         int
+	Width, Height int // of its virtual screen, if it gets one
+	// InputMethod is used to type Vietnamese; "" means none.
+	InputMethod InputMethod
+}
+
+// CreateSample creates the sample data directory and sets People. more holds extra arguments for `phonghop-server
+// demo`.
+func (h *Env) CreateSample(ctx context.Context, more ...string) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*h.StepTimeout)
+	defer cancel()
+	cmd := command(ctx, filepath.Join(h.BinDir, "phonghop-server"), append([]string{"demo", "--data", h.DataDir(), "--json"}, more...)...)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return fmt.Errorf("create the sample data: %w", err)
+	}
+	if err := json.Unmarshal(out, &h.People); err != nil {
+		return fmt.Errorf("parse the list of sample users: %w", err)
+	}
+	return nil
+}
+
+// DataDir returns the server's data directory.
+func (h *Env) DataDir() string { return filepath.Join(h.Dir, "room") }
+
+// PersonFor returns the sample user that s selects.
+func (h *Env) PersonFor(s WindowSpec) (Person, error) {
+	n := s.Index
+	for _, p := range h.People {
+		if p.Role == s.Role {
+			if n == 0 {
+				return p, nil
+			}
+			n--
+		}
+	}
+	return Person{}, fmt.Errorf("the sample has no %s number %d", s.Role, s.Index+1)
+}
+
+// StartServer starts the server and waits until it is healthy. Port 0 selects a free port.
+func (h *Env) StartServer(ctx context.Context, listen string, announce bool) error {
+	host, port, err := h.freePort(ctx, listen)
+	if err != nil {
+		return err
+	}
+	h.listen, h.announce = net.JoinHostPort(host, port), announce
+	number, err := strconv.ParseUint(port, 10, 16)
+	if err != nil {
+		return err
+	}
+	h.API = newClient(discovery.Address{Host: "127.0.0.1", Port: uint16(number)})
+	return h.RestartServer(ctx)
+}
+
+// RestartServer starts the server at its previous address, e.g. after a kill, and waits until it is healthy.
+func (h *Env) RestartServer(ctx context.Context) (err error) {
+	args := []string{"serve", "--data", h.DataDir(), "--listen", h.listen, "--backups", "-"} // test data needs no backups
+	if !h.announce {
+		args = append(args, "--no-mdns")
+	}
+	if h.Server, err = h.Start("server", filepath.Join(h.BinDir, "phonghop-server"), args, os.Environ()); err != nil {
+		return err
+	}
+	err = h.WaitFor(ctx, "the server answers", func(ctx context.Context) (bool, error) {
+		return h.API.Call(ctx, http.MethodGet, "/healthz", nil, nil) == nil, nil
+	})
+	if err != nil {
+		return err
+	}
+	h.logf("the server answers at %s", h.API.Address.URL())
+	return nil
+}
+
+// freePort returns the requested port if it is free, otherwise another one.
+func (h *Env) freePort(ctx context.Context, listen string) (host, port string, err error) {
+	if host, _, err = net.SplitHostPort(listen); err != nil {
+		return "", "", err
+	}
+	var lc net.ListenConfig
+	l, err := lc.Listen(ctx, "tcp", listen)
+	if err != nil {
+		h.logf("%s is taken; using another port", listen)
+		if l, err = lc.Listen(ctx, "tcp", net.JoinHostPort(host, "0")); err != nil {
+			return "", "", err
+		}
+	}
+	_, port, err = net.SplitHostPort(l.Addr().String())
+	return host, port, errors.Join(err, l.Close())
+}
+
+// StartClient starts a client that is signed in as the user of s.
+func (h *Env) StartClient(s WindowSpec, env []string) (*Process, error) {
+	p, err := h.PersonFor(s)
+	if err != nil {
+		return nil, err
+	}
+	at := h.API.Address
+	at.Fingerprint = h.API.pin.Fingerprint()
+	args := []string{"--server", at.JoinURL(), "--as", p.ID, "--data", filepath.Join(h.Dir, s.Name)}
+	if s.Role == "projector" {
+		args = append(args, "--projector")
+	}
+	return h.Start(s.Name, filepath.Join(h.BinDir, "phonghop"), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
+}
+
+// WaitFor polls a condition until it holds. It fails after StepTimeout, if the condition returns an error, or if a
+// started process exits.
+func (h *Env) WaitFor(ctx context.Context, what string, condition func(context.Context) (bool, error)) error {
+	ctx, cancel := context.WithTimeout(ctx, h.StepTimeout)
+	defer cancel()
+	for {
+		ok, err := condition(ctx)
+		if err != nil {
+			return fmt.Errorf("%s: %w", what, err)
+		}
+		if ok {
+			return nil
+		}
+		if p := h.FirstExited(); p != nil {
+			return fmt.Errorf("%s: %s has ended (%w)\n%s", what, p.Name, p.Err, p.LogTail())
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("%s: timed out after %v%s", what, h.StepTimeout, h.dumpGoroutines())
+		case <-time.After(150 * time.Millisecond):
+		}
+	}
+}

@@ -1,0 +1,175 @@
+package harness
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"image"
+	"image/draw"
+	"image/png"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+// Screen is a virtual X display whose window manager maximises its only window.
+type Screen struct {
+	Spec WindowSpec
+	Last *image.RGBA // the latest screenshot
+
+	display string
+}
+
+// openboxConfig maximises every window and removes its frame.
+const openboxConfig = `<?xml version="1.0" encoding="UTF-8"?>
+<openbox_config xmlns="http://openbox.org/3.4/rc">
+  <applications><application class="*"><decor>no</decor><maximized>yes</maximized></application></applications>
+</openbox_config>
+`
+
+// CheckScreenTools returns an error that names a missing program needed for screens.
+func CheckScreenTools() error {
+	for _, tool := range []string{"Xvfb", "openbox", "import", "xdotool"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			return fmt.Errorf("%s is missing: packaging/debian-packages.sh demo installs it", tool)
+		}
+	}
+	return nil
+}
+
+// NewScreen starts a virtual screen of the size given in s.
+func (h *Env) NewScreen(ctx context.Context, s WindowSpec) (*Screen, error) {
+	// Xvfb picks a free display number and prints it, so parallel tests never collide.
+	p, err := h.Start("screen of "+s.Name, "Xvfb", []string{
+		"-displayfd", "1", "-screen", "0", fmt.Sprintf("%dx%dx24", s.Width, s.Height), "-nolisten", "tcp", "-noreset",
+	}, os.Environ())
+	if err != nil {
+		return nil, err
+	}
+	sc := &Screen{Spec: s}
+	err = h.WaitFor(ctx, p.Name+" is there", func(context.Context) (bool, error) {
+		text, err := os.ReadFile(p.Log)
+		for line := range strings.Lines(string(text)) {
+			if n, err := strconv.Atoi(strings.TrimSuffix(line, "\n")); err == nil && strings.HasSuffix(line, "\n") {
+				sc.display = ":" + strconv.Itoa(n)
+			}
+		}
+		return sc.display != "", err
+	})
+	if err != nil {
+		return nil, err
+	}
+	config := filepath.Join(h.Dir, "openbox.xml")
+	if err := os.WriteFile(config, []byte(openboxConfig), 0o600); err != nil {
+		return nil, err
+	}
+	_, err = h.Start("window manager of "+s.Name, "openbox", []string{"--config-file", config}, sc.Env())
+	return sc, err
+}
+
+// Env returns the environment for programs that run on the screen.
+func (s *Screen) Env() []string {
+	var env []string
+	for _, v := range os.Environ() {
+		name, _, _ := strings.Cut(v, "=")
+		switch name {
+		case "DISPLAY", "WAYLAND_DISPLAY", "XDG_SESSION_TYPE", "LIBGL_ALWAYS_SOFTWARE":
+		default:
+			env = append(env, v)
+		}
+	}
+	return append(env, "DISPLAY="+s.display, "LIBGL_ALWAYS_SOFTWARE=1", "XDG_SESSION_TYPE=x11")
+}
+
+// Screenshot captures the screen.
+func (s *Screen) Screenshot(ctx context.Context) (*image.RGBA, error) {
+	cmd := command(ctx, "import", "-silent", "-window", "root", "png:-")
+	cmd.Env = s.Env()
+	var failed bytes.Buffer
+	cmd.Stderr = &failed
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("screenshot of %s: %w %s", s.Spec.Name, err, bytes.TrimSpace(failed.Bytes()))
+	}
+	img, err := png.Decode(bytes.NewReader(out))
+	if err != nil {
+		return nil, fmt.Errorf("screenshot of %s: %w", s.Spec.Name, err)
+	}
+	rgba := image.NewRGBA(img.Bounds())
+	draw.Draw(rgba, rgba.Bounds(), img, img.Bounds().Min, draw.Src)
+	return rgba, nil
+}
+
+// SaveScreenshot writes Last to a PNG file named after the window and the step.
+func (s *Screen) SaveScreenshot(folder, step string) (err error) {
+	f, err := os.Create(filepath.Join(folder, s.Spec.Name+step+".png"))
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if e := f.Close(); err == nil {
+			err = e
+		}
+	}()
+	return encodePNG(f, s.Last)
+}
+
+func encodePNG(w io.Writer, img image.Image) error {
+	e := png.Encoder{CompressionLevel: png.BestSpeed}
+	return e.Encode(w, img)
+}
+
+// An image outside these limits counts as blank.
+const (
+	minColours       = 40    // distinct colours
+	maxDominantShare = 0.995 // share of the most frequent colour
+)
+
+// HasContent reports whether the image is not blank.
+func HasContent(img *image.RGBA) bool {
+	count := map[[3]byte]int{}
+	most := 0
+	for p := 0; p+3 < len(img.Pix); p += 4 {
+		c := [3]byte{img.Pix[p], img.Pix[p+1], img.Pix[p+2]}
+		count[c]++
+		most = max(most, count[c])
+	}
+	return len(count) >= minColours && float64(most) <= maxDominantShare*float64(len(img.Pix)/4)
+}
+
+// DiffRatio returns the share of pixels (0 to 1) in which two images clearly differ. It returns 1 if their sizes
+// differ or one is nil.
+func DiffRatio(a, b *image.RGBA) float64 {
+	if a == nil || b == nil || a.Bounds() != b.Bounds() {
+		return 1
+	}
+	const threshold = 24 // out of 255, in any channel
+	n := 0
+	for p := 0; p+3 < len(a.Pix); p += 4 {
+		for c := range 3 {
+			if d := int(a.Pix[p+c]) - int(b.Pix[p+c]); d > threshold || d < -threshold {
+				n++
+				break
+			}
+		}
+	}
+	return float64(n) / float64(len(a.Pix)/4)
+}
+
+// Click clicks a point on the screen.
+func (s *Screen) Click(ctx context.Context, at image.Point) error {
+	return s.xdotool(ctx, "mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "click", "1")
+}
+
+// xdotool runs xdotool on the screen.
+func (s *Screen) xdotool(ctx context.Context, args ...string) error {
+	cmd := command(ctx, "xdotool", args...)
+	cmd.Env = s.Env()
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s on %s: %w %s", args[0], s.Spec.Name, err, bytes.TrimSpace(out))
+	}
+	return nil
+}

@@ -1,0 +1,269 @@
+package harness
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"image"
+	"io"
+	"io/fs"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Window is a client on its own virtual screen, driven by real key and pointer events. The client must be built with
+// the tag "sight", so that it reports its visible elements.
+type Window struct {
+	*Screen
+	Client *Process
+
+	testEnv       *Env
+	inspectSocket string
+	env           []string
+}
+
+// Element is a visible widget or line of text. Coordinates are in pixels.
+type Element struct {
+	Kind       string // the widget's type, or "line" for a line of text
+	Text       string // its visible text
+	X, Y, W, H int
+	Held       bool // it or a descendant has the keyboard focus
+}
+
+// Centre returns the point to click.
+func (t Element) Centre() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
+
+// OpenWindow starts a client on a new screen and waits until it shows something. Without args it is signed in as the
+// user of s; otherwise it gets only args.
+func (h *Env) OpenWindow(ctx context.Context, s WindowSpec, args ...string) (*Window, error) {
+	sc, err := h.NewScreen(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, s.Name+".sight")}
+	// Each client has its own settings.
+	env := sc.Env()
+	if s.InputMethod != "" {
+		if env, err = h.startInputMethod(ctx, sc, s.InputMethod); err != nil {
+			return nil, err
+		}
+	}
+	w.env = append(env, "PHONGHOP_SIGHT="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, s.Name+".config"))
+	if args == nil {
+		w.Client, err = h.StartClient(s, w.env)
+	} else {
+		w.Client, err = h.Start(s.Name, filepath.Join(h.BinDir, "phonghop"), args, w.env)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return w, h.WaitFor(ctx, s.Name+" shows something", func(ctx context.Context) (bool, error) {
+		elements, err := w.Elements(ctx)
+		return err == nil && len(elements) > 0, nil
+	})
+}
+
+// Restart starts an exited client again on the same screen, with only these arguments. It does not wait until the
+// client is ready.
+func (w *Window) Restart(args ...string) (err error) {
+	// A killed client leaves its socket behind.
+	if err := os.Remove(w.inspectSocket); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	w.Client, err = w.testEnv.Start(w.Spec.Name, filepath.Join(w.testEnv.BinDir, "phonghop"), args, w.env)
+	return err
+}
+
+// Elements returns the elements that are visible now.
+func (w *Window) Elements(ctx context.Context) ([]Element, error) {
+	var d net.Dialer
+	c, err := d.DialContext(ctx, "unix", w.inspectSocket)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = c.Close() }()
+	_ = c.SetDeadline(time.Now().Add(10 * time.Second))
+	text, err := io.ReadAll(io.LimitReader(c, 16<<20))
+	if err != nil {
+		return nil, err
+	}
+	var elements []Element
+	if err := json.Unmarshal(text, &elements); err != nil {
+		return nil, err
+	}
+	return elements, nil
+}
+
+// Find waits until an element that contains the text has stopped moving, and returns it. It prefers the shortest text,
+// then the smallest element. If kinds are given, the element must be of one of them.
+func (w *Window) Find(ctx context.Context, words string, kind ...string) (Element, error) {
+	var last Element
+	err := w.testEnv.WaitFor(ctx, fmt.Sprintf("%s shows %q", w.Spec.Name, words), func(ctx context.Context) (bool, error) {
+		elements, err := w.Elements(ctx)
+		if err != nil {
+			return false, nil //nolint:nilerr // the window is busy: poll again
+		}
+		t, ok := bestMatch(elements, words, kind)
+		stable := ok && t == last
+		last = t
+		return stable, nil
+	})
+	if err != nil {
+		return last, errors.Join(err, w.VisibleTextError(ctx))
+	}
+	return last, nil
+}
+
+// Shows reports whether an element that contains the text is visible now.
+func (w *Window) Shows(ctx context.Context, words string) bool {
+	elements, err := w.Elements(ctx)
+	_, ok := bestMatch(elements, words, nil)
+	return err == nil && ok
+}
+
+// WaitGone waits until no visible element contains the text.
+func (w *Window) WaitGone(ctx context.Context, words string) error {
+	return w.testEnv.WaitFor(ctx, fmt.Sprintf("%s no longer shows %q", w.Spec.Name, words), func(ctx context.Context) (bool, error) {
+		elements, err := w.Elements(ctx)
+		if err != nil {
+			return false, nil //nolint:nilerr // the window is busy: poll again
+		}
+		_, ok := bestMatch(elements, words, nil)
+		return !ok, nil
+	})
+}
+
+func bestMatch(elements []Element, words string, kind []string) (Element, bool) {
+	var found []Element
+	for _, t := range elements {
+		if strings.Contains(t.Text, words) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
+			found = append(found, t)
+		}
+	}
+	if len(found) == 0 {
+		return Element{}, false
+	}
+	return slices.MinFunc(found, func(a, b Element) int {
+		if n := len(a.Text) - len(b.Text); n != 0 {
+			return n
+		}
+		return a.W*a.H - b.W*b.H
+	}), true
+}
+
+// VisibleTextError returns an error that lists the visible text, to explain a failed search.
+func (w *Window) VisibleTextError(ctx context.Context) error {
+	elements, err := w.Elements(context.WithoutCancel(ctx))
+	if err != nil {
+		return err
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s shows:", w.Spec.Name)
+	for _, t := range elements {
+		if t.Kind == "line" {
+			fmt.Fprintf(&b, "\n  %s", t.Text)
+		}
+	}
+	return errors.New(b.String())
+}
+
+// Tap finds an element by its text, like Find, and clicks it.
+func (w *Window) Tap(ctx context.Context, words string, kind ...string) error {
+	t, err := w.Find(ctx, words, kind...)
+	if err != nil {
+		return err
+	}
+	return w.Click(ctx, t.Centre())
+}
+
+// PressKeys presses keys by their X11 names, e.g. "Right" or "ctrl+z".
+func (w *Window) PressKeys(ctx context.Context, names ...string) error {
+	return w.xdotool(ctx, append([]string{"key", "--delay", "60"}, names...)...)
+}
+
+// TabTo presses Tab until an element that contains the text has the focus, and returns the number of presses. It gives
+// up after 80, more than a user would try.
+func (w *Window) TabTo(ctx context.Context, words string) (presses int, err error) {
+	const most = 80
+	for ; presses <= most; presses++ {
+		before, err := w.focused(ctx)
+		if err != nil {
+			return presses, err
+		}
+		if strings.Contains(before.Text, words) {
+			return presses, nil
+		}
+		if err := w.PressKeys(ctx, "Tab"); err != nil {
+			return presses, err
+		}
+		for range 40 { // wait for the focus to move
+			now, err := w.focused(ctx)
+			if err == nil && now != before {
+				break
+			}
+			time.Sleep(25 * time.Millisecond)
+		}
+	}
+	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, words), w.VisibleTextError(ctx))
+}
+
+// focused returns the smallest focused element with text, or the zero value.
+func (w *Window) focused(ctx context.Context) (Element, error) {
+	elements, err := w.Elements(ctx)
+	var at Element
+	for _, t := range elements {
+		if t.Held && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
+			at = t
+		}
+	}
+	return at, err
+}
+
+// Type types text, which must use only characters of the basic keyboard layout. Others need a temporary key mapping,
+// which a busy window can miss.
+func (w *Window) Type(ctx context.Context, text string) error {
+	for text != "" {
+		plain := strings.IndexFunc(text, isCapital)
+		if plain < 0 {
+			plain = len(text)
+		}
+		if plain > 0 {
+			if err := w.xdotool(ctx, "type", "--delay", "60", text[:plain]); err != nil {
+				return err
+			}
+		}
+		if text = text[plain:]; text == "" {
+			break
+		}
+		letter := strings.ToLower(text[:1])
+		if err := w.xdotool(ctx, "keydown", "Shift_L", "sleep", "0.06", "key", letter, "sleep", "0.06", "keyup", "Shift_L", "sleep", "0.06"); err != nil {
+			return err
+		}
+		text = text[1:]
+	}
+	return nil
+}
+
+// isCapital reports whether r is typed with Shift held down for a while. fcitx5 checks Shift when the window forwards
+// the key, which may be long after the press.
+func isCapital(r rune) bool { return r >= 'A' && r <= 'Z' }
+
+// Drag drags the pointer through the points in small steps.
+func (w *Window) Drag(ctx context.Context, along ...image.Point) error {
+	args := []string{"mousemove", strconv.Itoa(along[0].X), strconv.Itoa(along[0].Y), "mousedown", "1"}
+	for i := 1; i < len(along); i++ {
+		from, to := along[i-1], along[i]
+		const steps = 8
+		for n := 1; n <= steps; n++ {
+			p := from.Add(to.Sub(from).Mul(n).Div(steps))
+			args = append(args, "mousemove", strconv.Itoa(p.X), strconv.Itoa(p.Y), "sleep", "0.02")
+		}
+	}
+	return w.xdotool(ctx, append(args, "mouseup", "1")...)
+}

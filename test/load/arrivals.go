@@ -1,0 +1,121 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"os/exec"
+	"runtime/debug"
+	"time"
+
+	"phonghop/shared/discovery"
+	"phonghop/shared/keypin"
+	"phonghop/test/harness"
+)
+
+// arrivalPlan describes new devices that join a meeting. They run in a separate low-priority process, because real
+// devices bring their own CPUs and take none from those already connected.
+type arrivalPlan struct {
+	At      string         `json:"at"`
+	Meeting string         `json:"meeting"` // "" when the target is the bare server
+	Over    time.Duration  `json:"over"`
+	People  []arrivingUser `json:"people"`
+}
+
+type arrivingUser struct {
+	ID    string `json:"id"`
+	Token string `json:"token"`
+}
+
+// arrivalResult is the outcome of an arrivalPlan.
+type arrivalResult struct {
+	Took time.Duration `json:"took"`
+	Err  string        `json:"err,omitempty"`
+}
+
+func (a arrivalResult) result() (time.Duration, error) {
+	if a.Err != "" {
+		return 0, errors.New(a.Err)
+	}
+	return a.Took, nil
+}
+
+// startArrivals starts the arrivals process. done reports how long it took until the last device had the meeting. The
+// devices stay connected until leave is called.
+func (r *benchRun) startArrivals(ctx context.Context, order arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
+	program, err := os.Executable()
+	if err != nil {
+		return nil, nil, err
+	}
+	args := []string{program, "-arrive"}
+	if exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
+		args = append([]string{"chrt", "--idle", "0"}, args...)
+	} else if nice, err := exec.LookPath("nice"); err == nil {
+		args = append([]string{nice, "-n", "19"}, args...)
+	}
+	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // this program
+	cmd.Stderr = os.Stderr
+	in, err := cmd.StdinPipe()
+	if err != nil {
+		return nil, nil, err
+	}
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := cmd.Start(); err != nil {
+		return nil, nil, err
+	}
+	leave = func() { _, _ = in.Close(), cmd.Wait() }
+	for _, p := range r.room.people[:r.devices] {
+		order.People = append(order.People, arrivingUser{p.id, p.token})
+	}
+	if err := json.NewEncoder(in).Encode(order); err != nil {
+		leave()
+		return nil, nil, err
+	}
+	answer := make(chan arrivalResult, 1)
+	go func() {
+		var a arrivalResult
+		if err := json.NewDecoder(out).Decode(&a); err != nil {
+			a.Err = err.Error()
+		}
+		answer <- a
+	}()
+	return answer, leave, nil
+}
+
+// runArrivals is the main function of the arrivals process.
+func runArrivals(in io.Reader, out io.Writer) error {
+	debug.SetGCPercent(800) // no real device pays for the garbage of a thousand
+	var order arrivalPlan
+	from := json.NewDecoder(in)
+	if err := from.Decode(&order); err != nil {
+		return err
+	}
+	at, err := discovery.ParseAddress(order.At)
+	if err != nil {
+		return err
+	}
+	c := &testRoom{api: harness.NewClient(at), key: keypin.New(keypin.Fingerprint{})}
+	all := make([]*device, len(order.People))
+	defer func() { closeAll(all) }()
+	begin := time.Now()
+	_, err = spreadOver(len(all), order.Over, func(i int) (_ time.Duration, err error) {
+		all[i], err = c.join(context.Background(), person{id: order.People[i].ID, token: order.People[i].Token}, order.Meeting, nil)
+		return 0, err
+	})
+	a := arrivalResult{Took: time.Since(begin)}
+	if err != nil {
+		a.Err = err.Error()
+	}
+	if err := json.NewEncoder(out).Encode(a); err != nil {
+		return err
+	}
+	if _, err := io.Copy(io.Discard, io.MultiReader(from.Buffered(), in)); err != nil && !errors.Is(err, os.ErrClosed) {
+		return err
+	}
+	return nil
+}

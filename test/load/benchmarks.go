@@ -1,0 +1,321 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+// benchRun is the state of one run: the room and the programs that it is compared with.
+type benchRun struct {
+	room        *testRoom
+	peers       *peerSet
+	installed   map[string]bool // by name of the compared program
+	devices     int             // maximum number of devices
+	rounds      int             // repetitions of each fast measurement
+	oldMeetings int             // number of old meetings for benchGrowth
+	idleTime    time.Duration   // wait before measuring their memory again; 0 skips it
+	logf        func(string, ...any)
+}
+
+// benchmark is a named measurement.
+type benchmark struct {
+	name string
+	do   func(*benchRun, context.Context) ([]Row, error)
+}
+
+// benchmarks are in running order: those that change the room most come last.
+var benchmarks = []benchmark{
+	{"turns", (*benchRun).benchPageTurns},
+	{"pens", (*benchRun).benchAnnotations},
+	{"votes", (*benchRun).benchVotes},
+	{"ballots", (*benchRun).benchBallots},
+	{"storm", (*benchRun).benchArrivalBurst},
+	{"long", (*benchRun).benchLongMeeting},
+	{"growth", (*benchRun).benchGrowth},
+}
+
+// benchPageTurns measures the time from a page turn until the last device has it, for small and large meetings, and
+// the server's memory per device.
+func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
+	baseline, err := r.baselineCPU(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range slices.Compact([]int{min(20, r.devices), min(100, r.devices), r.devices}) {
+		id, err := r.room.createMeeting(ctx, n)
+		if err != nil {
+			return rows, err
+		}
+		if n >= min(100, r.devices) {
+			cost, err := r.measureCommandCPU(ctx, id)
+			if err != nil {
+				return rows, err
+			}
+			rows = append(rows, costRows(n, cost, baseline)...)
+		}
+		ours, err := r.newBroadcasterWithMemory(ctx, id, n)
+		if err != nil {
+			return rows, err
+		}
+		targets := []*broadcaster{ours}
+		for _, p := range r.peersFor("turns") {
+			payload := []byte(`{"type":"event","stream":"` + protocol.ItemStream(id, itemID) + `","seq":1000,"command":"` + id[2:] + `","at":"2026-11-24T01:31:02.512Z","by":"load-0","body":{"kind":"page.shown","v":1,"data":{"document":"d-1","version":1,"page":7}}}`)
+			f, err := r.peers.newBroadcaster(ctx, p, n, `"page.shown"`, payload, 1)
+			if err != nil {
+				return rows, err
+			}
+			targets = append(targets, f)
+		}
+		r.logf("%d devices, %d page turns each by %d programs", n, r.rounds, len(targets))
+		err = measureInterleaved(targets, r.rounds)
+		for _, f := range targets {
+			f.close()
+		}
+		if err != nil {
+			return rows, err
+		}
+		rows = append(rows, turnRows(n, targets, n == r.devices)...)
+	}
+	return rows, nil
+}
+
+func costRows(n int, cost, baseline Measurement) []Row {
+	work := fmt.Sprintf("processor time of a page turn with %d participants, nobody connected", n)
+	rows := []Row{newRow(work, cost, "goal", Measurement{0.3, "ms"}, 1)}
+	if baseline.Value > 0 { // if the system reports CPU time
+		rows = append(rows, newRow(work, cost, "one durable write and its answer", baseline, 0))
+	}
+	return rows
+}
+
+// turnRows compares our server, the first broadcaster, with each of the others.
+func turnRows(n int, targets []*broadcaster, weigh bool) (rows []Row) {
+	ours := targets[0]
+	for i, f := range targets[1:] {
+		limit := 1.0
+		if i == 0 {
+			limit = 1.3 // relative to the bare server
+		}
+		rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: median", n), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), limit))
+	}
+	rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: 99 of 100", n), millis(ours.latencies.quantile(0.99)), targets[1].name, millis(targets[1].latencies.quantile(0.99)), 0))
+	if !weigh {
+		return rows
+	}
+	rows = append(rows, newRow("memory of the server for each device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, "goal", Measurement{60, "KB"}, 1))
+	for _, f := range targets[1:] {
+		rows = append(rows, newRow("memory of the server for each device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, f.name, Measurement{f.bytesPerDevice / 1e3, "KB"}, 0))
+	}
+	return rows
+}
+
+// commandBurstLimit is the number of commands that a device may send before it is rate-limited.
+const commandBurstLimit = 200
+
+// measureCommandCPU returns the server's CPU time for one command while no other device is connected.
+func (r *benchRun) measureCommandCPU(ctx context.Context, id string) (Measurement, error) {
+	d, err := r.room.connect(ctx, r.room.people[0], nil)
+	if err != nil {
+		return Measurement{}, err
+	}
+	defer d.close()
+	const rounds = 5
+	var elapsed float64
+	for range rounds {
+		waitForIdle()
+		before, err := r.room.fetchMetrics(ctx)
+		if err != nil {
+			return Measurement{}, err
+		}
+		for i := range commandBurstLimit {
+			if _, err := d.do(protocol.MeetingStream(id), showPage(i+1)); err != nil {
+				return Measurement{}, err
+			}
+		}
+		after, err := r.room.fetchMetrics(ctx)
+		if err != nil {
+			return Measurement{}, err
+		}
+		elapsed += after[metricCPU] - before[metricCPU]
+		time.Sleep(4 * time.Second) // until the rate limit has refilled
+	}
+	return Measurement{elapsed * 1000 / (rounds * commandBurstLimit), "ms"}, nil
+}
+
+// castFirstOption returns a ballot for the first option.
+func castFirstOption(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote {
+	return meeting.CastVote{Item: item, Vote: vote, Ballot: poll.Ballot{Marks: []int{0}}}
+}
+
+// openVotePlan returns the plan of a vote by name.
+func openVotePlan(ahead bool) meeting.VotePlan {
+	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", ahead, false
+	p.Poll.Mode = poll.NamedLive
+	return p
+}
+
+// benchVotes has everybody vote within five seconds, each on a subscribed device, and measures until the ballot is
+// acknowledged.
+func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
+	id, err := r.room.createMeeting(ctx, r.devices)
+	if err != nil {
+		return nil, err
+	}
+	rest, err := r.newBroadcaster(ctx, id, r.devices)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := r.measureOtherBroadcasts(ctx, id, rest)
+	rest.close()
+	if err != nil {
+		return nil, err
+	}
+	if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"}); err != nil {
+		return nil, err
+	}
+	all, err := r.subscribeAll(ctx, r.devices, nil, protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
+	defer closeAll(all)
+	if err != nil {
+		return nil, err
+	}
+	r.logf("%d people vote within 5 s", r.devices)
+	elapsed, err := spreadOver(r.devices, 5*time.Second, func(i int) (time.Duration, error) {
+		return all[i].do(protocol.ItemStream(id, itemID), castFirstOption(itemID, "v-1"))
+	})
+	if err != nil {
+		return nil, err
+	}
+	turn := millis(rest.latencies.quantile(0.5))
+	work := fmt.Sprintf("%d people vote within 5 s, by name, from the tap to \"counted\": ", r.devices)
+	return append(rows,
+		newRow(work+"median", millis(elapsed.quantile(0.5)), "a page turn at rest", turn, 2),
+		newRow(work+"99 of 100", millis(elapsed.quantile(0.99)), "a page turn at rest", turn, 0),
+	), nil
+}
+
+// measureOtherBroadcasts measures two other broadcasts, the opening of a vote and a request to speak, and compares
+// them with a page turn.
+func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, rest *broadcaster) ([]Row, error) {
+	if err := measureInterleaved([]*broadcaster{rest}, r.rounds); err != nil {
+		return nil, err
+	}
+	chair, err := r.room.connect(ctx, r.room.people[0], nil)
+	if err != nil {
+		return nil, err
+	}
+	defer chair.close()
+	do := func(c meeting.Command) error { _, err := chair.do(protocol.MeetingStream(id), c); return err }
+	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("told-", i)) }
+	prepare := func(i int) error {
+		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: openVotePlan(false)})
+	}
+	if err := prepare(0); err != nil {
+		return nil, err
+	}
+	opened, err := rest.measure(min(20, r.rounds), func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
+		func(i int) error {
+			return errors.Join(do(meeting.CancelVote{Item: itemID, Vote: vote(i), Reason: "Thử"}), prepare(i+1))
+		})
+	if err != nil {
+		return nil, err
+	}
+	asked, err := rest.measure(r.rounds, func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
+		func(int) error {
+			return do(meeting.CancelFloorRequest{Item: itemID, Person: meeting.PersonID(r.room.people[0].id)})
+		})
+	turn := millis(rest.latencies.quantile(0.5))
+	return []Row{
+		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has unpacked who may vote: median", r.devices), millis(opened.quantile(0.5)), "a page turn", turn, 0),
+		newRow(fmt.Sprintf("somebody asks to speak, until the last of %d devices has it: median", r.devices), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
+	}, err
+}
+
+// writtenItemID returns the ID of item i of those that are voted on in writing.
+func writtenItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("asked-", i)) }
+
+// benchBallots has everybody cast ballots in five advance votes, all at once.
+func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
+	const votes = 5
+	id, err := r.room.createMeeting(ctx, r.devices)
+	if err != nil {
+		return nil, err
+	}
+	for i := range votes {
+		if err := r.room.api.Do(ctx, id, meeting.AddItem{ID: writtenItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
+			return nil, err
+		}
+		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: writtenItemID(i), Vote: "v-1", Plan: openVotePlan(true)}, meeting.OpenVote{Item: writtenItemID(i), Vote: "v-1"}); err != nil {
+			return nil, err
+		}
+	}
+	all, err := r.subscribeAll(ctx, r.devices, nil)
+	defer closeAll(all)
+	if err != nil {
+		return nil, err
+	}
+	count := votes * r.devices
+	messages := make([][]protocol.Message, r.devices) // encode everything before the timing starts
+	for i := range messages {
+		for v := range votes {
+			m, err := commandMessage(protocol.MeetingStream(id), castFirstOption(writtenItemID(v), "v-1"))
+			if err != nil {
+				return nil, err
+			}
+			messages[i] = append(messages[i], m)
+		}
+	}
+	r.logf("%d ballots at once", count)
+	begin := time.Now()
+	_, err = spreadOver(r.devices, 0, func(i int) (time.Duration, error) {
+		for _, m := range messages[i] {
+			if err := all[i].ws.WriteJSON(m); err != nil {
+				return 0, err
+			}
+		}
+		for range votes {
+			if err := all[i].waitAnswer(); err != nil {
+				return 0, err
+			}
+		}
+		return 0, nil
+	})
+	elapsed := time.Since(begin)
+	if err != nil {
+		return nil, err
+	}
+	work := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.devices)
+	if !r.installed["sqlite"] {
+		return []Row{newRow(work, millis(elapsed), "nothing", Measurement{}, 0)}, nil
+	}
+	same, bare, err := r.peers.measureSQLite(ctx, count, r.devices)
+	return []Row{
+		newRow(work, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
+		newRow(work, millis(elapsed), "SQLite, as many bytes without keys", bare, 0),
+	}, err
+}
+
+// measureSQLite times SQLite storing the events and receipts of the ballots, and then as many bytes in rows without
+// keys.
+func (t *peerSet) measureSQLite(ctx context.Context, ballots, people int) (same, bare Measurement, err error) {
+	folder := filepath.Join(t.dir, "sqlite")
+	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
+	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).Output() //nolint:gosec // built by this program
+	same.Unit, bare.Unit = "ms", "ms"
+	if err == nil {
+		_, err = fmt.Sscan(string(out), &same.Value, &bare.Value)
+	}
+	return same, bare, err
+}

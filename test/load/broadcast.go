@@ -1,0 +1,207 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// broadcaster is a server under test with many connected devices, all of which receive each message.
+type broadcaster struct {
+	name           string
+	count          int // deliveries that one send causes, over all devices
+	counter        *deliveryCounter
+	send           func(i int) error
+	latencies      latencies
+	bytesPerDevice float64 // server memory per device
+	close          func()
+}
+
+// measureInterleaved measures each broadcaster once per round, so that all see the same machine conditions.
+func measureInterleaved(targets []*broadcaster, rounds int) error {
+	for i := range rounds {
+		for _, f := range targets {
+			r := f.counter.expect(f.count)
+			if err := f.send(i); err != nil {
+				return fmt.Errorf("%s: %w", f.name, err)
+			}
+			elapsed, err := r.wait(stepTimeout)
+			if err != nil {
+				return fmt.Errorf("%s: %w", f.name, err)
+			}
+			if i >= rounds/10 { // the first rounds are a warm-up
+				f.latencies = append(f.latencies, elapsed)
+			}
+		}
+	}
+	return nil
+}
+
+// newBroadcaster starts a peer and connects n devices. A received message counts if it contains mark.
+func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, mark string, payload []byte, times int) (*broadcaster, error) {
+	if err := t.start(ctx, p); err != nil {
+		return nil, err
+	}
+	f := &broadcaster{name: p.name, count: n * times, counter: &deliveryCounter{}}
+	before := p.residentBytes()
+	onMessage := f.counter.counting(mark)
+	for range n {
+		ws, err := t.dial(ctx, p)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", p.name, err)
+		}
+		go func() {
+			for {
+				_, data, err := ws.ReadMessage()
+				if err != nil {
+					return
+				}
+				onMessage(data)
+			}
+		}()
+	}
+	f.bytesPerDevice = (p.residentBytes() - before) / float64(n)
+	speaker, err := t.dial(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	go func() { // drain the sender's own copies without counting them
+		for {
+			if _, _, err := speaker.ReadMessage(); err != nil {
+				return
+			}
+		}
+	}()
+	f.send = func(int) error {
+		for range times {
+			kind, data := 1, []byte(nil)
+			switch m := p.encode(payload).(type) {
+			case string:
+				data = []byte(m)
+			case []byte:
+				kind, data = 2, m
+			}
+			if err := speaker.WriteMessage(kind, data); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	f.close = p.process.Kill
+	return f, nil
+}
+
+// subscribeAll connects the first n people and subscribes them to the streams.
+func (r *benchRun) subscribeAll(ctx context.Context, n int, onMessage func([]byte), streams ...string) ([]*device, error) {
+	all := make([]*device, n)
+	err := forEachParallel(n, func(i int) (err error) {
+		if all[i], err = r.room.connect(ctx, r.room.people[i], onMessage, streams...); err != nil {
+			return err
+		}
+		return all[i].waitReady()
+	})
+	return all, err
+}
+
+func closeAll(all []*device) {
+	for _, d := range all {
+		if d != nil {
+			d.close()
+		}
+	}
+}
+
+func showPage(i int) meeting.ShowPage {
+	return meeting.ShowPage{Item: itemID, PageRef: meeting.PageRef{Document: documentID, Version: 1, Page: i%pageCount + 1}}
+}
+
+// newBroadcaster connects n devices and a presenter to a meeting. Each send turns a page.
+func (r *benchRun) newBroadcaster(ctx context.Context, id string, n int) (*broadcaster, error) {
+	f := &broadcaster{name: "phonghop", count: n, counter: &deliveryCounter{}}
+	all, err := r.subscribeAll(ctx, n, f.counter.counting(`"page.shown"`, `"vote.opened"`, `"floor.asked"`), protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
+	if err != nil {
+		return nil, err
+	}
+	presenter, err := r.room.connect(ctx, r.room.people[0], nil)
+	if err != nil {
+		return nil, err
+	}
+	turned := 0 // always turn to a different page
+	f.send = func(int) error {
+		turned++
+		_, err := presenter.do(protocol.MeetingStream(id), showPage(turned))
+		return err
+	}
+	f.close = func() { closeAll(append(all, presenter)) }
+	return f, nil
+}
+
+// newBroadcasterWithMemory is like newBroadcaster, and also measures the server's memory per device.
+func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, id string, n int) (*broadcaster, error) {
+	before, err := r.room.fetchMetrics(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f, err := r.newBroadcaster(ctx, id, n)
+	if err != nil {
+		return nil, err
+	}
+	after, err := r.room.fetchMetrics(ctx)
+	f.bytesPerDevice = (after[metricMemory] - before[metricMemory]) / float64(n)
+	return f, err
+}
+
+// peersFor returns the installed programs that the named benchmark is compared with. The bare server is first.
+func (r *benchRun) peersFor(name string) []*peer {
+	out := []*peer{barePeer(r.peers.dir)}
+	switch {
+	case name == "turns":
+		if r.installed["centrifuge"] {
+			out = append(out, r.peers.centrifugePeer())
+		}
+		if r.installed["node"] {
+			out = append(out, r.peers.socketIOPeer())
+		}
+	case r.installed["node"]:
+		out = append(out, r.peers.yjsPeer())
+	}
+	return out
+}
+
+// spreadOver starts n calls of do at even intervals over a period, without waiting for earlier ones (open-loop load).
+func spreadOver(n int, over time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
+	elapsed, failed := make(latencies, n), make([]error, n)
+	var all sync.WaitGroup
+	begin := time.Now()
+	for i := range n {
+		time.Sleep(time.Until(begin.Add(over * time.Duration(i) / time.Duration(n))))
+		all.Go(func() { elapsed[i], failed[i] = do(i) })
+	}
+	all.Wait()
+	return elapsed, errors.Join(failed...)
+}
+
+// measure returns, for each round, the time from do until the last device has received the result. after undoes do and
+// is not timed.
+func (f *broadcaster) measure(rounds int, do, after func(i int) error) (elapsed latencies, err error) {
+	for i := range rounds {
+		r := f.counter.expect(f.count)
+		if err := do(i); err != nil {
+			return nil, err
+		}
+		t, err := r.wait(stepTimeout)
+		if err != nil {
+			return nil, err
+		}
+		elapsed = append(elapsed, t)
+		if err := after(i); err != nil {
+			return nil, err
+		}
+	}
+	return elapsed, nil
+}

@@ -1,0 +1,227 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Parameters of the arrival burst.
+const (
+	burstDuration    = 3 * time.Second
+	maxBursts        = 5                      // enough samples that p99 is not just the slowest page turn
+	fastTurnInterval = 100 * time.Millisecond // as fast as a user can turn pages
+)
+
+// burstResults collects the measurements of all bursts.
+type burstResults struct{ arrival, baseline, idleTurns, burstTurns latencies }
+
+// benchArrivalBurst has all devices join within three seconds, while pages turn for those already connected.
+func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
+	var w burstResults
+	for range min(maxBursts, max(1, r.rounds/40)) {
+		if err := r.runBurst(ctx, &w); err != nil {
+			return nil, err
+		}
+	}
+	work, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d times", r.devices, len(w.arrival)), millis(w.arrival.quantile(0.5))
+	return []Row{
+		newRow(work, elapsed, "their arrival", millis(burstDuration), 1.2),
+		newRow(work, elapsed, "their connections to a bare server", millis(w.baseline.quantile(0.5)), 0),
+		newRow("ten page turns a second while they arrive: median", millis(w.burstTurns.quantile(0.5)), "at rest", millis(w.idleTurns.quantile(0.5)), 0),
+		newRow("ten page turns a second while they arrive: 99 of 100", millis(w.burstTurns.quantile(0.99)), "at rest", millis(w.idleTurns.quantile(0.99)), 5),
+	}, nil
+}
+
+// runBurst runs one burst on a new meeting, for which the server has nothing cached.
+func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
+	id, err := r.room.createMeeting(ctx, r.devices)
+	if err != nil {
+		return err
+	}
+	baseline, err := r.baselineArrival(ctx, burstDuration)
+	if err != nil {
+		return err
+	}
+	early, err := r.newBroadcaster(ctx, id, min(50, r.devices))
+	if err != nil {
+		return err
+	}
+	defer early.close()
+	if err := measureInterleaved([]*broadcaster{early}, pageCount); err != nil { // warm-up
+		return err
+	}
+	calm := make(chan arrivalResult, 1)
+	time.AfterFunc(burstDuration, func() { calm <- arrivalResult{} })
+	rest, _, err := early.turnPagesUntil(calm)
+	if err != nil {
+		return err
+	}
+	r.logf("%d devices arrive within %v", r.devices, burstDuration)
+	done, leave, err := r.startArrivals(ctx, arrivalPlan{At: r.room.api.Address.URL(), Meeting: id, Over: burstDuration})
+	if err != nil {
+		return err
+	}
+	defer leave()
+	meanwhile, elapsed, err := early.turnPagesUntil(done)
+	w.arrival, w.baseline = append(w.arrival, elapsed), append(w.baseline, baseline)
+	w.idleTurns, w.burstTurns = append(w.idleTurns, rest...), append(w.burstTurns, meanwhile...)
+	return err
+}
+
+// turnPagesUntil turns pages until the arrivals finish, and returns the page turn latencies and the arrival time.
+func (f *broadcaster) turnPagesUntil(until <-chan arrivalResult) (turns latencies, arrival time.Duration, err error) {
+	f.latencies = nil
+	next := time.NewTicker(fastTurnInterval)
+	defer next.Stop()
+	for {
+		select {
+		case all := <-until:
+			arrival, err = all.result()
+			return f.latencies, arrival, err
+		case <-next.C:
+			if err := measureInterleaved([]*broadcaster{f}, 1); err != nil {
+				return nil, 0, err
+			}
+		}
+	}
+}
+
+// sampleStroke returns a stroke of 60 points, about one handwritten word.
+func sampleStroke(i int) (meeting.AddStroke, error) {
+	var points []ink.Point
+	for p := range 60 {
+		points = append(points, ink.Point{X: 100 + float64(p)*0.8, Y: 200 + float64(p%9)*0.7, Millis: p * 16})
+	}
+	packed, err := ink.Pack(points, false)
+	return meeting.AddStroke{Item: itemID, Document: documentID, Stroke: ink.Stroke{
+		ID: fmt.Sprint("s-", i), Page: i%pageCount + 1, Version: 1, Tool: ink.Pen, Ink: packed,
+	}}, err
+}
+
+// benchAnnotations has ten people add a stroke at the same moment, and measures until the last of 100 devices has all
+// ten.
+func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
+	viewers, writers := min(100, r.devices), min(10, r.devices)
+	id, err := r.room.createMeeting(ctx, viewers)
+	if err != nil {
+		return nil, err
+	}
+	layer := protocol.InkStream(id, itemID, documentID)
+	ours := &broadcaster{name: "phonghop", count: viewers * writers, counter: &deliveryCounter{}}
+	all, err := r.subscribeAll(ctx, viewers, ours.counter.counting(`"stroke.added"`), layer)
+	defer closeAll(all)
+	if err != nil {
+		return nil, err
+	}
+	written := 0
+	ours.send = func(int) error {
+		for _, d := range all[:writers] {
+			written++
+			w, err := sampleStroke(written)
+			if err = errors.Join(err, d.send(layer, w)); err != nil {
+				return err
+			}
+		}
+		for _, d := range all[:writers] {
+			if err := d.waitAnswer(); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	sample, err := sampleStroke(0)
+	if err != nil {
+		return nil, err
+	}
+	payload := []byte(`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` + sample.Stroke.Ink + `"}}}`)
+	targets := []*broadcaster{ours}
+	for _, p := range r.peersFor("pens") {
+		f, err := r.peers.newBroadcaster(ctx, p, viewers, `"stroke.added"`, payload, writers)
+		if err != nil {
+			return nil, err
+		}
+		defer f.close()
+		targets = append(targets, f)
+	}
+	r.logf("%d people write before %d devices", writers, viewers)
+	if err := measureInterleaved(targets, r.rounds); err != nil {
+		return nil, err
+	}
+	var rows []Row
+	for _, f := range targets[1:] {
+		rows = append(rows, newRow(fmt.Sprintf("%d people write a word at once, until the last of %d devices has all: median", writers, viewers), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), 0))
+	}
+	return rows, nil
+}
+
+// writeStrokes adds the given number of strokes to a layer, as fast as the server accepts them.
+func writeStrokes(all []*device, layer string, strokes int) error {
+	_, err := spreadOver(len(all), 0, func(i int) (time.Duration, error) {
+		for s := i; s < strokes; s += len(all) {
+			w, err := sampleStroke(s)
+			if err != nil {
+				return 0, err
+			}
+			if _, err := all[i].do(layer, w); err != nil {
+				return 0, err
+			}
+		}
+		return 0, nil
+	})
+	return err
+}
+
+// benchLongMeeting measures command latency in a meeting with days' worth of annotations.
+func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
+	elapsed, err := r.measureStrokes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	work := fmt.Sprintf("a command in a meeting with %d strokes: 999 of 1,000", 20*r.devices)
+	rows := []Row{newRow(work, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
+	baseline, err := r.baselineLatencies(ctx, len(elapsed))
+	if err != nil {
+		return rows, err
+	}
+	return append(rows, newRow(work, millis(elapsed.quantile(0.999)), "one durable write and its answer: 999 of 1,000", millis(baseline.quantile(0.999)), 0)), nil
+}
+
+// measureStrokes fills two documents with 20 strokes per device (20,000 by default), then times further strokes, sent
+// one at a time by each person in turn.
+func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
+	half, commands, writers := 10*r.devices, 10*r.rounds, min(100, r.devices)
+	id, err := r.room.createMeeting(ctx, writers)
+	if err != nil {
+		return nil, err
+	}
+	all, err := r.subscribeAll(ctx, writers, nil)
+	defer closeAll(all)
+	if err != nil {
+		return nil, err
+	}
+	r.logf("%d strokes, and %d commands after them", 2*half, commands)
+	first, second := protocol.InkStream(id, itemID, documentID), protocol.InkStream(id, itemID, otherDocumentID)
+	if err := errors.Join(writeStrokes(all, first, half), writeStrokes(all, second, half)); err != nil {
+		return nil, err
+	}
+	waitForIdle()
+	var elapsed latencies
+	for i := range commands {
+		w, err := sampleStroke(half + i)
+		if err != nil {
+			return nil, err
+		}
+		t, err := all[i%writers].do(first, w)
+		if err != nil {
+			return nil, err
+		}
+		elapsed = append(elapsed, t)
+	}
+	return elapsed, nil
+}

@@ -1,0 +1,293 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/shared/discovery"
+	"phonghop/test/harness"
+)
+
+// clusterBench compares many rooms on several servers with as many meetings on one server.
+type clusterBench struct {
+	env                    *harness.Env
+	rooms, devices, rounds int
+	storage                *clusterStorage
+	ports                  []int // the cluster port, then one for each room
+	servers                []*harness.Process
+}
+
+// hosts are the servers' loopback addresses; each stands for a separate machine.
+var hosts = []string{"127.0.0.1", "127.0.0.2", "127.0.0.3"}
+
+const (
+	oneServer = "one server on SQLite, as many meetings in its one room"
+	// maxFailoverTime is how long the rooms of a server that dies may stand still.
+	maxFailoverTime = 3 * time.Second
+)
+
+// clusterResult holds the latencies and CPU costs of one run.
+type clusterResult struct {
+	turns, strokes         latencies
+	arrivalCPU             float64 // server CPU time per arriving device, in ms
+	serverCPU, databaseCPU float64 // CPU time of the servers and of PostgreSQL per page turn, in ms
+}
+
+// measure runs the same load on one server and on the cluster, then kills a server of the cluster.
+func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
+	t := &Table{At: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
+	alone, err := c.runSingleServer(ctx)
+	if err != nil {
+		return t, fmt.Errorf("one server: %w", err)
+	}
+	defer c.close()
+	meetings, err := c.startCluster(ctx)
+	if c.storage != nil {
+		maps.Copy(t.Versions, c.storage.versions)
+		t.Missing = c.storage.missing
+	}
+	if err != nil {
+		return t, fmt.Errorf("%d servers: %w", len(hosts), err)
+	}
+	many, err := c.runMeetings(ctx, meetings, c.servers, c.storage.database)
+	if err != nil {
+		return t, fmt.Errorf("%d servers: %w", len(hosts), err)
+	}
+	t.Rows = c.compare(many, alone)
+	rows, err := c.killServer(ctx, meetings)
+	t.Rows = append(t.Rows, rows...)
+	return t, err
+}
+
+func (c *clusterBench) compare(many, alone clusterResult) []Row {
+	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.rooms, len(hosts), c.devices)
+	stroke := "a written word meanwhile, until it is durable: "
+	return []Row{
+		newRow(turn+"median", millis(many.turns.quantile(0.5)), oneServer, millis(alone.turns.quantile(0.5)), 0),
+		newRow(turn+"99 of 100", millis(many.turns.quantile(0.99)), oneServer, millis(alone.turns.quantile(0.99)), 2),
+		newRow(stroke+"median", millis(many.strokes.quantile(0.5)), oneServer, millis(alone.strokes.quantile(0.5)), 0),
+		newRow(stroke+"99 of 100", millis(many.strokes.quantile(0.99)), oneServer, millis(alone.strokes.quantile(0.99)), 0),
+		newRow("processor time of the servers for a device that comes", Measurement{many.arrivalCPU, "ms"}, oneServer, Measurement{alone.arrivalCPU, "ms"}, 0),
+		newRow("processor time of the servers for a page turn, with all that is written meanwhile", Measurement{many.serverCPU, "ms"}, oneServer, Measurement{alone.serverCPU, "ms"}, 0),
+		newRow("processor time of PostgreSQL for a page turn, with all that is written meanwhile", Measurement{many.databaseCPU, "ms"}, "the servers", Measurement{many.serverCPU, "ms"}, 0),
+	}
+}
+
+// runSingleServer runs all meetings in the one room of a single server.
+func (c *clusterBench) runSingleServer(ctx context.Context) (p clusterResult, err error) {
+	if err := c.env.StartServer(ctx, "127.0.0.1:0", false); err != nil {
+		return p, err
+	}
+	defer c.env.Server.Kill()
+	all, err := newTestRoom(ctx, c.env, c.env.API, testPIN)
+	if err == nil {
+		logf("%d people come to one server", c.rooms*c.devices)
+		err = all.ensurePeople(ctx, c.rooms*c.devices)
+	}
+	if err != nil {
+		return p, err
+	}
+	ctx, leave := context.WithCancel(ctx)
+	defer leave()
+	meetings := make([]*liveMeeting, c.rooms)
+	err = forEachParallel(c.rooms, func(i int) (err error) {
+		part := *all
+		part.people = all.people[i*c.devices : (i+1)*c.devices]
+		meetings[i], err = newLiveMeeting(ctx, []*testRoom{&part}, c.devices)
+		return err
+	})
+	if err != nil {
+		return p, err
+	}
+	return c.runMeetings(ctx, meetings, []*harness.Process{c.env.Server}, nil)
+}
+
+// startCluster starts the servers and creates a meeting in each room.
+func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeeting, err error) {
+	if c.storage, err = startStorage(ctx, c.env, c.rooms); err != nil {
+		return nil, err
+	}
+	if c.ports, err = freePorts(ctx, c.rooms+1, hosts...); err != nil {
+		return nil, err
+	}
+	logf("%d rooms are made", c.rooms)
+	server := filepath.Join(c.env.BinDir, "phonghop-server")
+	for i, port := range c.ports[1:] {
+		add := exec.CommandContext(ctx, server, "add-room", fmt.Sprint("xa_", i+1), "--port", strconv.Itoa(port), "--name", hosts[0]) //nolint:gosec // our own program
+		add.Env = c.storage.env
+		if out, err := add.CombinedOutput(); err != nil {
+			return nil, fmt.Errorf("add a room: %w: %s", err, lastLine(out))
+		}
+	}
+	for i, host := range hosts {
+		name := fmt.Sprint("server-", i+1)
+		data := filepath.Join(c.env.Dir, name)
+		// Reuse the code that the single server compiled for its first document.
+		const compiled = "cache/code"
+		if err := os.CopyFS(filepath.Join(data, compiled), os.DirFS(filepath.Join(c.env.DataDir(), compiled))); err != nil {
+			return nil, err
+		}
+		p, err := c.env.Start(name, server, []string{"serve", "--data", data, "--cluster", net.JoinHostPort(host, strconv.Itoa(c.ports[0])),
+			"--listen", host + ":0", "--no-mdns"}, c.storage.env)
+		if err != nil {
+			return nil, err
+		}
+		c.servers = append(c.servers, p)
+	}
+	err = c.env.WaitFor(ctx, "each server has its rooms", func(ctx context.Context) (bool, error) {
+		has, err := c.roomsByServer(ctx)
+		for _, rooms := range has {
+			if len(rooms) < c.rooms/len(hosts) {
+				return false, err
+			}
+		}
+		return len(slices.Concat(has...)) == c.rooms, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	logf("%d people come to %d servers", c.rooms*c.devices, len(hosts))
+	meetings = make([]*liveMeeting, c.rooms)
+	return meetings, forEachParallel(c.rooms, func(i int) (err error) {
+		meetings[i], err = c.openRoom(ctx, i)
+		return err
+	})
+}
+
+// openRoom creates the meeting of room i, with an endpoint on each server.
+func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error) {
+	var endpoints []*testRoom
+	for n := range hosts {
+		at := harness.NewClient(discovery.Address{Host: hosts[(i+n)%len(hosts)], Port: uint16(c.ports[i+1])}) //nolint:gosec // a port
+		if n > 0 {
+			endpoint := *endpoints[0]
+			endpoint.api = at
+			endpoints = append(endpoints, &endpoint)
+			continue
+		}
+		first, err := newTestRoom(ctx, nil, at, testPIN)
+		if err == nil {
+			err = first.ensurePeople(ctx, c.devices)
+		}
+		if err != nil {
+			return nil, err
+		}
+		endpoints = []*testRoom{first}
+	}
+	return newLiveMeeting(ctx, endpoints, c.devices)
+}
+
+// roomsByServer returns the indexes of the rooms that each server owns.
+func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
+	text, err := c.storage.query(ctx, "city", `SELECT port, owner FROM phonghop.room`)
+	has := make([][]int, len(hosts))
+	for line := range strings.Lines(text) {
+		port, owner, _ := strings.Cut(line, "|")
+		server := slices.IndexFunc(hosts, func(h string) bool { return strings.HasPrefix(owner, h+":") })
+		number, err := strconv.Atoi(port)
+		if err == nil && server >= 0 {
+			has[server] = append(has[server], slices.Index(c.ports[1:], number))
+		}
+	}
+	return has, err
+}
+
+// runMeetings connects all devices and runs all meetings, with their starts spread over one second.
+func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting, servers []*harness.Process, store *harness.Process) (p clusterResult, err error) {
+	logf("%d rooms of %d devices, %d page turns in each", len(meetings), c.devices, c.rounds)
+	waitForIdle()
+	before := cpuSeconds(servers...)
+	if _, err := spreadOver(len(meetings), turnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
+		return p, err
+	}
+	p.arrivalCPU = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.devices)
+	waitForIdle()
+	before, stored := cpuSeconds(servers...), cpuSeconds(store)
+	_, err = spreadOver(len(meetings), turnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
+	for _, h := range meetings {
+		p.turns, p.strokes = append(p.turns, h.turns...), append(p.strokes, h.strokeLatencies()...)
+	}
+	each := 1000 / float64(len(meetings)*c.rounds)
+	p.serverCPU, p.databaseCPU = (cpuSeconds(servers...)-before)*each, (cpuSeconds(store)-stored)*each
+	return p, err
+}
+
+// killServer kills the server with the most rooms while people annotate in all rooms, and measures the recovery.
+func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) ([]Row, error) {
+	has, err := c.roomsByServer(ctx)
+	if err != nil {
+		return nil, err
+	}
+	victim := 0
+	for i := range has {
+		if len(has[i]) > len(has[victim]) {
+			victim = i
+		}
+	}
+	logf("the server at %s is killed, which has %d rooms", hosts[victim], len(has[victim]))
+	var stops []func() error
+	for _, h := range meetings {
+		stops = append(stops, h.startWriters(ctx))
+	}
+	sleep(ctx, writeInterval+writeInterval/2)
+	at := time.Now()
+	c.servers[victim].Kill()
+	back, err := spreadOver(len(meetings), 0, func(i int) (time.Duration, error) { return meetings[i].turnPage(ctx, at) })
+	sleep(ctx, writeInterval)
+	for _, rest := range stops {
+		err = errors.Join(err, rest())
+	}
+	if err != nil {
+		return nil, err
+	}
+	var its, others time.Duration
+	for i, elapsed := range back {
+		if slices.Contains(has[victim], i) {
+			its = max(its, elapsed)
+		} else {
+			others = max(others, elapsed)
+		}
+	}
+	rows := []Row{
+		newRow(fmt.Sprintf("a server is killed that has %d of the %d rooms, until each has taken a command and all its devices know of it", len(has[victim]), c.rooms), millis(its), "goal", millis(maxFailoverTime), 1),
+		newRow("the same in the other rooms, of whose devices a third had come through that server", millis(others), "goal", millis(maxFailoverTime), 1),
+	}
+	lost, err := c.checkStrokes(ctx, meetings)
+	return append(rows, lost), err
+}
+
+// checkStrokes checks that the rooms have every acknowledged stroke exactly once.
+func (c *clusterBench) checkStrokes(ctx context.Context, meetings []*liveMeeting) (Row, error) {
+	wrong, all := 0, 0
+	for _, h := range meetings {
+		n, err := h.countBadStrokes(ctx)
+		if err != nil {
+			return Row{}, err
+		}
+		wrong, all = wrong+n, all+len(h.strokeLatencies())
+	}
+	var err error
+	if wrong > 0 {
+		err = fmt.Errorf("%d of %d acknowledged strokes are lost or duplicated", wrong, all)
+	}
+	return newRow("words that were acknowledged, and are lost or there twice", Measurement{Value: float64(wrong)}, "acknowledged", Measurement{Value: float64(all)}, 0), err
+}
+
+// close stops all processes and removes the files outside the environment's directory.
+func (c *clusterBench) close() {
+	c.env.StopAll()
+	if c.storage != nil && c.storage.folder != "" {
+		_ = os.RemoveAll(c.storage.folder)
+	}
+}

@@ -1,0 +1,316 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/google/uuid"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// liveMeeting is one of many simultaneous meetings. A device that loses its connection reconnects to the next server.
+type liveMeeting struct {
+	endpoints []*testRoom // the room as reached through each server
+	meeting   string
+	tracker   turnTracker
+	presenter *sender
+	turns     latencies // time until the last device had the page
+	writers   []*writer
+}
+
+// writer is a person who annotates the document.
+type writer struct {
+	*sender
+	firstStrokeID int
+	acked         []time.Duration // latency of each acknowledged stroke
+}
+
+const (
+	maxWriters    = 4
+	writeInterval = 2 * time.Second
+	turnInterval  = time.Second
+	// reconnectDelay is how long a device waits after a failed attempt.
+	reconnectDelay = 100 * time.Millisecond
+)
+
+// newLiveMeeting creates a meeting with the given number of people.
+func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*liveMeeting, error) {
+	id, err := endpoints[0].createMeeting(ctx, people)
+	if err != nil {
+		return nil, err
+	}
+	h := &liveMeeting{endpoints: endpoints, meeting: id, tracker: turnTracker{lastSeen: make([]int, people)}}
+	all := endpoints[0].people[:people]
+	h.presenter = h.newSender(all[0], 0)
+	for i := range min(maxWriters, people) {
+		h.writers = append(h.writers, &writer{sender: h.newSender(all[people-1-i], i), firstStrokeID: i * 1e6})
+	}
+	return h, nil
+}
+
+// connectAll connects one device per person, spread evenly over the endpoints. They stay connected until ctx ends.
+func (h *liveMeeting) connectAll(ctx context.Context) error {
+	for i := range h.tracker.lastSeen {
+		go h.runDevice(ctx, h.endpoints[0].people[i], i)
+	}
+	_, err := h.turnPage(ctx, time.Now()) // once all have seen this turn, all are connected
+	return err
+}
+
+// runDevice runs a device that tracks the presented page until ctx ends.
+func (h *liveMeeting) runDevice(ctx context.Context, p person, device int) {
+	onMessage := func(data []byte) {
+		if page, ok := parseShownPage(data); ok {
+			h.tracker.recordPage(device, page)
+		}
+	}
+	for endpoint := device; ctx.Err() == nil; endpoint++ {
+		d, err := h.endpoints[endpoint%len(h.endpoints)].connect(ctx, p, onMessage, protocol.MeetingStream(h.meeting), protocol.ItemStream(h.meeting, itemID))
+		if err != nil {
+			sleep(ctx, reconnectDelay)
+			continue
+		}
+		select {
+		case <-d.ended: //nolint:errcheck // reconnect whatever the error was
+		case <-ctx.Done():
+		}
+		d.close()
+	}
+}
+
+func sleep(ctx context.Context, d time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+}
+
+// parseShownPage returns the last presented page in a snapshot or in events.
+func parseShownPage(data []byte) (page int, ok bool) {
+	const place = `"document":"` + documentID + `","version":1,"page":`
+	i := bytes.LastIndex(data, []byte(place))
+	if i < 0 {
+		return 0, false
+	}
+	rest := data[i+len(place):]
+	end := bytes.IndexFunc(rest, func(r rune) bool { return r < '0' || r > '9' })
+	page, err := strconv.Atoi(string(rest[:max(end, 0)]))
+	return page, err == nil
+}
+
+// turnTracker records which page turn each device has seen. Turns are numbered from 1.
+type turnTracker struct {
+	mu       sync.Mutex
+	turn     int   // the latest turn
+	lastSeen []int // by device
+	pending  int   // devices that have not seen the latest turn
+	done     chan time.Time
+}
+
+// beginTurn starts the next turn. The channel receives the time at which the last device saw it.
+func (b *turnTracker) beginTurn() (turn int, all <-chan time.Time) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.turn++
+	b.pending, b.done = len(b.lastSeen), make(chan time.Time, 1)
+	return b.turn, b.done
+}
+
+// recordPage records that a device saw a page, and attributes it to the latest turn to that page.
+func (b *turnTracker) recordPage(device, page int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	turn := b.turn - (b.turn-page+1+pageCount)%pageCount
+	if turn <= b.lastSeen[device] {
+		return
+	}
+	b.lastSeen[device] = turn
+	if turn != b.turn {
+		return
+	}
+	if b.pending--; b.pending == 0 {
+		b.done <- time.Now()
+	}
+}
+
+// turnPage shows the next page and returns the time from since until the last device saw it.
+func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Duration, error) {
+	turn, all := h.tracker.beginTurn()
+	if err := h.presenter.do(ctx, protocol.MeetingStream(h.meeting), showPage(turn)); err != nil {
+		return 0, fmt.Errorf("page turn %d: %w", turn, err)
+	}
+	select {
+	case at := <-all:
+		return at.Sub(since), nil
+	case <-ctx.Done():
+		return 0, ctx.Err()
+	case <-time.After(stepTimeout):
+		h.tracker.mu.Lock()
+		defer h.tracker.mu.Unlock()
+		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.tracker.pending, turn, stepTimeout)
+	}
+}
+
+// run turns pages while people annotate. The first tenth of the rounds is a warm-up.
+func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
+	rest := h.startWriters(ctx)
+	for i := 0; i < rounds && err == nil; i++ {
+		var elapsed time.Duration
+		if elapsed, err = h.turnPage(ctx, time.Now()); i >= rounds/10 {
+			h.turns = append(h.turns, elapsed)
+		}
+		sleep(ctx, turnInterval-elapsed)
+	}
+	return errors.Join(err, rest())
+}
+
+// startWriters has people annotate until the returned function is called, which waits for all acknowledgements.
+func (h *liveMeeting) startWriters(ctx context.Context) (rest func() error) {
+	writing, stop := context.WithCancel(ctx)
+	var hands sync.WaitGroup
+	failed := make([]error, len(h.writers))
+	for i, w := range h.writers {
+		hands.Go(func() {
+			for failed[i] == nil && writing.Err() == nil {
+				failed[i] = w.write(ctx, protocol.InkStream(h.meeting, itemID, documentID))
+				sleep(writing, writeInterval)
+			}
+		})
+	}
+	return func() error {
+		stop()
+		hands.Wait()
+		return errors.Join(failed...)
+	}
+}
+
+// write adds one stroke.
+func (w *writer) write(ctx context.Context, layer string) error {
+	stroke, err := sampleStroke(w.firstStrokeID + len(w.acked))
+	if err != nil {
+		return err
+	}
+	begin := time.Now()
+	if err := w.do(ctx, layer, stroke); err != nil {
+		return err
+	}
+	w.acked = append(w.acked, time.Since(begin))
+	return nil
+}
+
+// strokeLatencies returns the latencies of all acknowledged strokes.
+func (h *liveMeeting) strokeLatencies() (all latencies) {
+	for _, w := range h.writers {
+		all = append(all, w.acked...)
+	}
+	return all
+}
+
+// countBadStrokes counts the acknowledged strokes that are missing or duplicated.
+func (h *liveMeeting) countBadStrokes(ctx context.Context) (n int, err error) {
+	has, err := h.fetchStrokes(ctx)
+	for _, w := range h.writers {
+		for i := range w.acked {
+			if strings.Count(has, fmt.Sprintf(`"id":"s-%d"`, w.firstStrokeID+i)) != 1 {
+				n++
+			}
+		}
+	}
+	return n, err
+}
+
+// fetchStrokes returns the raw snapshot of the document's strokes from the first server that answers.
+func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
+	var last error
+	for _, c := range h.endpoints {
+		var has strings.Builder
+		d, err := c.connect(ctx, c.people[0], func(data []byte) { has.Write(data) }, protocol.InkStream(h.meeting, itemID, documentID))
+		if err != nil {
+			last = err
+			continue
+		}
+		if err := d.waitReady(); err != nil {
+			return "", err
+		}
+		d.close()
+		<-d.ended //nolint:errcheck // wait until the handler has stopped
+		return has.String(), nil
+	}
+	return "", last
+}
+
+// sender sends commands one at a time and retries each, across reconnections, until it is durable.
+type sender struct {
+	meeting  *liveMeeting
+	person   person
+	endpoint int
+	device   *device
+}
+
+func (h *liveMeeting) newSender(p person, endpoint int) *sender {
+	p.client = uuid.NewString() // a stable client ID lets the server deduplicate retries
+	return &sender{meeting: h, person: p, endpoint: endpoint}
+}
+
+// do retries a command with the same ID until it gets a final answer.
+func (s *sender) do(ctx context.Context, stream string, c meeting.Command) error {
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
+	defer cancel()
+	m, err := commandMessage(stream, c)
+	if err != nil {
+		return err
+	}
+	for ctx.Err() == nil {
+		answer, err := s.attempt(ctx, m)
+		switch {
+		case err != nil: // try the next server, which may own the room
+			if s.device == nil {
+				sleep(ctx, reconnectDelay)
+			}
+			s.disconnect()
+			s.endpoint++
+			continue
+		case answer.Type == protocol.TypeDone:
+			return nil
+		case !protocol.IsTransient(answer.Code):
+			return fmt.Errorf("refused: %s %s", answer.Code, answer.What)
+		}
+		sleep(ctx, reconnectDelay)
+	}
+	return fmt.Errorf("no answer to a command: %w", ctx.Err())
+}
+
+func (s *sender) attempt(ctx context.Context, m protocol.Message) (answer protocol.Message, err error) {
+	if s.device == nil {
+		if s.device, err = s.meeting.endpoints[s.endpoint%len(s.meeting.endpoints)].connect(ctx, s.person, nil); err != nil {
+			return answer, err
+		}
+	}
+	if err := s.device.ws.WriteJSON(m); err != nil {
+		return answer, err
+	}
+	select {
+	case data := <-s.device.answers:
+		return answer, json.Unmarshal(data, &answer)
+	case err := <-s.device.ended:
+		return answer, errors.Join(errors.New("connection closed"), err)
+	case <-ctx.Done():
+		return answer, ctx.Err()
+	}
+}
+
+func (s *sender) disconnect() {
+	if s.device != nil {
+		s.device.close()
+		s.device = nil
+	}
+}

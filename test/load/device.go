@@ -1,0 +1,202 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+	"github.com/gorilla/websocket"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/keypin"
+	"phonghop/shared/protocol"
+)
+
+// stepTimeout limits every step. It is generous, for busy machines.
+const stepTimeout = 2 * time.Minute
+
+// device is a minimal client without state. It only counts messages and waits for the answers to its own commands.
+type device struct {
+	ws      *websocket.Conn
+	answers chan []byte   // answers to its commands
+	ready   chan struct{} // closed when the first message of every stream has arrived
+	ended   chan error
+}
+
+func (c *testRoom) dial(ctx context.Context, p person) (*websocket.Conn, error) {
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(c.key), HandshakeTimeout: stepTimeout, EnableCompression: true}
+	ws, resp, err := d.DialContext(ctx, strings.Replace(c.api.Address.URL(), "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
+	if err != nil {
+		return nil, err
+	}
+	_ = resp.Body.Close()
+	ws.EnableWriteCompression(false)
+	return ws, nil
+}
+
+// connect opens a socket and subscribes to streams from their start. onMessage, if not nil, receives every message.
+func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte), streams ...string) (*device, error) {
+	ws, err := c.dial(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Revision: protocol.Revision, Client: cmp.Or(p.client, uuid.NewString()), Program: "load"}
+	for _, s := range streams {
+		hello.Streams = append(hello.Streams, protocol.Position{Stream: s})
+	}
+	if err := ws.WriteJSON(hello); err != nil {
+		return nil, errors.Join(err, ws.Close())
+	}
+	out := &device{ws: ws, answers: make(chan []byte, 16), ready: make(chan struct{}), ended: make(chan error, 1)}
+	go func() { out.ended <- out.readLoop(onMessage, len(streams)) }()
+	return out, nil
+}
+
+// hasType reports whether a message has the given type. The server writes the type first, so thousands of devices need
+// not parse the rest.
+func hasType(data []byte, kind string) bool {
+	return bytes.HasPrefix(data, []byte(`{"type":"`+kind+`"`))
+}
+
+// messageHeadSize is the number of bytes needed to identify a stream's first message.
+const messageHeadSize = 200
+
+// read returns the next message. Unless whole is set, it decompresses only the head of a snapshot: a real device would
+// use its own CPU for the rest.
+func (d *device) read(whole bool) ([]byte, error) {
+	if whole { // the same way as the clients of the compared programs
+		_, data, err := d.ws.ReadMessage()
+		return data, err
+	}
+	_, r, err := d.ws.NextReader()
+	if err != nil {
+		return nil, err
+	}
+	data, err := io.ReadAll(io.LimitReader(r, messageHeadSize))
+	if err != nil || len(data) < messageHeadSize || hasType(data, protocol.TypeStream) {
+		return data, err
+	}
+	rest, err := io.ReadAll(r)
+	return append(data, rest...), err
+}
+
+func (d *device) readLoop(onMessage func([]byte), pending int) error {
+	for {
+		data, err := d.read(onMessage != nil || pending == 1) // read the last one fully, so that all have arrived
+		if err != nil {
+			return err
+		}
+		switch {
+		case hasType(data, protocol.TypeWelcome) && pending == 0:
+			close(d.ready)
+		case hasType(data, protocol.TypeStream):
+			if bytes.Contains(data[:min(len(data), messageHeadSize)], []byte(`"code":`)) {
+				return fmt.Errorf("refused: %s", data)
+			}
+			if pending--; pending == 0 {
+				close(d.ready)
+			}
+		case hasType(data, protocol.TypeDone), hasType(data, protocol.TypeRefused):
+			d.answers <- data
+		}
+		if onMessage != nil {
+			onMessage(data)
+		}
+	}
+}
+
+// waitReady waits until the device has received all streams that it subscribed to.
+func (d *device) waitReady() error {
+	select {
+	case <-d.ready:
+		return nil
+	case err := <-d.ended:
+		return fmt.Errorf("connection closed: %w", err)
+	case <-time.After(stepTimeout):
+		return errors.New("timed out waiting for the streams")
+	}
+}
+
+// commandMessage wraps a command in a socket message with a new ID.
+func commandMessage(stream string, c meeting.Command) (protocol.Message, error) {
+	body, err := meeting.EncodeCommand(c)
+	return protocol.Message{Type: protocol.TypeCommand, Command: uuid.NewString(), Stream: stream, Body: body}, err
+}
+
+// send sends a command. The caller must then call waitAnswer.
+func (d *device) send(stream string, c meeting.Command) error {
+	m, err := commandMessage(stream, c)
+	if err != nil {
+		return err
+	}
+	return d.ws.WriteJSON(m)
+}
+
+// waitAnswer waits until a command is acknowledged as durable.
+func (d *device) waitAnswer() error {
+	select {
+	case data := <-d.answers:
+		if hasType(data, protocol.TypeRefused) {
+			return fmt.Errorf("%s", data)
+		}
+		return nil
+	case err := <-d.ended:
+		return fmt.Errorf("connection closed: %w", err)
+	case <-time.After(stepTimeout):
+		return errors.New("timed out waiting for the answer to a command")
+	}
+}
+
+// do sends a command and returns the time until it was durable.
+func (d *device) do(stream string, c meeting.Command) (time.Duration, error) {
+	at := time.Now()
+	if err := d.send(stream, c); err != nil {
+		return 0, err
+	}
+	err := d.waitAnswer()
+	return time.Since(at), err
+}
+
+func (d *device) close() { _ = d.ws.Close() }
+
+// join does what a client does when it first joins a meeting: it fetches the room and the meeting list, then
+// subscribes to the meeting. With an empty id it makes the same connections to the bare server.
+func (c *testRoom) join(ctx context.Context, p person, id string, onMessage func([]byte)) (*device, error) {
+	web := &http.Client{Transport: rawGzipTransport{&http.Transport{TLSClientConfig: keypin.ClientConfig(c.key)}}}
+	defer web.CloseIdleConnections()
+	for _, path := range []string{"/v1/room", "/v1/meetings"} {
+		if _, err := c.request(ctx, web, p, http.MethodGet, path, nil); err != nil {
+			return nil, err
+		}
+	}
+	if id == "" {
+		ws, err := c.dial(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		_, _, err = ws.ReadMessage()
+		return &device{ws: ws}, err
+	}
+	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(id), protocol.ItemStream(id, itemID), "person/"+id)
+	if err != nil {
+		return nil, err
+	}
+	return d, d.waitReady()
+}
+
+// rawGzipTransport requests gzip responses, like the real client, but does not decompress them.
+type rawGzipTransport struct{ *http.Transport }
+
+// RoundTrip implements http.RoundTripper.
+func (t rawGzipTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.Header.Set("Accept-Encoding", "gzip")
+	return t.Transport.RoundTrip(r)
+}

@@ -1,0 +1,141 @@
+package main
+
+import (
+	"context"
+	"io"
+	"net"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/discovery"
+	"phonghop/test/harness"
+)
+
+// tcpProxy forwards connections until it is cut.
+type tcpProxy struct {
+	listen net.Listener
+	mu     sync.Mutex
+	ends   []net.Conn
+}
+
+func startProxy(t *testing.T, to string) *tcpProxy {
+	t.Helper()
+	var lc net.ListenConfig
+	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := &tcpProxy{listen: l}
+	t.Cleanup(c.cut)
+	go func() {
+		for {
+			from, err := l.Accept()
+			if err != nil {
+				return
+			}
+			var d net.Dialer
+			there, err := d.DialContext(context.Background(), "tcp", to)
+			if err != nil {
+				_ = from.Close()
+				continue
+			}
+			c.mu.Lock()
+			c.ends = append(c.ends, from, there)
+			c.mu.Unlock()
+			go func() { _, _ = io.Copy(there, from) }()
+			go func() { _, _ = io.Copy(from, there) }()
+		}
+	}()
+	return c
+}
+
+// cut closes all connections and the listener.
+func (c *tcpProxy) cut() {
+	_ = c.listen.Close()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, end := range c.ends {
+		_ = end.Close()
+	}
+}
+
+// One of two routes to the room is cut while people annotate. All devices reconnect by the other, and every
+// acknowledged stroke exists once.
+func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
+	room := servertest.New(t)
+	at, err := discovery.ParseAddress(room.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx := t.Context()
+	c, err := newTestRoom(ctx, nil, harness.NewClient(at), servertest.PIN)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
+	way := startProxy(t, strings.TrimPrefix(room.URL, "https://"))
+	other := *c
+	through, err := discovery.ParseAddress("https://" + way.listen.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	other.api = harness.NewClient(through)
+	if err := c.ensurePeople(ctx, 4); err != nil {
+		t.Fatal(err)
+	}
+	other.people = c.people
+	h, err := newLiveMeeting(ctx, []*testRoom{c, &other}, 4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := h.connectAll(ctx); err != nil {
+		t.Fatal(err)
+	}
+	rest := h.startWriters(ctx)
+	way.cut()
+	for range pageCount + 2 { // more turns than the document has pages
+		if _, err := h.turnPage(ctx, time.Now()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := rest(); err != nil {
+		t.Fatal(err)
+	}
+	if n, err := h.countBadStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.writers) {
+		t.Errorf("%d of %d are wrong: %v", n, len(h.strokeLatencies()), err)
+	}
+	h.writers[0].acked = append(h.writers[0].acked, 0)
+	if n, err := h.countBadStrokes(ctx); n != 1 || err != nil {
+		t.Errorf("a word that is not there is not missed: %d, %v", n, err)
+	}
+}
+
+func TestTurnTracker(t *testing.T) {
+	b := turnTracker{lastSeen: make([]int, 2)}
+	turn, all := b.beginTurn()
+	b.recordPage(0, showPage(turn).PageRef.Page)
+	b.recordPage(0, showPage(turn).PageRef.Page) // again, as after a reconnection
+	b.recordPage(1, showPage(turn-1).PageRef.Page)
+	select {
+	case <-all:
+		t.Fatal("one device does not know it yet")
+	default:
+	}
+	b.recordPage(1, showPage(turn).PageRef.Page)
+	<-all
+}
+
+func TestParseShownPage(t *testing.T) {
+	for text, want := range map[string]int{
+		`{"snapshot":{"documents":[{"id":"d-1"}],"shown":{"document":"d-1","version":1,"page":7}}}`:            7,
+		`[{"data":{"document":"d-1","version":1,"page":4}},{"data":{"document":"d-1","version":1,"page":15}}]`: 15,
+		`{"type":"welcome"}`: 0,
+	} {
+		if got, ok := parseShownPage([]byte(text)); got != want || ok != (want > 0) {
+			t.Errorf("%s: %d", text, got)
+		}
+	}
+}

@@ -1,0 +1,214 @@
+// Command load benchmarks a server. It fills a room with people, drives simulated devices over the real protocol, and
+// prints latencies next to targets, baselines and other programs measured in the same run. In soak mode it runs one
+// long meeting and reports whether the server's resource use grows.
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"phonghop/shared/discovery"
+	"phonghop/test/harness"
+	"phonghop/test/load/province"
+)
+
+type options struct {
+	programs, at, only, out string
+	devices, rounds, old    int
+	skipPeers               bool
+	soak, rest              time.Duration
+	cluster                 bool
+	rooms                   int
+	simulate                bool
+	costs                   string
+}
+
+// testPIN is the PIN of every user.
+const testPIN = "205814"
+
+func main() {
+	if len(os.Args) == 4 && os.Args[1] == "-bare" { // child process: the baseline server
+		fmt.Fprintln(os.Stderr, serveBare(os.Args[2], os.Args[3]))
+		os.Exit(1)
+	}
+	if len(os.Args) == 2 && os.Args[1] == "-arrive" { // child process: arriving devices
+		if err := runArrivals(os.Stdin, os.Stdout); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		return
+	}
+	var names []string
+	for _, w := range benchmarks {
+		names = append(names, w.name)
+	}
+	o := options{}
+	flag.StringVar(&o.programs, "programs", "bin", "the `folder` with the phonghop-server that is measured")
+	flag.StringVar(&o.at, "at", "", "the `address` of a server on this machine that is measured instead; PHONGHOP_PIN has its secretary's PIN. It gets people and meetings of its own for that: never a room that is in use")
+	flag.StringVar(&o.only, "only", "", "some of the `works` only: "+strings.Join(names, ","))
+	flag.StringVar(&o.out, "out", "", "a `folder` for the results, too")
+	flag.IntVar(&o.devices, "devices", 0, "how many come at most; 0: 1000, 200 to a soak, and 40 to each room of a city")
+	flag.IntVar(&o.rounds, "rounds", 0, "how often what is quick is measured; 0: 200, and 60 in each room of a city")
+	flag.IntVar(&o.old, "old", 30, "how many meetings the room has kept when the power is cut, each with as many strokes as there are devices")
+	flag.DurationVar(&o.rest, "rest", 0, "weigh the server's memory again so long after they were opened; meetings are let go within 10 minutes")
+	flag.BoolVar(&o.skipPeers, "alone", false, "install no other programs to compare with")
+	flag.DurationVar(&o.soak, "soak", 0, "let a meeting go on for so long instead, and see whether the server grows")
+	flag.BoolVar(&o.cluster, "city", false, "measure many rooms on three servers over PostgreSQL and an S3 store instead, beside one server, and kill one")
+	flag.IntVar(&o.rooms, "rooms", 20, "how many rooms a city has")
+	flag.BoolVar(&o.simulate, "simulate", false, "say what 2, 4 and 8 machines carry when all rooms of a province meet at once; nothing is measured")
+	flag.StringVar(&o.costs, "costs", "", "processor `times` for it, where others were measured than on 2026-12-24: turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	err := o.run(ctx)
+	stop()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func logf(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }
+
+func (o *options) run(ctx context.Context) error {
+	if o.simulate {
+		costs, err := province.ParseCosts(o.costs)
+		if err != nil {
+			return err
+		}
+		return province.Write(os.Stdout, province.DefaultLoad, costs)
+	}
+	dir, err := os.MkdirTemp("", "phonghop-load-")
+	if err != nil {
+		return err
+	}
+	programs, err := filepath.Abs(o.programs)
+	if err != nil {
+		return err
+	}
+	env := &harness.Env{Dir: dir, BinDir: programs, StepTimeout: stepTimeout, Logf: logf}
+	defer func() {
+		env.StopAll()
+		_ = os.RemoveAll(dir)
+	}()
+	if o.cluster {
+		return o.measureCluster(ctx, env)
+	}
+	c, err := o.openRoom(ctx, env)
+	if err != nil {
+		return err
+	}
+	if o.soak > 0 {
+		if o.devices == 0 {
+			o.devices = 200
+		}
+		return soak(ctx, c, o)
+	}
+	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetings: o.old, idleTime: o.rest, logf: logf})
+}
+
+func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
+	if o.at != "" {
+		return errors.New("the cluster benchmark starts its own servers and cannot use -at")
+	}
+	if err := setRoomEnv("Phòng họp"); err != nil {
+		return err
+	}
+	c := &clusterBench{env: env, rooms: o.rooms, devices: cmp.Or(o.devices, 40), rounds: cmp.Or(o.rounds, 60)}
+	t, err := c.measure(ctx)
+	return errors.Join(err, o.publish(t))
+}
+
+// setRoomEnv sets the environment from which started servers create their room.
+func setRoomEnv(name string) error {
+	for key, value := range map[string]string{"ROOM": name, "SECRETARY": "Thư Ký", "PIN": testPIN, "BACKUPS": "-"} { //nolint:gosec // a temporary room for the benchmark
+		if err := os.Setenv("PHONGHOP_"+key, value); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// openRoom starts or connects to the room to measure.
+func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, error) {
+	if o.at == "" {
+		if err := setRoomEnv("Phòng họp lớn"); err != nil {
+			return nil, err
+		}
+		if err := env.StartServer(ctx, "127.0.0.1:0", false); err != nil {
+			return nil, err
+		}
+		return newTestRoom(ctx, env, env.API, testPIN)
+	}
+	at, err := discovery.ParseAddress(o.at)
+	if err != nil {
+		return nil, err
+	}
+	if !isLocalHost(at.Host) {
+		return nil, errors.New("only a server on this machine is measured: " + o.at)
+	}
+	return newTestRoom(ctx, nil, harness.NewClient(at), os.Getenv("PHONGHOP_PIN"))
+}
+
+// measure runs the selected benchmarks, prints the table and returns all failures.
+func (o *options) measure(ctx context.Context, r *benchRun) error {
+	t := &Table{At: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
+	if err := r.peers.createCertificate(); err != nil {
+		return err
+	}
+	if !o.skipPeers {
+		r.installed, t.Missing = r.peers.install(ctx, logf)
+	}
+	t.Versions = r.versions()
+	var failed error
+	for _, w := range benchmarks {
+		if o.only != "" && !slices.Contains(strings.Split(o.only, ","), w.name) {
+			continue
+		}
+		if ctx.Err() != nil {
+			break
+		}
+		logf("%s", w.name)
+		rows, err := w.do(r, ctx)
+		t.Rows = append(t.Rows, rows...)
+		if err != nil {
+			t.Missing = append(t.Missing, fmt.Sprintf("%s: %.300v", w.name, err))
+			if !errors.Is(err, errExternalServer) {
+				failed = errors.Join(failed, fmt.Errorf("%s: %w", w.name, err))
+			}
+		}
+	}
+	return errors.Join(failed, o.publish(t))
+}
+
+// publish prints the table and, with -out, saves it as Markdown and JSON.
+func (o *options) publish(t *Table) error {
+	if err := t.writeMarkdown(os.Stdout); err != nil || o.out == "" {
+		return err
+	}
+	if err := os.MkdirAll(o.out, 0o750); err != nil {
+		return err
+	}
+	for name, write := range map[string]func(*os.File) error{
+		"bench.md":   func(f *os.File) error { return t.writeMarkdown(f) },
+		"bench.json": func(f *os.File) error { return t.writeJSON(f) },
+	} {
+		f, err := os.Create(filepath.Join(o.out, name))
+		if err != nil {
+			return err
+		}
+		if err := errors.Join(write(f), f.Close()); err != nil {
+			return err
+		}
+	}
+	return nil
+}

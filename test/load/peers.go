@@ -1,0 +1,230 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"embed"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"math/big"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"phonghop/test/harness"
+)
+
+//go:embed peer_*
+var sources embed.FS
+
+// Versions of the compared programs.
+const (
+	centrifugeVersion = "v0.40.1"
+	socketIOVersion   = "4.8.4"
+	yWebsocketVersion = "1.5.4"
+	wsVersion         = "8.18.0"
+)
+
+// peer is a broadcast server to compare with. It also uses TLS.
+type peer struct {
+	name   string
+	path   string                   // of its WebSocket
+	hello  string                   // the client's first message, if any
+	ready  string                   // substring of the message that confirms the connection
+	encode func(payload []byte) any // returns the message that broadcasts the payload: a string or bytes
+	start  func(address string) (program string, args []string)
+
+	address string
+	process *harness.Process
+}
+
+// peerSet installs and runs the compared programs in one directory.
+type peerSet struct {
+	dir   string
+	env   *harness.Env
+	roots *x509.CertPool
+}
+
+// barePeer returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and TLS.
+func barePeer(folder string) *peer {
+	program, _ := os.Executable()
+	return &peer{name: "one durable write and a bare fan-out", path: "/", ready: "ready", encode: func(p []byte) any { return string(p) },
+		start: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
+}
+
+// centrifugePeer returns https://github.com/centrifugal/centrifuge, without persistence.
+func (t *peerSet) centrifugePeer() *peer {
+	return &peer{name: "centrifuge, not durable", path: "/", hello: `{"id":1,"connect":{}}`, ready: `"connect"`,
+		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
+		start: func(address string) (string, []string) {
+			return filepath.Join(t.dir, "centrifuge", "peer"), []string{address, t.dir}
+		}}
+}
+
+// socketIOPeer returns https://socket.io, without persistence.
+func (t *peerSet) socketIOPeer() *peer {
+	return &peer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", hello: "40", ready: `40{`,
+		encode: func(p []byte) any { return `42["said",` + string(p) + `]` },
+		start:  func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
+}
+
+// yjsPeer returns y-websocket (https://yjs.dev), with one shared document.
+func (t *peerSet) yjsPeer() *peer {
+	clock := 0
+	return &peer{name: "y-websocket, not durable", path: "/page", ready: "\x00\x00",
+		encode: func(p []byte) any {
+			clock++
+			return yjsUpdate(7, clock-1, p)
+		},
+		start: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} }}
+}
+
+// yjsUpdate returns the y-websocket message that inserts content into a shared list, as a Yjs v1 update with the given
+// client ID and clock.
+func yjsUpdate(client, clock int, content []byte) []byte {
+	number := func(to []byte, n int) []byte {
+		for ; n > 127; n >>= 7 {
+			to = append(to, byte(n)|128)
+		}
+		return append(to, byte(n))
+	}
+	text := func(to, s []byte) []byte { return append(number(to, len(s)), s...) }
+	const binary, ofRoot = 3, 1
+	var u []byte
+	for _, n := range []int{1, 1, client, clock, binary, ofRoot} { // one client, one item
+		u = number(u, n)
+	}
+	u = append(text(text(u, []byte("strokes")), content), 0) // an empty delete set
+	return text([]byte{0, 2}, u)
+}
+
+// install installs the compared programs and reports which are unavailable.
+func (t *peerSet) install(ctx context.Context, say func(string, ...any)) (have map[string]bool, missing []string) {
+	have = map[string]bool{}
+	try := func(name string, steps ...[]string) {
+		say("installing %s", name)
+		for _, s := range steps {
+			cmd := exec.CommandContext(ctx, s[0], s[1:]...) //nolint:gosec // a fixed set of programs
+			cmd.Dir = filepath.Join(t.dir, name)
+			cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+			if out, err := cmd.CombinedOutput(); err != nil {
+				missing = append(missing, fmt.Sprintf("%s: %s: %v: %.300s", name, strings.Join(s, " "), err, lastLine(out)))
+				return
+			}
+		}
+		have[name] = true
+	}
+	for file, folder := range map[string]string{"peer_centrifuge.go": "centrifuge", "peer_sqlite.go": "sqlite", "peer_socketio.js": "node", "peer_yjs.js": "node"} {
+		data, err := sources.ReadFile(file)
+		at := filepath.Join(t.dir, folder)
+		if err = errors.Join(err, os.MkdirAll(at, 0o700), os.WriteFile(filepath.Join(at, file), data, 0o600)); err != nil { //nolint:gosec // inside its own temporary directory
+			return have, []string{err.Error()}
+		}
+	}
+	try("centrifuge", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifugeVersion},
+		[]string{"go", "build", "-o", "peer", "peer_centrifuge.go"})
+	try("sqlite", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "modernc.org/sqlite@" + moduleVersion(ctx, "modernc.org/sqlite")},
+		[]string{"go", "build", "-o", "peer", "peer_sqlite.go"})
+	try("node", []string{"npm", "install", "--silent", "--no-audit", "--no-fund", "socket.io@" + socketIOVersion, "y-websocket@" + yWebsocketVersion, "ws@" + wsVersion})
+	return have, missing
+}
+
+func lastLine(out []byte) string {
+	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
+	return lines[len(lines)-1]
+}
+
+// createCertificate creates the TLS certificate that all peers use.
+func (t *peerSet) createCertificate() error {
+	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	if err != nil {
+		return err
+	}
+	c := &x509.Certificate{SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(48 * time.Hour), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true}
+	der, err := x509.CreateCertificate(rand.Reader, c, c, key.Public(), key)
+	if err != nil {
+		return err
+	}
+	private, err := x509.MarshalPKCS8PrivateKey(key)
+	if err != nil {
+		return err
+	}
+	chain := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
+	t.roots = x509.NewCertPool()
+	t.roots.AppendCertsFromPEM(chain)
+	return errors.Join(os.WriteFile(filepath.Join(t.dir, "cert.pem"), chain, 0o600),
+		os.WriteFile(filepath.Join(t.dir, "key.pem"), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}), 0o600))
+}
+
+// start starts a peer on a free port and waits until it answers.
+func (t *peerSet) start(ctx context.Context, p *peer) error {
+	var lc net.ListenConfig
+	l, err := lc.Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return err
+	}
+	p.address = l.Addr().String()
+	if err := l.Close(); err != nil {
+		return err
+	}
+	program, args := p.start(p.address)
+	if program == "node" {
+		args[0] = filepath.Join(t.dir, "node", args[0])
+	}
+	if p.process, err = t.env.Start(strings.Fields(p.name)[0], program, args, os.Environ()); err != nil {
+		return err
+	}
+	return t.env.WaitFor(ctx, p.name+" answers", func(ctx context.Context) (bool, error) {
+		ws, err := t.dial(ctx, p)
+		if err != nil {
+			return false, nil //nolint:nilerr // not yet
+		}
+		return true, ws.Close()
+	})
+}
+
+func (t *peerSet) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
+	d := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: t.roots, MinVersion: tls.VersionTLS12}, HandshakeTimeout: stepTimeout}
+	ws, resp, err := d.DialContext(ctx, "wss://"+p.address+p.path, nil)
+	if err != nil {
+		return nil, err
+	}
+	_ = resp.Body.Close()
+	if p.hello != "" {
+		err = ws.WriteMessage(websocket.TextMessage, []byte(p.hello))
+	}
+	for err == nil {
+		var data []byte
+		if _, data, err = ws.ReadMessage(); err == nil && bytes.Contains(data, []byte(p.ready)) {
+			return ws, nil
+		}
+	}
+	return nil, errors.Join(err, ws.Close())
+}
+
+// residentBytes returns the resident memory of the peer's process, or 0 if it is unknown.
+func (p *peer) residentBytes() float64 {
+	data, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.process.PID()))
+	if err != nil {
+		return 0
+	}
+	for line := range strings.Lines(string(data)) {
+		if rest, ok := strings.CutPrefix(line, "VmRSS:"); ok {
+			kb, _ := strconv.ParseFloat(strings.Fields(rest)[0], 64)
+			return kb * 1024
+		}
+	}
+	return 0
+}

@@ -1,0 +1,92 @@
+package province_test
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/test/load/province"
+)
+
+// forEachScenario calls check with light and overloaded scenarios.
+func forEachScenario(t *testing.T, check func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines)) {
+	t.Helper()
+	for seed := range uint64(5) {
+		for _, arrive := range []time.Duration{10 * time.Second, 2 * time.Minute} {
+			for _, dies := range []time.Duration{0, 30 * time.Second} {
+				l := province.DefaultLoad
+				l.ArrivalWindow, l.Rooms, l.Duration = arrive, 64, 3*time.Minute
+				check(t, seed, l, province.DefaultCosts, province.Machines{Count: 2, Cores: 2, FailAt: dies, FailoverTime: 3 * time.Second})
+			}
+		}
+	}
+}
+
+func assertNotBetter(t *testing.T, what string, less, more province.Result) {
+	t.Helper()
+	if more.Late < less.Late || more.PeakCPU < less.PeakCPU || more.ArrivalP99 < less.ArrivalP99 {
+		t.Errorf("%s is better: %+v, and before %+v", what, more, less)
+	}
+}
+
+func TestMoreMachinesAreNeverWorse(t *testing.T) {
+	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
+		few := province.Simulate(seed, l, c, m)
+		for range 2 {
+			m.Count *= 2
+			more := province.Simulate(seed, l, c, m)
+			assertNotBetter(t, "half of the machines", more, few)
+			few = more
+		}
+	})
+}
+
+func TestTwiceTheLoadIsNeverBetter(t *testing.T) {
+	forEachScenario(t, func(t *testing.T, seed uint64, l province.Load, c province.Costs, m province.Machines) {
+		once := province.Simulate(seed, l, c, m)
+		slow := c
+		slow.Turn, slow.Device, slow.Arrival, slow.PIN = 2*c.Turn, 2*c.Device, 2*c.Arrival, 2*c.PIN
+		assertNotBetter(t, "twice the work of everything", once, province.Simulate(seed, l, slow, m))
+		l.Rooms *= 2
+		assertNotBetter(t, "twice as many rooms", once, province.Simulate(seed, l, c, m))
+	})
+}
+
+func TestSimulateIsDeterministic(t *testing.T) {
+	m := province.Machines{Count: 2, Cores: 2, FailAt: time.Minute, FailoverTime: 3 * time.Second}
+	run := func(seed uint64) province.Result {
+		return province.Simulate(seed, province.DefaultLoad, province.DefaultCosts, m)
+	}
+	if run(1) != run(1) {
+		t.Error("the same seed gives another morning")
+	}
+	if run(1) == run(2) {
+		t.Error("another seed gives the same morning")
+	}
+}
+
+// These results can be computed by hand.
+func TestOneRoom(t *testing.T) {
+	l := province.Load{Rooms: 1, Devices: 10, ArrivalWindow: time.Second, TurnInterval: 10 * time.Second, VoteInterval: time.Hour * 1e4, VoteDuration: time.Second, Duration: time.Hour}
+	c := province.Costs{Turn: 150 * time.Millisecond, Device: 4 * time.Millisecond, Arrival: time.Millisecond}
+	got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64})
+	if got.Turns < 300 || got.Turns > 420 || got.Late != 0 || got.ArrivalP99 != time.Millisecond {
+		t.Errorf("%+v", got)
+	}
+	c.Device *= 2 // 230 ms
+	if got := province.Simulate(3, l, c, province.Machines{Count: 1, Cores: 64}); got.Late != got.Turns {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestParseCosts(t *testing.T) {
+	want := province.DefaultCosts
+	want.PIN, want.Device = 25*time.Millisecond, 20*time.Microsecond
+	if got, err := province.ParseCosts("pin=25ms,device=0.02ms"); got != want || err != nil {
+		t.Error(got, err)
+	}
+	for _, wrong := range []string{"pin", "pin=25", "pins=25ms", "turn=-1ms"} {
+		if _, err := province.ParseCosts(wrong); err == nil {
+			t.Errorf("%q is taken", wrong)
+		}
+	}
+}

@@ -1,0 +1,180 @@
+package main
+
+import (
+	"context"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// soak runs one long meeting: pages turn, people annotate and vote, devices leave and return. Annotations are cleared
+// regularly, so live data stays small and only leaks can grow.
+func soak(ctx context.Context, c *testRoom, o *options) error {
+	r := &benchRun{room: c, devices: o.devices, logf: logf}
+	id, err := c.createMeeting(ctx, o.devices)
+	if err != nil {
+		return err
+	}
+	f, err := r.newBroadcaster(ctx, id, o.devices)
+	if err != nil {
+		return err
+	}
+	defer f.close()
+	ctx, cancel := context.WithTimeout(ctx, o.soak)
+	defer cancel()
+	life := &backgroundLoad{run: r, id: id}
+	lived := make(chan error, 1)
+	go func() {
+		err := life.loop(ctx)
+		cancel() // stop sampling too
+		lived <- err
+	}()
+	logf("%d devices for %v", o.devices, o.soak)
+	all, err := collectSamples(ctx, c, f, max(time.Second, o.soak/360))
+	if err = errors.Join(err, <-lived); err != nil {
+		return err
+	}
+	folder := o.out
+	if folder == "" {
+		folder = "."
+	}
+	if err := errors.Join(os.MkdirAll(folder, 0o750), writeCSV(filepath.Join(folder, "soak.csv"), all), os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600)); err != nil {
+		return err
+	}
+	logf("soak.csv and soak.svg are in %s", folder)
+	text, passed := checkGrowth(all)
+	fmt.Println(text)
+	if !passed {
+		return errors.New("the server's resource use grows")
+	}
+	return nil
+}
+
+// collectSamples turns a page twice a second and samples the server's metrics at the given interval.
+func collectSamples(ctx context.Context, c *testRoom, f *broadcaster, every time.Duration) (all []Sample, err error) {
+	begin := time.Now()
+	next := begin.Add(every)
+	for ctx.Err() == nil {
+		if err := measureInterleaved([]*broadcaster{f}, 1); err != nil {
+			return all, err
+		}
+		time.Sleep(500 * time.Millisecond)
+		if time.Now().Before(next) {
+			continue
+		}
+		next = next.Add(every)
+		is, err := c.fetchMetrics(context.WithoutCancel(ctx))
+		if err != nil {
+			return all, err
+		}
+		all = append(all, Sample{
+			At: time.Since(begin), Memory: is[metricMemory] / 1e6, Heap: is[metricHeap] / 1e6, Goroutines: is[metricGoroutines], Files: is[metricOpenFiles],
+			Median: millis(f.latencies.quantile(0.5)).Value, P99: millis(f.latencies.quantile(0.99)).Value,
+		})
+		f.latencies = nil
+	}
+	return all, nil
+}
+
+// backgroundLoad is the soak test's activity other than page turns.
+type backgroundLoad struct {
+	run   *benchRun
+	id    string
+	votes int
+}
+
+// loop calls tick every second until ctx ends.
+func (l *backgroundLoad) loop(ctx context.Context) error {
+	for i := 1; ; i++ {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-time.After(time.Second):
+		}
+		if err := l.tick(context.WithoutCancel(ctx), i); err != nil {
+			return err
+		}
+	}
+}
+
+func (l *backgroundLoad) tick(ctx context.Context, i int) error {
+	c := l.run.room
+	d, err := c.join(ctx, c.people[i%len(c.people)], l.id, nil)
+	if err != nil {
+		return err
+	}
+	defer d.close()
+	w, err := sampleStroke(i)
+	if err != nil {
+		return err
+	}
+	for _, stream := range []string{protocol.InkStream(l.id, itemID, documentID), protocol.PrivateStream(l.id)} {
+		if _, err := d.do(stream, w); err != nil {
+			return err
+		}
+	}
+	if _, err := d.do(protocol.PrivateStream(l.id), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
+		return err
+	}
+	if i%30 == 0 {
+		if err := c.doAsChair(ctx, l.id, meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
+			return err
+		}
+	}
+	if i%120 == 0 && l.votes < meeting.MaxVotes {
+		return l.vote(ctx)
+	}
+	return nil
+}
+
+// vote runs one vote in which everybody casts a ballot.
+func (l *backgroundLoad) vote(ctx context.Context) error {
+	l.votes++
+	vote := meeting.VoteID(fmt.Sprint("v-", l.votes))
+	c := l.run.room
+	if err := c.doAsChair(ctx, l.id, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
+		return err
+	}
+	err := forEachParallel(len(c.people), func(i int) error {
+		d, err := c.connect(ctx, c.people[i], nil)
+		if err != nil {
+			return err
+		}
+		defer d.close()
+		_, err = d.do(protocol.ItemStream(l.id, itemID), castFirstOption(itemID, vote))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return c.doAsChair(ctx, l.id, meeting.CloseVote{Item: itemID, Vote: vote})
+}
+
+func writeCSV(name string, all []Sample) error {
+	f, err := os.Create(name) //nolint:gosec // the path comes from the command line
+	if err != nil {
+		return err
+	}
+	w := csv.NewWriter(f)
+	var names []string
+	for _, c := range columns {
+		names = append(names, c.name)
+	}
+	err = w.Write(names)
+	for _, s := range all {
+		var line []string
+		for _, c := range columns {
+			line = append(line, strconv.FormatFloat(c.value(s), 'f', 1, 64))
+		}
+		err = errors.Join(err, w.Write(line))
+	}
+	w.Flush()
+	return errors.Join(err, w.Error(), f.Close())
+}

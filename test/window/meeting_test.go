@@ -1,0 +1,189 @@
+package window
+
+import (
+	"context"
+	"errors"
+	"image"
+	"path/filepath"
+
+	"phonghop/test/harness"
+)
+
+// addedItemTitle is an item that the secretary adds after publishing.
+const addedItemTitle = "Phuong an 2027"
+
+// addItem adds an agenda item as the secretary.
+func (c *scenario) addItem() (err error) {
+	c.secretary, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900})
+	if err != nil {
+		return err
+	}
+	s := c.secretary
+	return runAll(
+		c.tap(s, c.meeting),
+		c.tap(s, c.label("desk.title")),
+		c.tap(s, c.label("desk.add_item")),
+		c.waitForText(s, c.label("desk.item_title")),
+		c.typeText(s, addedItemTitle),
+		func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") },
+		c.waitForText(s, addedItemTitle),
+		c.waitForText(c.delegate, "6/14"), // readers are not interrupted
+	)
+}
+
+// openMeeting opens the sitting and the first item in the chair's window, and presents the item's document.
+func (c *scenario) openMeeting() (err error) {
+	c.chair, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800})
+	if err != nil {
+		return err
+	}
+	w := c.chair
+	return runAll(
+		c.tap(w, c.meeting),
+		c.tap(w, c.label("chair.title")),
+		c.tapUntilGone(w, c.label("chair.open_meeting")),
+		c.tapUntilGone(w, c.label("attendance.open_anyway")),
+		c.tapUntilGone(w, c.label("chair.start_item", "1")),
+		c.waitForText(w, c.label("chair.screen_shows")),
+	)
+}
+
+// followPresenter follows the presenter, reads alone, and follows again.
+func (c *scenario) followPresenter() error {
+	d, w := c.delegate, c.chair
+	back := c.label("reader.back_to_presenter", "3")
+	return runAll(
+		c.tap(d, c.label("reader.back_to_presenter", "1")),
+		c.waitForText(d, c.label("state.following_short")),
+		c.tap(w, c.label("reader.next")),
+		c.waitForText(d, "2/14"),
+		c.tap(w, c.label("reader.next")),
+		c.waitForText(d, "3/14"),
+		c.pressKeys(d, "Right", "Right"),
+		c.waitForText(d, "5/14"),
+		c.waitForText(d, c.label("state.reading_alone")),
+		c.tap(d, back),
+		c.waitForText(d, "3/14"),
+		c.waitGone(d, back),
+	)
+}
+
+// Two separate lines that the tests draw on the page.
+var (
+	firstLine  = []image.Point{{250, 300}, {450, 320}, {600, 290}}
+	secondLine = []image.Point{{250, 420}, {450, 440}, {600, 410}}
+)
+
+// countInkPixels counts the blue pixels around a line.
+func countInkPixels(img *image.RGBA, around []image.Point) int {
+	n := 0
+	for x := around[0].X; x < around[len(around)-1].X; x++ {
+		for y := around[0].Y - 40; y < around[0].Y+40; y++ {
+			p := img.PixOffset(x, y)
+			if r, b := int(img.Pix[p]), int(img.Pix[p+2]); b-r > 90 {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// waitForLine waits until a drawn line is on screen.
+func (c *scenario) waitForLine(w *harness.Window, along []image.Point) func() error {
+	return func() error {
+		return c.WaitFor(c.ctx, w.Spec.Name+" shows the line", func(ctx context.Context) (found bool, err error) {
+			if w.Last, err = w.Screenshot(ctx); err != nil {
+				return false, err
+			}
+			return countInkPixels(w.Last, along) > 300, nil
+		})
+	}
+}
+
+// annotate draws a private line, undoes it, and draws it again.
+func (c *scenario) annotate() error {
+	d := c.delegate
+	return runAll(
+		c.tap(d, c.label("ink.write")),
+		c.waitForText(d, c.label("ink.private_note")),
+		func() (err error) {
+			if d.Last, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.Last, firstLine) > 50 {
+				err = errors.New("the page is blue before anybody wrote on it")
+			}
+			return err
+		},
+		func() error { return d.Drag(c.ctx, firstLine...) },
+		c.waitForLine(d, firstLine),
+		c.tap(d, c.label("ink.undo")),
+		func() error {
+			return c.WaitFor(c.ctx, "the line is gone", func(ctx context.Context) (gone bool, err error) {
+				if d.Last, err = d.Screenshot(ctx); err != nil {
+					return false, err
+				}
+				return countInkPixels(d.Last, firstLine) < 50, nil
+			})
+		},
+		func() error { return d.Drag(c.ctx, firstLine...) },
+		c.waitForLine(d, firstLine),
+	)
+}
+
+// addTextNote places a text note with one click and types at once; no key may trigger a reader shortcut. A click
+// outside ends it.
+func (c *scenario) addTextNote() error {
+	d, text := c.delegate, "p? ghi chu"
+	return runAll(
+		c.tap(d, c.label("ink.note")),
+		func() error { return d.Click(c.ctx, image.Pt(300, 560)) },
+		c.waitForText(d, c.label("ink.note_text")),
+		c.typeText(d, text),
+		c.waitForText(d, text),
+		func() error { return d.Click(c.ctx, image.Pt(60, 400)) },
+		c.waitGone(d, c.label("ink.note_text")),
+		c.tap(d, c.label("ink.undo")),
+		c.tap(d, c.label("reader.pen")),
+	)
+}
+
+// killServerWhileDrawing kills the server while a delegate draws. After the restart, the stroke must reach the
+// delegate's other device.
+func (c *scenario) killServerWhileDrawing() error {
+	d := c.delegate
+	who, err := c.PersonFor(d.Spec)
+	if err != nil {
+		return err
+	}
+	seat := d.Spec
+	seat.Name = "second-device"
+	var other *harness.Window
+	return runAll(
+		func() error { c.Server.Kill(); return nil },
+		func() error { return d.Drag(c.ctx, secondLine...) },
+		c.waitForLine(d, secondLine),
+		c.waitForText(d, c.label("state.offline_short")),
+		func() error { return c.RestartServer(c.ctx) },
+		c.waitGone(d, c.label("state.offline_short")),
+		func() (err error) {
+			at := c.API.Address.URL()
+			other, err = c.OpenWindow(c.ctx, seat, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, seat.Name))
+			return err
+		},
+		func() error { return c.tap(other, c.meeting)() },
+		func() error { return c.tap(other, c.label("agenda.enter_presented"))() },
+		func() error { return c.tap(other, c.label("ink.write"))() },
+		func() error { return c.waitForLine(other, firstLine)() },
+		func() error { return c.waitForLine(other, secondLine)() },
+	)
+}
+
+// closeMeeting closes the meeting as the chair.
+func (c *scenario) closeMeeting() error {
+	w := c.chair
+	return runAll(
+		c.tap(w, c.label("common.more")),
+		c.tap(w, c.label("chair.close_meeting")),
+		c.waitForText(w, c.label("chair.close_ask")),
+		c.tapUntilGone(w, c.label("chair.close_meeting")),
+		c.waitGone(w, c.label("chair.close_ask")),
+	)
+}

@@ -1,0 +1,126 @@
+package window
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"image"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"phonghop/test/harness"
+)
+
+var (
+	monkeyFor  = flag.Duration("monkey", 45*time.Second, "how long windows are pressed at random")
+	monkeySeed = flag.Uint64("monkey-seed", 1, "the first seed of what is pressed")
+)
+
+// monkey sends random input to a window.
+type monkey struct {
+	*harness.Window
+	rand    *rand.Rand
+	cancel  string   // label of the button that closes a dialog
+	history []string // recent actions, for debugging a failure
+}
+
+// TestMonkey has three users click, draw and type at random in one meeting. Nothing may crash or hang.
+func TestMonkey(t *testing.T) {
+	t.Parallel()
+	h := startServerWithAllDocuments(t)
+	var monkeys []*monkey
+	for i, s := range []harness.WindowSpec{
+		{Name: "chair", Role: "chair", Width: 1280, Height: 800},
+		{Name: "delegate", Role: "delegate", Width: 800, Height: 1180},
+		{Name: "secretary", Role: "secretary", Width: 1280, Height: 800},
+	} {
+		w, err := h.OpenWindow(t.Context(), s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		seed := *monkeySeed + uint64(i) //nolint:gosec // three of them
+		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancel: labelLookup(t)("toolkit.Cancel")})
+	}
+	until := time.Now().Add(*monkeyFor)
+	var wg sync.WaitGroup
+	for _, m := range monkeys {
+		wg.Go(func() {
+			for time.Now().Before(until) {
+				if err := m.act(t.Context()); err != nil {
+					t.Errorf("%s: %v; before:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.history, "\n  "), m.Client.LogTail())
+					return
+				}
+			}
+		})
+	}
+	wg.Wait()
+	if p := h.FirstExited(); p != nil {
+		t.Errorf("%s has ended: %v\n%s", p.Name, p.Err, p.LogTail())
+	}
+	for _, m := range monkeys {
+		if strings.Contains(m.Client.LogTail(), "panic") {
+			t.Errorf("%s:\n%s", m.Spec.Name, m.Client.LogTail())
+		}
+	}
+}
+
+// act performs one random action. It fails if the window does not report its elements in time.
+func (m *monkey) act(ctx context.Context) error {
+	things, err := m.Elements(ctx)
+	if err != nil {
+		return fmt.Errorf("the window does not answer: %w", err)
+	}
+	// Skip Fyne's own file dialog, which hangs in /dev.
+	_, files := findElement(things, "widget.GridWrap", "")
+	if cancel, ok := findElement(things, "widget.Button", m.cancel); ok && files {
+		return m.Click(ctx, cancel.Centre())
+	}
+	area := image.Rect(0, 0, m.Spec.Width, m.Spec.Height)
+	point := func() image.Point { return image.Pt(m.rand.IntN(area.Dx()), m.rand.IntN(area.Dy())) }
+	var did string
+	switch n := m.rand.IntN(20); {
+	case n < 12 && len(things) > 0:
+		t := things[m.rand.IntN(len(things))]
+		if t.W < 1 || t.H < 1 {
+			return nil
+		}
+		at := image.Pt(t.X+m.rand.IntN(t.W), t.Y+m.rand.IntN(t.H))
+		did = fmt.Sprintf("pressed %s %.60q at %v", t.Kind, t.Text, at)
+		err = m.Click(ctx, at)
+	case n < 15:
+		line := []image.Point{point(), point(), point()}
+		did = fmt.Sprint("dragged ", line)
+		err = m.Drag(ctx, line...)
+	case n < 18:
+		keys := []string{
+			"Right", "Left", "Home", "End", "Next", "Prior", "Tab", "Return", "Escape", "space", "F1", "ctrl+z", "ctrl+y", "ctrl+f",
+			"plus", "minus", "Delete", "BackSpace", "Up", "Down", "shift+Tab", "alt+Up", "alt+Down", "0", "5",
+		}
+		key := keys[m.rand.IntN(len(keys))]
+		did = "key " + key
+		err = m.PressKeys(ctx, key)
+	default:
+		texts := []string{"dau tu", "an", "25/11/2026", "08:00", "9999999999", "<b>", strings.Repeat("x", 60)}
+		text := texts[m.rand.IntN(len(texts))]
+		did = "typed " + text
+		err = m.Type(ctx, text)
+	}
+	m.history = append(m.history, did)
+	if len(m.history) > 12 {
+		m.history = m.history[1:]
+	}
+	return err
+}
+
+// findElement finds an element of a kind with exactly this text, or with any text if it is empty.
+func findElement(things []harness.Element, kind, text string) (harness.Element, bool) {
+	i := slices.IndexFunc(things, func(t harness.Element) bool { return t.Kind == kind && (text == "" || t.Text == text) })
+	if i < 0 {
+		return harness.Element{}, false
+	}
+	return things[i], true
+}

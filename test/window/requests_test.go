@@ -1,0 +1,68 @@
+package window
+
+import (
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/test/harness"
+)
+
+// TestRequestAndMinutesSurviveServerKill has a delegate make a request and a secretary handle it and take notes, while
+// the server is killed during both.
+func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
+	t.Parallel()
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}
+	c.run(
+		step{"the chair opens the meeting", func() (err error) {
+			who, err := c.PersonFor(harness.WindowSpec{Role: "chair"})
+			if err != nil {
+				return err
+			}
+			if err := c.API.SignIn(c.ctx, who); err != nil {
+				return err
+			}
+			id, err := c.API.PublishedMeeting(c.ctx)
+			if err != nil {
+				return err
+			}
+			if err := c.API.Do(c.ctx, id, meeting.OpenSitting{}); err != nil {
+				return err
+			}
+			if c.secretary, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900}); err != nil {
+				return err
+			}
+			c.delegate, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820})
+			return err
+		}},
+		step{"a delegate calls, and the secretary sees it", func() error {
+			d, s := c.delegate, c.secretary
+			return runAll(
+				c.tap(d, c.label("call.title")),
+				c.tap(d, c.label("call.kind.water")),
+				c.waitForText(d, c.label("call.state.called")),
+				func() error { c.Server.Kill(); return nil },
+				c.tap(d, c.label("call.kind.pen")),
+				func() error { return c.RestartServer(c.ctx) },
+				c.tap(s, c.label("call.title")),
+				c.waitForText(s, c.label("call.kind.pen")),
+				c.tap(s, c.label("call.seen")),
+				c.waitForText(d, c.label("call.state.seen")),
+			)
+		}},
+		step{"the secretary takes notes", func() error {
+			s := c.secretary
+			return runAll(
+				c.tap(s, c.label("common.back")),
+				c.tap(s, c.label("noting.title")),
+				c.typeText(s, "De nghi bo sung so lieu"),
+				c.pressKeys(s, "Return"),
+				c.waitForText(s, "De nghi bo sung so lieu"),
+				func() error { c.Server.Kill(); return nil },
+				c.typeText(s, "Ghi khi mat mang"),
+				c.pressKeys(s, "Return"),
+				func() error { return c.RestartServer(c.ctx) },
+				c.waitForText(s, "Ghi khi mat mang"),
+			)
+		}},
+	)
+}

@@ -1,0 +1,221 @@
+package window
+
+import (
+	"context"
+	"fmt"
+	"image"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/test/harness"
+)
+
+// scenario is a running meeting with its windows.
+type scenario struct {
+	*harness.Env
+	ctx                        context.Context //nolint:containedctx // a scenario lives for one test
+	t                          *testing.T
+	label                      func(key string, values ...string) string
+	delegate, chair, secretary *harness.Window
+	second                     *harness.Window // a second delegate
+	meeting, item, document    string          // titles as displayed
+	ownDevice                  bool            // the delegate's device is personal, not shared
+}
+
+// TestTypicalMeeting does what users do in every meeting, in the usual order. A step is complete when the affected
+// users see it.
+func TestTypicalMeeting(t *testing.T) {
+	t.Parallel()
+	c := &scenario{
+		Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t),
+		meeting:  "Phiên họp thường kỳ tháng 11 năm 2026",
+		item:     "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an",
+		document: "Báo cáo · 14 trang",
+	}
+	c.run(
+		step{"a delegate joins with a PIN", c.join},
+		step{"a delegate reads", c.read},
+		step{"a delegate searches without accents", c.search},
+		step{"a secretary adds an item", c.addItem},
+		step{"the chair opens the meeting and calls an item", c.openMeeting},
+		step{"a delegate follows, reads apart and comes back", c.followPresenter},
+		step{"a delegate writes on a page", c.annotate},
+		step{"a delegate writes a note", c.addTextNote},
+		step{"the server is killed, and all go on", c.killServerWhileDrawing},
+		step{"the chair ends the item and closes the meeting", c.closeMeeting},
+	)
+}
+
+// step is a named part of a scenario.
+type step struct {
+	name string
+	do   func() error
+}
+
+// run runs the steps as subtests and stops at the first failure.
+func (c *scenario) run(steps ...step) {
+	for _, s := range steps {
+		from := time.Now()
+		ok := c.t.Run(s.name, func(t *testing.T) {
+			if err := s.do(); err != nil {
+				c.saveScreenshots(os.TempDir(), "failed")
+				t.Fatal(err)
+			}
+		})
+		if !ok {
+			return
+		}
+		c.t.Logf("%s: %v", s.name, time.Since(from).Round(100*time.Millisecond))
+	}
+}
+
+// saveScreenshots saves a screenshot of each window in a directory.
+func (c *scenario) saveScreenshots(folder, step string) {
+	for _, w := range []*harness.Window{c.delegate, c.second, c.chair, c.secretary} {
+		if w == nil {
+			continue
+		}
+		var err error
+		if w.Last, err = w.Screenshot(context.Background()); err == nil {
+			err = w.SaveScreenshot(folder, "-"+step)
+		}
+		c.t.Logf("photograph of %s: %v", w.Spec.Name, err)
+	}
+}
+
+// runAll calls the functions in order and stops at the first error.
+func runAll(steps ...func() error) error {
+	for i, do := range steps {
+		if err := do(); err != nil {
+			return fmt.Errorf("step %d: %w", i+1, err)
+		}
+	}
+	return nil
+}
+
+// tap returns a step that taps a text.
+func (c *scenario) tap(w *harness.Window, text string) func() error {
+	return func() error { return w.Tap(c.ctx, text) }
+}
+
+// tapUntilGone returns a step that taps a button until it disappears. Important buttons ignore taps in their first
+// second.
+func (c *scenario) tapUntilGone(w *harness.Window, text string) func() error {
+	return func() error {
+		return c.WaitFor(c.ctx, w.Spec.Name+" goes on after "+text, func(ctx context.Context) (bool, error) {
+			if err := w.Tap(ctx, text, "widget.Button"); err != nil {
+				return false, err
+			}
+			for range 10 {
+				if !w.Shows(ctx, text) {
+					return true, nil
+				}
+				time.Sleep(100 * time.Millisecond)
+			}
+			return false, nil
+		})
+	}
+}
+
+// waitForText returns a step that waits for a text.
+func (c *scenario) waitForText(w *harness.Window, text string) func() error {
+	return func() error { _, err := w.Find(c.ctx, text); return err }
+}
+
+func (c *scenario) waitGone(w *harness.Window, text string) func() error {
+	return func() error { return w.WaitGone(c.ctx, text) }
+}
+
+func (c *scenario) pressKeys(w *harness.Window, names ...string) func() error {
+	return func() error { return w.PressKeys(c.ctx, names...) }
+}
+
+func (c *scenario) typeText(w *harness.Window, text string) func() error {
+	return func() error { return w.Type(c.ctx, text) }
+}
+
+// join starts a client that knows only the server's address, like a new tablet.
+func (c *scenario) join() (err error) {
+	seat := harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820}
+	who, err := c.PersonFor(seat)
+	if err != nil {
+		return err
+	}
+	c.delegate, err = c.OpenWindow(c.ctx, seat, "--server", c.API.Address.URL(), "--data", filepath.Join(c.Dir, seat.Name))
+	if err != nil {
+		return err
+	}
+	d := c.delegate
+	return runAll(
+		c.waitForText(d, c.API.FingerprintCode()),
+		c.tap(d, c.label("join.fingerprint_same")),
+		c.tap(d, who.Name),
+		func() error {
+			if !c.ownDevice {
+				return nil
+			}
+			return c.tap(d, c.label("signin.own"))()
+		},
+		c.typeText(d, who.PIN),
+		c.pressKeys(d, "Return"),
+		c.waitForText(d, c.meeting),
+		c.waitForText(d, who.Name),
+	)
+}
+
+func (c *scenario) read() error {
+	d := c.delegate
+	return runAll(
+		c.tap(d, c.meeting),
+		c.tap(d, c.item),
+		c.tap(d, c.document),
+		c.waitForText(d, "1/14"),
+		c.pressKeys(d, "Right"),
+		c.waitForText(d, "2/14"),
+		c.tap(d, c.label("reader.next")),
+		c.waitForText(d, "3/14"),
+		c.swipe(d, "3/14", "4/14"),
+		c.pressKeys(d, "End"),
+		c.waitForText(d, "14/14"),
+		c.pressKeys(d, "Home"),
+		c.waitForText(d, "1/14"),
+	)
+}
+
+// swipe returns a step that turns a page by swiping. On a busy machine a swipe may be too slow to count, so it
+// retries.
+func (c *scenario) swipe(w *harness.Window, from, to string) func() error {
+	return func() error {
+		return c.WaitFor(c.ctx, w.Spec.Name+" turns to "+to, func(ctx context.Context) (bool, error) {
+			if w.Shows(ctx, from) {
+				if err := w.Drag(ctx, image.Pt(800, 400), image.Pt(300, 410)); err != nil {
+					return false, err
+				}
+			}
+			for range 100 {
+				if w.Shows(ctx, to) {
+					return true, nil
+				}
+				time.Sleep(100 * time.Millisecond)
+			}
+			return false, nil
+		})
+	}
+}
+
+func (c *scenario) search() error {
+	d := c.delegate
+	return runAll(
+		c.tap(d, c.label("reader.find")),
+		c.waitForText(d, c.label("search.title")),
+		c.typeText(d, "dau tu cong"),
+		c.waitForText(d, "ĐẦU TƯ CÔNG"),
+		c.tap(d, "ĐẦU TƯ CÔNG"),
+		c.waitForText(d, "6/14"),
+		c.tap(d, c.label("search.end")),
+		c.tap(d, c.label("common.close")),
+		c.waitGone(d, c.label("search.title")),
+	)
+}

@@ -1,0 +1,264 @@
+package window
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"image"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+	"phonghop/test/harness"
+)
+
+// secretVote is a secret vote in three windows: the chair and two delegates.
+type secretVote struct {
+	*scenario
+	meetingID   string
+	itemID      meeting.ItemID
+	chairPerson harness.Person
+	before      map[*harness.Window]*image.RGBA // screenshots from before the vote opened
+}
+
+const secretID, secretQuestion = meeting.VoteID("secret"), "Thông qua việc giới thiệu nhân sự bổ nhiệm"
+
+// TestSecretVote runs a secret vote end to end: posing the question, the ballots, a server crash between issuing the
+// credential and casting, the tally, the announcement, and each voter's check of their own ballot. Finally an
+// independent program recounts the ballot list.
+func TestSecretVote(t *testing.T) {
+	t.Parallel()
+	s := &secretVote{before: map[*harness.Window]*image.RGBA{}, scenario: &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}}
+	s.run(
+		step{"the vote is prepared", s.prepare},
+		step{"three take their seats", s.openWindows},
+		step{"the question is put to the room, and the vote opens", s.pose},
+		step{"the server is killed between the right to vote and the vote, and others vote without it", s.vote},
+		step{"the ballots arrive by themselves", s.restartAndWaitCounted},
+		step{"the chair closes, sees the result first and announces it", s.announce},
+		step{"every device finds its ballot in the list", s.checkOwnBallots},
+		step{"the list is counted again", s.verify},
+	)
+}
+
+// maybeSaveScreenshots saves a screenshot of each window if PHONGHOP_SIGHT_PICTURES names a directory.
+func (s *secretVote) maybeSaveScreenshots(step string) {
+	if folder := os.Getenv("PHONGHOP_SIGHT_PICTURES"); folder != "" {
+		s.scenario.saveScreenshots(folder, step)
+	}
+}
+
+// prepare has the chair start an item with a vote.
+func (s *secretVote) prepare() (err error) {
+	if s.chairPerson, err = s.PersonFor(harness.WindowSpec{Role: "chair"}); err != nil {
+		return err
+	}
+	if err = s.API.SignIn(s.ctx, s.chairPerson); err != nil {
+		return err
+	}
+	if s.meetingID, err = s.API.PublishedMeeting(s.ctx); err != nil {
+		return err
+	}
+	state, err := s.API.MeetingState(s.ctx, s.meetingID)
+	if err != nil {
+		return err
+	}
+	s.itemID = state.Agenda[0]
+	plan, ok := meeting.VoteTemplate(meeting.TemplatePersonnel)
+	if !ok {
+		return errors.New("no template for personnel")
+	}
+	plan.Question = secretQuestion
+	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.SetPresent); !ok { // the other members have no device here
+		return errors.New("no rule for those present")
+	}
+	return s.API.DoAll(s.ctx, s.meetingID,
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: s.itemID, To: meeting.Running},
+		meeting.PrepareVote{Item: s.itemID, Vote: secretID, Plan: plan},
+	)
+}
+
+func (s *secretVote) openWindows() (err error) {
+	if s.chair, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800}); err != nil {
+		return err
+	}
+	if s.delegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1280, Height: 800}); err != nil {
+		return err
+	}
+	if s.second, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280}); err != nil {
+		return err
+	}
+	return runAll(s.tap(s.chair, s.meeting), s.tap(s.chair, s.label("chair.title")), s.waitForText(s.chair, s.label("vote.chair.pose")))
+}
+
+// pose poses the question and opens the vote with the chair's primary button.
+func (s *secretVote) pose() error {
+	return runAll(
+		s.tapUntilGone(s.chair, s.label("vote.chair.pose")),
+		s.waitForText(s.chair, s.label("vote.chair.open")),
+		s.captureBefore,
+		func() error { s.maybeSaveScreenshots("posed"); return nil },
+		s.tapUntilGone(s.chair, s.label("vote.chair.open")),
+		s.waitForText(s.delegate, secretQuestion),
+		s.waitForText(s.second, s.label("vote.secret_promise")),
+		s.waitForText(s.chair, s.label("vote.option.approve")), // the chair votes too
+		s.waitBallotDrawn(s.delegate), s.waitBallotDrawn(s.second), s.waitBallotDrawn(s.chair),
+		func() error { s.maybeSaveScreenshots("open"); return nil },
+	)
+}
+
+// captureBefore takes a screenshot of each window before the vote opens.
+func (s *secretVote) captureBefore() error {
+	for _, w := range []*harness.Window{s.chair, s.delegate, s.second} {
+		img, err := w.Screenshot(s.ctx)
+		if err != nil {
+			return err
+		}
+		s.before[w] = img
+	}
+	return nil
+}
+
+// waitBallotDrawn waits until the ballot is actually drawn, that is, much of the window has changed.
+func (s *secretVote) waitBallotDrawn(w *harness.Window) func() error {
+	return func() error {
+		return s.WaitFor(s.ctx, w.Spec.Name+" is painted with the ballot", func(ctx context.Context) (bool, error) {
+			img, err := w.Screenshot(ctx)
+			return err == nil && harness.DiffRatio(s.before[w], img) > 0.3, err
+		})
+	}
+}
+
+// choose selects an option without sending the ballot.
+func (s *secretVote) choose(w *harness.Window, option string) func() error {
+	return func() error {
+		return runAll(s.tap(w, s.label(option)), s.waitForText(w, s.label("vote.send")))
+	}
+}
+
+// vote sends one ballot and kills the server once its credential is issued. The ballot itself is delayed, so that it
+// cannot be linked to the voter. The others vote while the server is down.
+func (s *secretVote) vote() error {
+	waits := s.label("vote.waiting")
+	return runAll(
+		s.choose(s.chair, "vote.option.approve"),
+		s.choose(s.delegate, "vote.option.approve"),
+		s.choose(s.second, "vote.option.disapprove"),
+		func() error { s.maybeSaveScreenshots("confirm"); return nil },
+		s.tapUntilGone(s.chair, s.label("vote.send")),
+		func() error {
+			return s.WaitFor(s.ctx, "the chair was given a ballot", func(ctx context.Context) (bool, error) {
+				v, err := s.voting(ctx)
+				return v.Voted.Len() > 0, err
+			})
+		},
+		func() error { s.Server.Kill(); return nil },
+		s.tapUntilGone(s.delegate, s.label("vote.send")),
+		s.tapUntilGone(s.second, s.label("vote.send")),
+		s.waitForText(s.delegate, waits),
+		s.waitForText(s.second, waits),
+		func() error { s.maybeSaveScreenshots("killed"); return nil },
+	)
+}
+
+func (s *secretVote) voting(ctx context.Context) (meeting.Voting, error) {
+	state, err := s.API.MeetingState(ctx, s.meetingID)
+	v, _ := state.Contents[s.itemID].FindVote(secretID)
+	return v, err
+}
+
+// restartAndWaitCounted restarts the server and waits until all ballots are counted, without user action.
+func (s *secretVote) restartAndWaitCounted() error {
+	return runAll(
+		func() error { return s.RestartServer(s.ctx) },
+		s.waitForText(s.delegate, s.label("vote.counted")),
+		s.waitForText(s.second, s.label("vote.counted")),
+		s.waitForText(s.chair, s.label("vote.counted")),
+		func() error { s.maybeSaveScreenshots("counted"); return nil },
+		s.tap(s.delegate, s.label("vote.to_document")),
+		s.tap(s.second, s.label("vote.to_document")),
+		s.tap(s.chair, s.label("vote.to_document")),
+	)
+}
+
+func (s *secretVote) announce() error {
+	closes, says := s.label("vote.chair.close"), s.label("vote.chair.announce")
+	return runAll(
+		s.tap(s.chair, closes),
+		s.waitForText(s.chair, closes+"?"),
+		s.tapUntilGone(s.chair, closes),
+		s.waitForText(s.chair, says),
+		func() error { s.maybeSaveScreenshots("closed"); return nil },
+		func() error {
+			if s.delegate.Shows(s.ctx, s.label("vote.result")) {
+				return errors.New("a delegate sees a result before it was announced")
+			}
+			return nil
+		},
+		s.tapUntilShown(s.chair, says, says+"?"),
+		s.tapUntilGone(s.chair, says),
+	)
+}
+
+// tapUntilShown taps a button, which ignores taps in its first second, until the text then appears.
+func (s *secretVote) tapUntilShown(w *harness.Window, text, then string) func() error {
+	return func() error {
+		return s.WaitFor(s.ctx, w.Spec.Name+" shows "+then, func(ctx context.Context) (bool, error) {
+			if w.Shows(ctx, then) {
+				return true, nil
+			}
+			err := w.Tap(ctx, text, "widget.Button")
+			time.Sleep(300 * time.Millisecond)
+			return err == nil && w.Shows(ctx, then), err
+		})
+	}
+}
+
+func (s *secretVote) checkOwnBallots() error {
+	for _, w := range []*harness.Window{s.chair, s.delegate, s.second} {
+		if err := s.tap(w, s.label("vote.result"))(); err != nil {
+			return err
+		}
+		if err := s.waitForText(w, s.label("vote.check.found"))(); err != nil {
+			return err
+		}
+	}
+	s.maybeSaveScreenshots("result")
+	return nil
+}
+
+// verify recounts the published ballot list.
+func (s *secretVote) verify() error {
+	if err := s.API.SignIn(s.ctx, s.chairPerson); err != nil {
+		return err
+	}
+	var list protocol.BallotList
+	if err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretID), nil, &list); err != nil {
+		return err
+	}
+	v, err := s.voting(s.ctx)
+	if err != nil {
+		return err
+	}
+	if r := v.Result; r.Cast != 3 || r.For != 2 || r.Against != 1 || v.Choices.Len() > 0 || v.Digest != list.Digest || r.Verdict != poll.Passed {
+		return fmt.Errorf("the result is %+v, the digests %s and %s", r, v.Digest, list.Digest)
+	}
+	data, err := json.Marshal(list)
+	if err != nil {
+		return err
+	}
+	file := filepath.Join(s.Dir, "ballots.json")
+	if err := os.WriteFile(file, data, 0o600); err != nil {
+		return err
+	}
+	out, err := exec.CommandContext(s.ctx, filepath.Join(s.BinDir, "phonghop-server"), "verify-vote", file).CombinedOutput() //nolint:gosec // a fixed program
+	s.t.Logf("%s", out)
+	return err
+}

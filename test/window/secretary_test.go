@@ -1,0 +1,168 @@
+package window
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"phonghop/test/harness"
+)
+
+// documentCount is the number of documents that the secretary imports.
+const documentCount = 20
+
+// keyboardSession is a secretary who uses only the keyboard.
+type keyboardSession struct {
+	*scenario
+	window *harness.Window
+	keys   int           // keys pressed
+	steps  int           // actions requested
+	waited time.Duration // total time waiting for the client
+}
+
+// TestPrepareMeetingWithKeyboardOnly copies an earlier meeting, imports 20 documents into their items, and publishes
+// it. It logs the number of steps and keys, and the waiting time.
+func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	home := filepath.Join(c.Dir, "home")
+	if err := writeDocuments(filepath.Join(home, "Downloads")); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("HOME", home) // the file dialog starts there
+	w := &keyboardSession{scenario: c}
+	c.run(
+		step{"the desk opens", w.open},
+		step{"a meeting is made of the earlier one", w.copyMeeting},
+		step{"twenty documents are taken in", w.importDocuments},
+		step{"a title is written and taken back", w.editAndUndo},
+		step{"the meeting is sent", w.publish},
+	)
+	t.Logf("%d steps, %d keys, %v until the program had done it", w.steps, w.keys, w.waited.Round(10*time.Millisecond))
+}
+
+// writeDocuments creates one-page PDFs whose names start with their item's number.
+func writeDocuments(dir string) error {
+	if err := os.MkdirAll(dir, 0o750); err != nil {
+		return err
+	}
+	for n := range documentCount {
+		name := fmt.Sprintf("%d. Bao cao so %d.pdf", n%5+1, n+1)
+		if err := os.WriteFile(filepath.Join(dir, name), onePagePDF(n), 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// onePagePDF returns a PDF that is unique for each n.
+func onePagePDF(n int) []byte {
+	text := fmt.Sprintf("BT /F1 24 Tf 72 720 Td (Bao cao so %d) Tj ET", n+1)
+	var b bytes.Buffer
+	b.WriteString("%PDF-1.4\n")
+	var at []int
+	for i, o := range []string{"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
+		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F1 5 0 R>>>>>>",
+		fmt.Sprintf("<</Length %d>>stream\n%s\nendstream", len(text), text), "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>"} {
+		at = append(at, b.Len())
+		fmt.Fprintf(&b, "%d 0 obj\n%s\nendobj\n", i+1, o)
+	}
+	table := b.Len()
+	fmt.Fprintf(&b, "xref\n0 %d\n0000000000 65535 f \n", len(at)+1)
+	for _, o := range at {
+		fmt.Fprintf(&b, "%010d 00000 n \n", o)
+	}
+	fmt.Fprintf(&b, "trailer<</Size %d/Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(at)+1, table)
+	return b.Bytes()
+}
+
+// activate tabs to an element, presses Enter, and waits for the expected text.
+func (w *keyboardSession) activate(text, sees string) func() error {
+	return func() error {
+		n, err := w.window.TabTo(w.ctx, text)
+		if w.keys += n; err != nil {
+			return err
+		}
+		return w.pressAndWait(sees, "Return")
+	}
+}
+
+// pressAndWait presses a key and waits for the expected text.
+func (w *keyboardSession) pressAndWait(sees, key string) error {
+	w.keys++
+	w.steps++
+	if err := w.window.PressKeys(w.ctx, key); err != nil {
+		return err
+	}
+	from := time.Now()
+	ctx, cancel := context.WithTimeout(w.ctx, stepTimeout)
+	defer cancel()
+	for !w.window.Shows(ctx, sees) {
+		if ctx.Err() != nil {
+			return fmt.Errorf("after %s: no %q: %w", key, sees, w.window.VisibleTextError(w.ctx))
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+	took := time.Since(from)
+	w.waited += took
+	w.t.Logf("%q after %v", sees, took.Round(time.Millisecond))
+	return nil
+}
+
+// waitForButtonGuard waits out the first second, in which an important button ignores presses.
+func (w *keyboardSession) waitForButtonGuard() error {
+	time.Sleep(1200 * time.Millisecond)
+	return nil
+}
+
+func (w *keyboardSession) open() (err error) {
+	if w.window, err = w.OpenWindow(w.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900}); err != nil {
+		return err
+	}
+	w.secretary = w.window
+	return runAll(
+		w.waitForText(w.window, w.meeting),
+		w.activate(w.label("desk.title"), w.label("desk.copy_this")),
+	)
+}
+
+func (w *keyboardSession) copyMeeting() error {
+	return runAll(
+		w.activate(w.label("desk.copy_this"), w.label("desk.create")),
+		w.activate(w.label("desk.create"), w.label("desk.publish")),
+	)
+}
+
+func (w *keyboardSession) importDocuments() error {
+	send := w.label("desk.files_send.other", fmt.Sprint(documentCount))
+	return runAll(
+		w.activate(w.label("desk.add_folder"), send),
+		w.activate(send, w.label("desk.files_sort")),
+		w.waitForButtonGuard,
+		w.activate(send, w.label("desk.did_documents.other", fmt.Sprint(documentCount))),
+		w.waitGone(w.window, w.label("desk.upload_waits")),
+		w.waitGone(w.window, w.label("desk.reading_file")),
+	)
+}
+
+// editAndUndo changes the meeting's title and undoes that. The focus stays in place and saving is automatic.
+func (w *keyboardSession) editAndUndo() error {
+	did := w.label("desk.did_details")
+	return runAll(
+		w.activate(w.label("desk.edit_details"), w.label("desk.saves_itself")),
+		w.typeText(w.window, "Moi "),
+		func() error { return w.pressAndWait(did, "Return") },
+		func() error { return w.pressAndWait(w.label("desk.undone", did), "ctrl+z") },
+	)
+}
+
+func (w *keyboardSession) publish() error {
+	return runAll(
+		w.activate(w.label("desk.publish"), w.label("desk.publish_ask")),
+		w.waitForButtonGuard,
+		w.activate(w.label("desk.publish"), w.label("desk.did_publish")),
+	)
+}

@@ -1,0 +1,104 @@
+package window
+
+import (
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/assets/translations"
+	"phonghop/test/fixtures"
+	"phonghop/test/harness"
+)
+
+// stepTimeout is generous, for slow machines.
+const stepTimeout = 90 * time.Second
+
+func startServer(t testing.TB) *harness.Env {
+	t.Helper()
+	return startServerWith(t, fixtures.ShortDocuments)
+}
+func startServerWithAllDocuments(t testing.TB) *harness.Env {
+	t.Helper()
+	return startServerWith(t, fixtures.AllDocuments)
+}
+
+// startServerWith starts a server with the sample data, or skips the test if the X11 tools are missing.
+func startServerWith(t testing.TB, papers fixtures.DocumentSet) *harness.Env {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("whole windows take minutes")
+	}
+	if err := harness.CheckScreenTools(); err != nil {
+		t.Skip(err)
+	}
+	// t.TempDir is too long for socket paths.
+	dir, err := os.MkdirTemp("", "windows-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := &harness.Env{Dir: dir, BinDir: binDir(t), StepTimeout: stepTimeout, Logf: t.Logf}
+	t.Cleanup(func() {
+		h.StopAll()
+		if err := sharedFixtures.SaveRenderedPages(papers, h.DataDir()); err != nil {
+			t.Error(err)
+		}
+		for _, p := range h.Crashed() {
+			t.Errorf("%s broke down:\n%s", p.Name, p.LogTail())
+		}
+		if err := os.RemoveAll(dir); err != nil {
+			t.Error(err)
+		}
+	})
+	if h.People, err = sharedFixtures.CopySample(t.Context(), papers, h.DataDir()); err != nil {
+		t.Fatal(err)
+	}
+	if err := h.StartServer(t.Context(), "127.0.0.1:0", false); err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
+var sharedFixtures *fixtures.Cache
+
+func TestMain(m *testing.M) {
+	var err error
+	if sharedFixtures, err = fixtures.Open(); err != nil {
+		panic(err)
+	}
+	code := m.Run()
+	_ = sharedFixtures.Close()
+	os.Exit(code)
+}
+
+// binDir builds the server and the inspectable client, and returns their directory.
+func binDir(t testing.TB) string {
+	t.Helper()
+	for _, build := range []func() (string, error){sharedFixtures.Server, sharedFixtures.Client} {
+		if _, err := build(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return sharedFixtures.Dir
+}
+
+// labelLookup returns a function that looks up a Vietnamese UI text and fills in its placeholders.
+func labelLookup(t testing.TB) func(key string, values ...string) string {
+	t.Helper()
+	var all map[string]string
+	if err := json.Unmarshal(translations.Vietnamese, &all); err != nil {
+		t.Fatal(err)
+	}
+	return func(key string, values ...string) string {
+		t.Helper()
+		text, ok := all[key]
+		if !ok {
+			t.Fatalf("the screens have no words %q", key)
+		}
+		for i, v := range values {
+			text = strings.ReplaceAll(text, "{"+string(rune('0'+i))+"}", v)
+		}
+		return text
+	}
+}

@@ -1,0 +1,146 @@
+package window
+
+import (
+	"context"
+	"errors"
+	"image"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/test/harness"
+)
+
+// startLimit is the longest that a signed-in user should wait for a page after starting the client, on two cores.
+const startLimit = 2 * time.Second
+
+// BenchmarkStart measures from the start of the client process until screenshots show the presented page, for a
+// signed-in device and a running meeting. The one tap needed is made as soon as its button appears. The time includes
+// the tools' overhead and other load on the machine.
+func BenchmarkStart(b *testing.B) {
+	h := startServerWithAllDocuments(b)
+	if err := present(b.Context(), h); err != nil {
+		b.Fatal(err)
+	}
+	c := &scenario{Env: h, ctx: b.Context(), label: labelLookup(b), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c.ownDevice = true // a shared device forgets its user
+	if err := c.join(); err != nil {
+		b.Fatal(err)
+	}
+	w, enter := c.delegate, c.label("agenda.enter_presented")
+	if _, err := waitForFirstPage(b.Context(), w, enter); err != nil {
+		b.Fatal(err)
+	}
+	var all, agendas []time.Duration
+	for b.Loop() {
+		b.StopTimer()
+		w.Client.Kill() // without warning, as a tablet's OS does
+		b.StartTimer()
+		from := time.Now()
+		if err := w.Restart("--data", filepath.Join(h.Dir, w.Spec.Name)); err != nil {
+			b.Fatal(err)
+		}
+		agenda, err := waitForFirstPage(b.Context(), w, enter)
+		if err != nil {
+			b.Fatal(err, "\n", w.Client.LogTail())
+		}
+		all, agendas = append(all, time.Since(from)), append(agendas, agenda.Sub(from))
+	}
+	slices.Sort(all)
+	slices.Sort(agendas)
+	middle := all[len(all)/2]
+	b.ReportMetric(agendas[len(agendas)/2].Seconds(), "agenda-p50-s")
+	b.ReportMetric(middle.Seconds(), "page-p50-s")
+	b.ReportMetric(all[len(all)-1].Seconds(), "page-most-s")
+	b.ReportMetric(middle.Seconds()/startLimit.Seconds(), "page/limit")
+}
+
+// present has the chair open the sample meeting and present a page.
+func present(ctx context.Context, h *harness.Env) error {
+	chair, err := h.PersonFor(harness.WindowSpec{Role: "chair"})
+	if err != nil {
+		return err
+	}
+	if err := h.API.SignIn(ctx, chair); err != nil {
+		return err
+	}
+	id, err := h.API.PublishedMeeting(ctx)
+	if err != nil {
+		return err
+	}
+	m, err := h.API.MeetingState(ctx, id)
+	if err != nil {
+		return err
+	}
+	item, d, ok := firstDocument(m)
+	if !ok {
+		return errors.New("the sample's agenda has no document")
+	}
+	return h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1})
+}
+
+func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
+	for _, item := range m.Agenda {
+		if all := m.Contents[item].Documents; len(all) > 0 {
+			return item, all[0], true
+		}
+	}
+	return "", meeting.Document{}, false
+}
+
+// waitForFirstPage drives a starting window to the presented page and returns once it is drawn. agenda is when the
+// agenda appeared.
+func waitForFirstPage(ctx context.Context, w *harness.Window, enter string) (agenda time.Time, err error) {
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
+	defer cancel()
+	for {
+		if ctx.Err() != nil {
+			return agenda, w.VisibleTextError(context.WithoutCancel(ctx))
+		}
+		things, err := w.Elements(ctx)
+		if err != nil { // no window yet
+			time.Sleep(5 * time.Millisecond)
+			continue
+		}
+		if b, ok := findElement(things, "widget.Button", enter); ok {
+			if agenda.IsZero() {
+				agenda = time.Now()
+			}
+			if err := w.Click(ctx, b.Centre()); err != nil {
+				return agenda, err
+			}
+			continue
+		}
+		page, ok := findElement(things, "widget.PageView", "")
+		if !ok {
+			time.Sleep(5 * time.Millisecond)
+			continue
+		}
+		if w.Last, err = w.Screenshot(ctx); err != nil {
+			return agenda, err
+		}
+		if hasPrintedPage(w.Last, image.Rect(page.X, page.Y, page.X+page.W, page.Y+page.H)) {
+			return agenda, nil
+		}
+	}
+}
+
+// hasPrintedPage reports whether an area of the image shows dark text on white paper.
+func hasPrintedPage(img *image.RGBA, in image.Rectangle) bool {
+	in = in.Intersect(img.Bounds())
+	white, black := 0, 0
+	for y := in.Min.Y; y < in.Max.Y; y++ {
+		for x := in.Min.X; x < in.Max.X; x++ {
+			switch c := img.RGBAAt(x, y); {
+			case c.R > 240 && c.G > 240 && c.B > 240:
+				white++
+			case c.R < 90 && c.G < 90 && c.B < 90:
+				black++
+			}
+		}
+	}
+	all := in.Dx() * in.Dy()
+	return white > all/8 && black > all/500
+}

@@ -1,0 +1,50 @@
+package window
+
+import (
+	"testing"
+
+	"phonghop/test/harness"
+)
+
+// TestVietnameseIsTyped types titles with Telex through a real input method. It deletes a letter inside a word, and
+// commits the last word by clicking a button.
+func TestVietnameseIsTyped(t *testing.T) {
+	if err := harness.CheckInputMethodTools(); err != nil {
+		t.Skip(err)
+	}
+	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
+		c.run(step{string(k), func() error { return c.writeTitles(k) }})
+	}
+}
+
+func (c *scenario) writeTitles(k harness.InputMethod) (err error) {
+	c.secretary, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: string(k), Role: "secretary", Width: 1440, Height: 900, InputMethod: k})
+	if err != nil {
+		return err
+	}
+	s := c.secretary
+	defer func() { s.Client.Kill() }()
+	add := func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") }
+	seen := func() error { return nil }
+	if k == harness.IBus { // reports the word being composed
+		seen = c.waitForText(s, "Ủy ban nhân dân tỉnh "+string(k))
+	}
+	return runAll(
+		c.tap(s, c.meeting),
+		c.tap(s, c.label("desk.title")),
+		c.tap(s, c.label("desk.add_item")),
+		c.waitForText(s, c.label("desk.item_title")),
+		c.typeText(s, "Uyr ban nhaan daam"),
+		c.pressKeys(s, "BackSpace"),
+		c.typeText(s, "n tirnh "+string(k)),
+		seen,
+		add,
+		c.waitForText(s, "Ủy ban nhân dân tỉnh "+string(k)),
+		c.tap(s, c.label("desk.add_item")),
+		c.waitForText(s, c.label("desk.item_title")),
+		c.typeText(s, string(k)+" quoocs gia mowis"),
+		add,
+		c.waitForText(s, string(k)+" quốc gia mới"),
+	)
+}
