@@ -1,0 +1,151 @@
+package poll_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/poll"
+)
+
+var moreThanHalf = poll.Share{Num: 1, Den: 2, More: true}
+
+// wantPhrase compares a phrase with its expected form, written as key[argument argument] without the "vote." prefix.
+func wantPhrase(t *testing.T, p poll.Phrase, want string) {
+	t.Helper()
+	got := p.Render(func(key string, values ...any) string {
+		key = strings.TrimPrefix(key, "vote.")
+		if len(values) == 0 {
+			return key
+		}
+		return key + fmt.Sprint(values)
+	})
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestApprovalWording(t *testing.T) {
+	const share = "share.more_half[base.members]"
+	majority, plurality := poll.Rule{Base: poll.OfMembers, Need: moreThanHalf}, poll.Rule{Plurality: true}
+	p := poll.Poll{Method: poll.Approve, Options: poll.Answers(poll.AnswersOpinion, false)}
+	for _, c := range []struct {
+		rule    poll.Rule
+		verdict poll.Verdict
+		reason  poll.Reason
+		want    string
+	}{
+		{majority, poll.Passed, poll.Majority, "passed[7 19 unit.members within.agree " + share + "]"},
+		{majority, poll.Failed, poll.TooFewVotes, "failed[7 19 unit.members within.agree 10 " + share + "]"},
+		{majority, poll.Failed, poll.Tied, "failed[7 19 unit.members within.agree 10 " + share + "]"},
+		{majority, poll.Undecided, poll.Tied, "equal[7 5]"},
+		{majority, poll.Passed, poll.ChairmanFor, "chairman_for[7 5]"},
+		{majority, poll.Failed, poll.ChairmanAgainst, "chairman_against[7 5]"},
+		{majority, poll.Undecided, poll.TiedSecret, "equal_secret[7 5]"},
+		{majority, poll.Undecided, poll.NoQuorum, "no_quorum[16 20 13]"},
+		{majority, poll.Undecided, poll.TooManyBallots, "too_many_ballots[17]"},
+		{plurality, poll.Passed, poll.Majority, "passed_most[7 5 within.agree]"},
+		{plurality, poll.Failed, poll.TooFewVotes, "failed_most[7 5 within.agree]"},
+		{plurality, poll.Failed, poll.Tied, "equal[7 5]"},
+		{poll.Rule{}, poll.NonBinding, "", "noted[7 within.agree 5 15]"},
+	} {
+		// All numbers differ, so that swapped arguments are noticed.
+		r := poll.Result{Rule: c.rule, Verdict: c.verdict, Reason: c.reason,
+			For: 7, Against: 5, Cast: 15, Refused: 2, Members: 20, Present: 16, Base: 19, Needed: 10, Quorum: 13}
+		wantPhrase(t, r.Sentence(p), "result."+c.want)
+		wantPhrase(t, r.Headline(p), "head."+string(c.verdict))
+	}
+}
+
+func TestElectionWording(t *testing.T) {
+	won := []poll.Outcome{{Count: 9, Won: true}, {Count: 4}, {Count: 8, Won: true}, {Count: 1, Won: true}} // the last has no option
+	tied := []poll.Outcome{{Count: 9, Won: true}, {Count: 4, Tied: true}, {Count: 4, Tied: true}}
+	const winners = "result.got[An 9], result.got[Chi 8]"
+	for _, c := range []struct {
+		result             poll.Result
+		headline, sentence string
+	}{
+		{poll.Result{Verdict: poll.Passed, Options: won}, "elected", "elected[" + winners + "]"},
+		{poll.Result{Verdict: poll.Failed, Options: won, Rule: poll.Rule{Seats: 3}}, "not_elected", "elected_some[" + winners + " 3]"},
+		{poll.Result{Verdict: poll.Failed, Options: won[:1]}, "not_elected", "elected_some[result.got[An 9] 1]"},
+		{poll.Result{Verdict: poll.Failed}, "not_elected", "elected_none"},
+		{poll.Result{Verdict: poll.Failed, Needed: 10, Rule: poll.Rule{Base: poll.OfCast, Need: moreThanHalf}},
+			"not_elected", "elected_short[10 share.more_half[base.cast]]"},
+		{poll.Result{Verdict: poll.Undecided, Reason: poll.TiedForLastSeat, Options: tied},
+			"undecided", "equal_last[result.got[Bình 4], result.got[Chi 4]]"},
+		{poll.Result{Verdict: poll.NonBinding, Cast: 15}, "noted", "noted_options[15]"},
+	} {
+		for _, method := range []poll.Method{poll.ChooseOne, poll.ChooseMany} {
+			p := poll.Poll{Method: method, Options: []poll.Option{{Label: "An"}, {Label: "Bình"}, {Label: "Chi"}}}
+			wantPhrase(t, c.result.Headline(p), "head."+c.headline)
+			wantPhrase(t, c.result.Sentence(p), "result."+c.sentence)
+		}
+	}
+}
+
+func TestShareWording(t *testing.T) {
+	for share, want := range map[poll.Share]string{
+		{}:                           "",
+		{Num: 1, Den: 2}:             "share.least_half[base.cast]",
+		{Num: 2, Den: 3, More: true}: "share.more_thirds[base.cast]",
+		{Num: 1, Den: 3}:             "share.least[1 3 base.cast]",
+		{Num: 2, Den: 2}:             "share.least[2 2 base.cast]",
+	} {
+		wantPhrase(t, share.Phrase(poll.OfCast), want)
+	}
+}
+
+func TestRequirementWording(t *testing.T) {
+	of := func(b poll.Base) poll.Rule { return poll.Rule{Base: b, Need: moreThanHalf} }
+	for _, c := range []struct {
+		method poll.Method
+		rule   poll.Rule
+		want   string
+	}{
+		{poll.Grade, of(poll.OfCast), "grade"},
+		{poll.Approve, poll.Rule{}, "nothing"},
+		{poll.Approve, poll.Rule{Plurality: true}, "most"},
+		{poll.ChooseOne, of(poll.OfMembers), "elect[share.more_half[base.members]]"},
+		{poll.Approve, of(poll.OfMembers), "count[10 19 unit.members Yes share.more_half[base.members]]"},
+		{poll.Approve, of(poll.OfPresent), "count[8 15 unit.present Yes share.more_half[base.present]]"},
+		{poll.Approve, of(poll.OfCast), "share[Yes share.more_half[base.cast]]"},
+	} {
+		p := poll.Poll{Method: c.method, Rule: c.rule, Options: []poll.Option{{Label: "No", Side: poll.Against}, {Label: "Yes", Side: poll.For}}}
+		wantPhrase(t, p.Requirement(rollOf(19, 4)), "needs."+c.want)
+	}
+}
+
+func TestRuleSourceWording(t *testing.T) {
+	const date = "2026-09-05"
+	for _, c := range []struct {
+		rule              poll.Rule
+		plain, withStatus string
+	}{
+		{poll.Rule{Source: "12/QĐ", Confirmed: true, Version: 1, Date: date}, "dated[12/QĐ 05/09/2026]", "dated[12/QĐ 05/09/2026]"},
+		{poll.Rule{Source: "12/QĐ", Confirmed: true, Version: 1, Date: "2026"}, "dated[12/QĐ 2026]", "dated[12/QĐ 2026]"},
+		{poll.Rule{Source: "12/QĐ", Confirmed: true, Date: date}, "named[12/QĐ]", "named[12/QĐ]"},
+		{poll.Rule{Source: "12/QĐ", Confirmed: true, Version: 1}, "named[12/QĐ]", "named[12/QĐ]"},
+		{poll.Rule{Source: "12/QĐ", Version: 1, Date: date}, "named[12/QĐ]", "unconfirmed[12/QĐ]"},
+		{poll.Rule{Set: poll.SetStraw}, "named[set.straw]", "named[set.straw]"},
+	} {
+		wantPhrase(t, c.rule.Phrase(), "source."+c.plain)
+		wantPhrase(t, c.rule.SourceWithStatus(), "source."+c.withStatus)
+	}
+}
+
+func TestGradeAndBallotWording(t *testing.T) {
+	options := []poll.Option{{Label: "An"}, {Label: "Bình"}}
+	graded := poll.Poll{Method: poll.Grade, Options: options, Grades: poll.ConfidenceGrades()}
+	many := poll.Poll{Method: poll.ChooseMany, Options: options, MaxChoices: 2}
+	wantPhrase(t, poll.Result{Verdict: poll.NonBinding, Cast: 15}.Sentence(graded), "result.grades[2 15]")
+	describe := func(p poll.Poll, marks ...int) (list poll.Phrase) {
+		for _, choice := range p.DescribeBallot(poll.Ballot{Marks: marks}) {
+			list.Args = append(list.Args, choice)
+		}
+		return list
+	}
+	wantPhrase(t, describe(graded, 2, 0), "graded[An option.low_confidence], graded[Bình option.high_confidence]")
+	wantPhrase(t, describe(many, 1), "Bình")
+	wantPhrase(t, describe(many), "option.blank")
+	wantPhrase(t, describe(many, 2), "")
+}
