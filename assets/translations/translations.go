@@ -7,7 +7,7 @@ package translations
 
 import _ "embed" // the files below
 
-// Vietnamese is the source language: one JSON object of NFC strings, with one key per line.
+// Vietnamese is the source language: one JSON object of NFC strings.
 //
 //go:embed vi.json
 var Vietnamese []byte

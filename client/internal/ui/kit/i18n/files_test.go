@@ -1,7 +1,9 @@
 package i18n
 
 import (
+	"bytes"
 	"encoding/json"
+	"errors"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -27,15 +29,17 @@ func placeholders(s string) []string {
 	return slices.Compact(found)
 }
 
-func TestLineParserMatchesJSONDecoder(t *testing.T) {
-	escapes := []byte("{\r\n  \"a\": \"\\\"b\\\": \\\"c\\\"\\n\\u00e0\",\r\n  \"d\": \"\"\r\n}")
-	for _, file := range [][]byte{translations.Vietnamese, translations.English, escapes} {
-		var want map[string]string
-		if err := json.Unmarshal(file, &want); err != nil {
+func TestReformattedFilesGiveTheSameTable(t *testing.T) {
+	for _, file := range [][]byte{translations.Vietnamese, translations.English} {
+		want := parseTable(file)
+		var compact, indented bytes.Buffer
+		if err := errors.Join(json.Compact(&compact, file), json.Indent(&indented, file, "\r", "\t")); err != nil {
 			t.Fatal(err)
 		}
-		if got := parseTable(file); !maps.Equal(got, want) {
-			t.Errorf("%d texts by lines and %d as JSON, or other ones: each stands on one line, as \"key\": \"text\"", len(got), len(want))
+		for name, reformatted := range map[string][]byte{"compact": compact.Bytes(), "indented": indented.Bytes()} {
+			if got := parseTable(reformatted); len(got) == 0 || !maps.Equal(got, want) {
+				t.Errorf("%s: the table differs: got %d texts, want %d", name, len(got), len(want))
+			}
 		}
 	}
 }

@@ -30,23 +30,11 @@ var tables = map[Language]func() map[string]string{
 	English:    sync.OnceValue(func() map[string]string { return parseTable(translations.English) }),
 }
 
-// parseTable reads an embedded translation file with one key per line. A JSON decoder would delay the first screen by
-// a third of a second on a slow tablet. A test checks that both give the same result.
+// parseTable decodes an embedded translation file. It panics if the file is invalid, which the tests rule out.
 func parseTable(file []byte) map[string]string {
-	all := string(file)
-	table := make(map[string]string, strings.Count(all, "\n"))
-	for line := range strings.Lines(all) {
-		key, rest, ok := strings.Cut(line, `": "`)
-		if !ok {
-			continue // a brace
-		}
-		text := rest[:strings.LastIndexByte(rest, '"')]
-		if strings.Contains(text, `\`) {
-			if err := json.Unmarshal([]byte(`"`+text+`"`), &text); err != nil {
-				panic("words: embedded translations: " + err.Error())
-			}
-		}
-		table[key[strings.IndexByte(key, '"')+1:]] = text
+	var table map[string]string
+	if err := json.Unmarshal(file, &table); err != nil {
+		panic("i18n: embedded translations: " + err.Error())
 	}
 	return table
 }
