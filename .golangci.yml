@@ -14,6 +14,7 @@ linters:
     - durationcheck
     - errcheck
     - errorlint
+    - exhaustive
     - forbidigo
     - funlen
     - gochecknoinits
@@ -162,6 +163,11 @@ linters:
         - (*database/sql.Tx).Rollback
         - os.Remove
         - os.RemoveAll
+    exhaustive:
+      # Only switches marked //exhaustive:enforce are checked. Mark every switch
+      # over poll.Method or poll.Mode.
+      explicit-exhaustive: true
+      default-signifies-exhaustive: false
     forbidigo:
       analyze-types: true
       forbid:

@@ -75,6 +75,7 @@ func (d *decision) extendVote(c ExtendVote) error {
 func (d *decision) closeVote(s State, item ItemID, v Voting, why CloseCause) {
 	d.emit(item, VoteClosed{v.ID, why})
 	votes := poll.Votes{Named: v.Choices.Map()}
+	//exhaustive:enforce
 	switch v.Plan.Poll.Mode {
 	case poll.Secret:
 		return

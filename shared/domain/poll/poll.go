@@ -155,6 +155,7 @@ func (p Poll) Equal(q Poll) bool {
 func (p Poll) Normalize() (out Poll, field string) {
 	p.Options, p.Grades = slices.Clone(p.Options), slices.Clone(p.Grades)
 	minCount, limit := 1, MaxOptions
+	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
 		minCount, limit = 2, MaxAnswers
@@ -259,6 +260,7 @@ func (p Poll) acceptsRemark(marks []int) bool {
 // validMarks reports whether the marks fit the poll's method.
 func (p Poll) validMarks(marks []int) bool {
 	below := len(p.Options)
+	//exhaustive:enforce
 	switch p.Method {
 	case Approve, ChooseOne:
 		if len(marks) != 1 {

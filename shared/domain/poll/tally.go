@@ -288,6 +288,7 @@ func (r *Result) decide(p Poll, roll Roll, votes Votes) {
 		r.setVerdict(NonBinding, "")
 		return
 	}
+	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
 		r.decideApproval(p, roll, votes)

@@ -125,6 +125,7 @@ func (r Result) Sentence(p Poll) Phrase {
 	if r.Verdict == Undecided && r.Reason != Tied {
 		return r.undecidedSentence(p)
 	}
+	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
 		return r.approvalSentence(p)

@@ -135,6 +135,7 @@ func (b *Ballot) choosePage() *overlayPage {
 	}
 	objects = append(objects, b.refusalBanner()...)
 	var footer fyne.CanvasObject
+	//exhaustive:enforce
 	switch b.view.Method {
 	case poll.ChooseMany:
 		objects = append(objects, b.multiChoiceButtons()...)

@@ -295,14 +295,15 @@ func checkSize(k *rsa.PrivateKey, blinded []byte) error {
 
 // maxMarks returns the largest number of marks that a ballot of the poll can have.
 func maxMarks(p poll.Poll) int {
+	//exhaustive:enforce
 	switch p.Method {
 	case poll.ChooseMany:
 		return p.MaxChoices
 	case poll.Grade:
 		return len(p.Options)
-	default:
-		return 1
+	case poll.Approve, poll.ChooseOne:
 	}
+	return 1
 }
 
 // Count returns the number of ballots in a box.

@@ -1,0 +1,93 @@
+package meeting_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+)
+
+// Decide and Apply are split into many partial type switches, so a linter cannot check them for missing cases.
+
+func TestDecideHandlesEveryCommand(t *testing.T) {
+	_, states := phases(t)
+	for _, c := range append(samples(), inkSamples()...) { // TestPermissionMatrix checks that every kind has a sample
+		switch c.(type) {
+		case meeting.SaveReadingPosition, meeting.BookmarkPage, meeting.MarkMeetingSeen:
+			continue // decided on the private notes stream
+		}
+		for phase, s := range states {
+			for _, who := range []meeting.PersonID{secretary, chair} {
+				if outcome(s, who, c) == string(meeting.UnknownKind) {
+					t.Errorf("Decide has no case for %T (%s, phase %s)", c, who, phase)
+				}
+			}
+		}
+	}
+}
+
+// Apply ignores unknown events, so a missing case would go unnoticed at run time. This test reads the source instead.
+func TestApplyHandlesEveryEvent(t *testing.T) {
+	handled := map[string]bool{}
+	for _, pattern := range []string{"*.go", "../ink/*.go"} {
+		paths, _ := filepath.Glob(pattern)
+		for _, path := range paths {
+			if strings.HasSuffix(path, "_test.go") {
+				continue
+			}
+			file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, decl := range file.Decls {
+				if f, ok := decl.(*ast.FuncDecl); ok && strings.HasPrefix(strings.ToLower(f.Name.Name), "apply") {
+					collectHandledTypes(f, file.Name.Name, handled)
+				}
+			}
+		}
+	}
+	for _, kind := range meeting.EventKinds() {
+		if typ := reflect.TypeOf(bodyOf(kind, sample)); !handled[typ.String()] {
+			t.Errorf("no apply function has a case for %s", typ)
+		}
+	}
+}
+
+// collectHandledTypes adds the types in f's cases and type assertions to handled. A case that lists several types and
+// only returns a call forwards them to another switch, and does not count.
+func collectHandledTypes(f *ast.FuncDecl, pkg string, handled map[string]bool) {
+	ast.Inspect(f, func(n ast.Node) bool {
+		var types []ast.Expr
+		switch n := n.(type) {
+		case *ast.TypeAssertExpr:
+			types = []ast.Expr{n.Type}
+		case *ast.CaseClause:
+			if len(n.List) == 1 || !onlyReturnsCall(n.Body) {
+				types = n.List
+			}
+		}
+		for _, typ := range types {
+			if id, ok := typ.(*ast.Ident); ok {
+				handled[pkg+"."+id.Name] = true
+			}
+		}
+		return true
+	})
+}
+
+func onlyReturnsCall(body []ast.Stmt) bool {
+	if len(body) != 1 {
+		return false
+	}
+	ret, ok := body[0].(*ast.ReturnStmt)
+	if ok && len(ret.Results) == 1 {
+		_, ok = ret.Results[0].(*ast.CallExpr)
+		return ok
+	}
+	return false
+}
