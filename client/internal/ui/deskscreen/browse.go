@@ -1,7 +1,6 @@
 package deskscreen
 
 import (
-	"slices"
 	"strconv"
 	"time"
 
@@ -170,7 +169,7 @@ func (x *browsePage) refresh() {
 		row("f"+strconv.Itoa(n), card)
 	}
 	x.list.setRows(rows, false, false)
-	count := len(x.selectedFiles())
+	count := min(len(x.selectedFiles()), maxFiles)
 	x.addButton.SetLabel(i18n.N("desk.files_send", count))
 	x.addButton.SetEnabled(count > 0)
 }
@@ -210,7 +209,7 @@ func (x *browsePage) selectedFiles() []admin.File {
 			out = append(out, f.File)
 		}
 	}
-	return slices.Clip(out[:min(len(out), maxFiles)])
+	return out
 }
 
 func (x *browsePage) confirm() {

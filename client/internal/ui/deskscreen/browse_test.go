@@ -29,6 +29,10 @@ func (fakeBrowser) List(folder string) (Listing, error) {
 		for n := range 4 {
 			l.Files = append(l.Files, FileEntry{admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, meetingStart.Add(time.Duration(n) * time.Hour)})
 		}
+	case "/many":
+		for n := range maxFiles + 3 {
+			l.Files = append(l.Files, FileEntry{admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, meetingStart})
+		}
 	default:
 		return l, os.ErrPermission
 	}
@@ -68,6 +72,24 @@ func TestBrowse(t *testing.T) {
 			t.Error("the way up leads nowhere")
 		}
 	})
+}
+
+func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
+	for _, button := range []string{"desk.add_documents", "desk.add_folder"} {
+		withDesk(t, "m", draftView(), func(b harness) {
+			b.s.files, b.s.lastFolder = fakeFilesWithBrowser{}, "/many"
+			b.tapCard("Đề án chuyển đổi số")
+			b.press(i18n.T(button))
+			synctest.Wait()
+			if button == "desk.add_documents" {
+				b.press(i18n.T("files.all"))
+			}
+			b.press(i18n.N("desk.files_send", maxFiles))
+			if !b.showsText(i18n.T("desk.files_over", i18n.Number(maxFiles), "3")) {
+				t.Errorf("%s: no notice about the files left out", button)
+			}
+		})
+	}
 }
 
 func TestADocumentIsReplacedByOneFile(t *testing.T) {

@@ -14,7 +14,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-// maxFiles limits the number of files accepted at once.
+// maxFiles limits the number of files accepted at once. File choosers do not apply it, so that the desk can report
+// how many files were left out.
 const maxFiles = 1000
 
 // Dialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
@@ -42,7 +43,7 @@ func (d Dialogs) PickFolder(chosen func([]admin.File)) {
 		}
 		var files []admin.File
 		for _, u := range uris {
-			if isSupportedFile(u.Name()) && len(files) < maxFiles {
+			if isSupportedFile(u.Name()) {
 				files = append(files, fileFromURI(u))
 			}
 		}

@@ -33,7 +33,7 @@ func (d Dialogs) Pick(chosen func([]admin.File)) {
 	change = js.FuncOf(func(js.Value, []js.Value) any {
 		list := input.Get("files")
 		var files []admin.File
-		for i := range min(list.Length(), maxFiles) {
+		for i := range list.Length() {
 			files = append(files, blobFile(list.Index(i)))
 		}
 		end(files)

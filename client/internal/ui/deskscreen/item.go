@@ -161,6 +161,10 @@ func (d *desk) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 }
 
 func (d *desk) attach(item meeting.ItemID, files []admin.File) {
+	if over := len(files) - maxFiles; over > 0 {
+		files = files[:maxFiles]
+		d.setNotice(i18n.T("desk.files_over", i18n.Number(maxFiles), i18n.Number(over)))
+	}
 	all := make([]fileAssignment, len(files))
 	find := newFileMatcher(nil, d.screen.listEntries(roster.ListDocuments))
 	for n, f := range files {

@@ -100,7 +100,7 @@ func (c *Chair) voteListEntry(r votes.VoteRow) fyne.CanvasObject {
 		if r.State == meeting.Posed {
 			kind = widget.Filled // the question is already posed, so this is the next step
 		}
-		add("vote.chair.open", kind, icons.Play, func() { c.showResult(c.actions.OpenVote(r.VoteRef)) })
+		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpen(r) })
 	}
 	return widget.Column(8, append(objects, widget.Flow(8, buttons...))...)
 }

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 // inItem returns r as a vote of another item.
@@ -68,6 +69,24 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 		if c.stack.Depth() != 1 {
 			t.Error("a vote's page does not lead back to the list")
 		}
+	})
+}
+
+func TestListAsksBeforeOpeningAVoteThatCannotDecide(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := &fakeDeskActions{view: votesView(voteRow(func(r *votes.VoteRow) {
+			r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, poll.Literal("too few")
+		}))}
+		c, canvas := showChair(t, o, light, tablet, nil)
+		c.openAllVotes()
+		time.Sleep(widget.PressGuardDelay)
+		tap(t, canvas, "vote.chair.open")
+		if len(o.calls) > 0 || !showsText(canvas, i18n.T("vote.chair.open_anyway")) {
+			t.Fatalf("no confirmation was shown; calls: %q", o.calls)
+		}
+		time.Sleep(widget.PressGuardDelay)
+		tap(t, canvas, "vote.chair.open")
+		wantCalls(t, o.calls, "open v1")
 	})
 }
 
