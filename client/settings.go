@@ -64,7 +64,7 @@ func (s *settings) applyDefaults() error {
 	if s.Size != "" {
 		var w, h float32
 		if n, err := fmt.Sscanf(s.Size, "%fx%f", &w, &h); n != 2 || err != nil || w < 280 || h < 280 || w > 10000 || h > 10000 {
-			return fmt.Errorf("--size %s: two numbers from 280 to 10000 are needed, e.g. 1280x800", s.Size)
+			return fmt.Errorf("--size %s: want two numbers from 280 to 10000, e.g. 1280x800", s.Size)
 		}
 		s.size = fyne.NewSize(w, h)
 	}

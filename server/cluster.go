@@ -146,7 +146,7 @@ func runInBackground(ctx context.Context, f func(context.Context)) (end func()) 
 func awaitRegistry(ctx context.Context, url string, log *slog.Logger) (*postgres.Registry, error) {
 	for tries := 1; ; tries++ {
 		r, err := postgres.OpenRegistry(ctx, url)
-		if !errors.Is(err, postgres.ErrAway) || tries == 60 {
+		if !errors.Is(err, postgres.ErrUnavailable) || tries == 60 {
 			return r, err
 		}
 		if tries == 1 {

@@ -37,7 +37,7 @@ func (c serveCommand) mailConfig() (mailqueue.Transport, mail.Address, error) {
 		out.Password = strings.TrimRight(string(password), "\r\n")
 	}
 	if (out.User == "") != (out.Password == "") {
-		return nil, mail.Address{}, errors.New("--smtp-user and his password go together: give both, or none where the mail server asks for none")
+		return nil, mail.Address{}, errors.New("--smtp-user and its password go together: set both, or neither if the mail server needs no authentication")
 	}
 	return out, *from, nil
 }

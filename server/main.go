@@ -125,4 +125,4 @@ func loadConfigFile(r io.Reader) (kong.Resolver, error) {
 	}), nil
 }
 
-var errNeedsFlags = errors.New("the data folder has no room yet, and there is no terminal to ask in: give --room, --secretary and --pin once")
+var errNeedsFlags = errors.New("the data directory has no room yet, and there is no terminal to prompt on: pass --room, --secretary and --pin on the first start")

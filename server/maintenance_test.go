@@ -82,7 +82,7 @@ func TestBackupFailureIsReported(t *testing.T) {
 		t.Errorf("figures: %s", f)
 	}
 	p.kill()
-	if n := strings.Count(p.stderr.String(), "no backups are made, as was asked for"); n != 1 {
+	if n := strings.Count(p.stderr.String(), "scheduled backups are turned off"); n != 1 {
 		t.Errorf("the operator is told %d times:\n%s", n, p.stderr.String())
 	}
 	if _, err := os.Stat(filepath.Join(dir, "backups")); !os.IsNotExist(err) {

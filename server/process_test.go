@@ -180,7 +180,7 @@ func (a *apiClient) send(method, path, kind string, body io.Reader, out any) (in
 		return 0, err
 	}
 	if out != nil {
-		_ = json.Unmarshal(data, out) // the status says what it is
+		_ = json.Unmarshal(data, out) // the caller checks the status
 	}
 	return resp.StatusCode, nil
 }
@@ -239,7 +239,7 @@ func TestFirstStartAndRestart(t *testing.T) {
 	if err == nil || !strings.Contains(string(out), "has a room already") {
 		t.Errorf("a sample in a room's folder: %v\n%s", err, out)
 	}
-	second := start(t, dir) // needs no flags any more, and has the same key
+	second := start(t, dir) // a restart needs no flags and keeps the key
 	if second.fingerprint != first.fingerprint {
 		t.Error("the key has changed over a restart")
 	}
@@ -289,7 +289,7 @@ func killLosesNothing(t *testing.T) {
 				}
 			})
 		}
-		for count := 0; count < 40*(round+1); { // some are acknowledged, others under way
+		for count := 0; count < 40*(round+1); { // some commands are acknowledged, others are in flight
 			mu.Lock()
 			count = len(kept)
 			mu.Unlock()
@@ -317,7 +317,7 @@ func killLosesNothing(t *testing.T) {
 	t.Logf("%d acknowledged commands in 4 kills, none lost", len(kept))
 }
 
-// slowBody sends a part of a file, then waits for the kill.
+// slowBody sends the first part of a file, then blocks until the server is killed.
 type slowBody struct {
 	first io.Reader
 	sent  chan struct{}

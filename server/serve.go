@@ -144,7 +144,7 @@ func (c serveCommand) serve(ctx context.Context, opt app.Options, out io.Writer)
 	} else if c.Database != "" {
 		log.Info("scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md")
 	} else {
-		log.Warn("no backups are made, as was asked for: make them yourself with phonghop-server backup, or name a folder with --backups")
+		log.Warn("scheduled backups are turned off; run phonghop-server backup yourself, or set a folder with --backups")
 	}
 	return s.Run(ctx)
 }
@@ -261,41 +261,41 @@ func errorWithHint(err error) string {
 	switch {
 	case errors.Is(err, sqlite.ErrLocked):
 		hint = "another server uses this data folder: stop it, or give another folder"
-	case errors.Is(err, sqlite.ErrForeign):
+	case errors.Is(err, sqlite.ErrForeignDatabase):
 		hint = "the folder has a phonghop.db that is not ours: give another folder"
-	case errors.Is(err, sqlite.ErrNewer):
+	case errors.Is(err, sqlite.ErrNewerSchema):
 		hint = "a newer server has used this folder: update this program"
 	case errors.Is(err, sqlite.ErrDamaged):
-		hint = "the database is damaged: move the data folder away, and bring the last backup back with phonghop-server restore"
+		hint = "the database is damaged: move the data folder away, and restore the last backup with phonghop-server restore"
 	case errors.Is(err, postgres.ErrLocked):
-		hint = "another server has this room: stop it, or name another database"
-	case errors.Is(err, postgres.ErrAway):
-		hint = "see whether PostgreSQL runs, and whether host, name, user and password in --database are right"
+		hint = "another server is serving this room: stop it, or use another database"
+	case errors.Is(err, postgres.ErrUnavailable):
+		hint = "check that PostgreSQL is running, and check the host, name, user and password in --database"
 	case errors.Is(err, cluster.ErrReplaced):
 		hint = "each server needs an address of its own for --cluster"
 	case errors.Is(err, postgres.ErrRoomExists):
 		hint = "choose a name, a port and a host name that no other room has"
-	case errors.Is(err, postgres.ErrForeign):
-		hint = "make an empty database for the room, and name it"
+	case errors.Is(err, postgres.ErrForeignDatabase):
+		hint = "create an empty database for the room, and give it with --database"
 	case errors.Is(err, postgres.ErrOwnershipLost):
-		hint = "another server may have the room now. If this one is to have it, start it again: devices go on by themselves"
+		hint = "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"
 	case errors.Is(err, postgres.ErrDirMismatch), errors.Is(err, app.ErrDocumentStoreMismatch):
 		hint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
 	case errors.Is(err, s3.ErrRefused):
-		hint = "see that the bucket is there, and that these keys may read, write, delete and list in it"
+		hint = "check that the bucket exists, and that the credentials may read, write, delete and list in it"
 	case errors.Is(err, app.ErrNoDatabase):
-		hint = "this is no first start. If the disk or share of the folder is not there, bring it back. Else move the data folder away, " +
-			"and bring the last backup back with phonghop-server restore. For a new room give an empty folder"
+		hint = "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder away, " +
+			"and restore the last backup with phonghop-server restore. For a new room, use an empty folder"
 	case errors.Is(err, backup.ErrKeyRequired):
 		hint = "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"
 	case errors.Is(err, backup.ErrDocumentDamaged):
 		hint = "to restore everything else, add --skip-damaged"
 	case errors.Is(err, backup.ErrDamaged):
 		hint = "try an earlier backup: name its .json file"
-	case errors.Is(err, engine.ErrFull):
-		hint = "the disk is full: make room on it"
+	case errors.Is(err, engine.ErrStorageFull):
+		hint = "the disk is full: free some space"
 	case errors.As(err, &weak):
-		hint = "choose another PIN: at least 6 digits that are no run and no repetition, or at least 8 characters"
+		hint = "choose another PIN: at least 6 digits that are not a sequence or a repetition, or at least 8 characters"
 	case errors.Is(err, os.ErrPermission):
 		hint = "this user may not do that: check who owns the folder, and use a port above 1023"
 	}

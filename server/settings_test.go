@@ -14,7 +14,7 @@ func TestSettingsFile(t *testing.T) {
 	file := filepath.Join(dir, "server.json")
 	data, err := json.Marshal(map[string]any{
 		"data": filepath.Join(dir, "data"), "listen": "127.0.0.1:0", "mdns": false, "name": []string{"room.example.vn"},
-		"smtp": "mail.example.vn:587", "mail-from": "vanphong@example.vn", // one is refused without the other
+		"smtp": "mail.example.vn:587", "mail-from": "vanphong@example.vn", // these two settings are only valid together
 		"room": "Phòng họp số 1", "secretary": "Trần Thị An", "pin": "1111",
 	})
 	if err != nil {

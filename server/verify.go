@@ -20,7 +20,7 @@ type verifyCommand struct {
 // maxBallotListBytes limits the size of the input file. It allows more than 100,000 ballots.
 const maxBallotListBytes = 128 << 20
 
-// Run implements the command: it needs no server and no network.
+// Run recounts a published ballot list. It needs no server and no network.
 func (c verifyCommand) Run(out io.Writer) (err error) {
 	f, err := os.Open(c.File)
 	if err != nil {

@@ -27,7 +27,7 @@ var (
 	errDataChanged = errors.New("stored data does NOT match the log; see docs/admin/verify-log.md for what to do")
 )
 
-// Run implements the command: it changes nothing, and needs no server.
+// Run verifies the hash chains and the stored data. It is read-only and needs no running server.
 func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	found, err := c.verify(ctx, out)
 	if err != nil {

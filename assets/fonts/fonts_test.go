@@ -23,9 +23,9 @@ var all = map[string][]byte{
 	"ArimoBoldItalic": fonts.ArimoBoldItalic,
 }
 
-// letters returns every letter of Vietnamese in NFC: 12 vowels with 6 tones
-// (the level tone has no mark), the consonants and đ, in both cases.
-func letters() []rune {
+// vietnameseLetters returns every Vietnamese letter in NFC, in both cases: 12 vowels with 6 tones (the level tone has
+// no mark), the consonants and đ.
+func vietnameseLetters() []rune {
 	const vowels = "aăâeêioôơuưy"
 	tones := []string{"", "\u0300", "\u0301", "\u0309", "\u0303", "\u0323"}
 	out := []rune("bcdđghklmnpqrstvxfjwz")
@@ -38,7 +38,7 @@ func letters() []rune {
 }
 
 func TestLettersAreSingleRunes(t *testing.T) {
-	if got, want := len(letters()), 2*(21+12*6); got != want {
+	if got, want := len(vietnameseLetters()), 2*(21+12*6); got != want {
 		t.Fatalf("%d letters, want %d: some did not compose", got, want)
 	}
 }
@@ -52,7 +52,7 @@ func TestFontsCoverVietnamese(t *testing.T) {
 				t.Fatal(err)
 			}
 			var buf sfnt.Buffer
-			for _, r := range append(letters(), []rune(marks)...) {
+			for _, r := range append(vietnameseLetters(), []rune(marks)...) {
 				glyph, err := font.GlyphIndex(&buf, r)
 				if err != nil || glyph == 0 {
 					t.Errorf("no glyph for %q (U+%04X): %v", r, r, err)

@@ -105,8 +105,8 @@ const (
 	ZoomOut        Name = "zoom-out"
 )
 
-// SVG returns the source of an icon on a grid of 24 units, drawn in strokes of "currentColor".
-// ok is false when there is no such icon.
+// SVG returns an icon's source, drawn on a 24-unit grid with "currentColor" strokes. ok is false if the icon does not
+// exist.
 func SVG(n Name) (source []byte, ok bool) {
 	source, err := files.ReadFile(string(n) + ".svg")
 	return source, err == nil

@@ -58,7 +58,7 @@ func buildServer(ctx context.Context, dir string) (program string, c *skewedCloc
 		}
 		wrong := clockUsePattern.ReplaceAll(data, []byte("${1}wrong(time.Now)$2"))
 		if bytes.Equal(wrong, data) {
-			return "", nil, fmt.Errorf("%s gives nobody a clock any more: see where the server has it now", name)
+			return "", nil, fmt.Errorf("%s no longer passes time.Now as a clock: update clockUsePattern or the file list", name)
 		}
 		put(name, wrong)
 	}

@@ -34,7 +34,7 @@ func postgresPrograms() (string, error) {
 		found = []string{path}
 	}
 	if err != nil || len(found) == 0 {
-		return "", errors.Join(err, errors.New("PostgreSQL is not installed here: packaging/debian-packages.sh database"))
+		return "", errors.Join(err, errors.New("PostgreSQL is not installed; run packaging/debian-packages.sh database"))
 	}
 	slices.Sort(found)
 	return filepath.Dir(found[len(found)-1]), nil

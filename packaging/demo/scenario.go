@@ -108,7 +108,7 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 		}
 	}
 	if s.item == "" {
-		return errors.New("no item has a document with four pages")
+		return errors.New("no item has a document with at least four pages")
 	}
 	if s.followers, err = s.API.WatchFollowers(ctx, s.meeting, string(s.item)); err != nil {
 		return err

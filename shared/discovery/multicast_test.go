@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// roomProcess announces a room until its standard input is closed.
+// roomProcess advertises a room until its standard input is closed.
 func roomProcess() {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
@@ -50,7 +50,7 @@ func roomProcess() {
 	}
 }
 
-// deviceProcess prints the list of rooms as JSON, a line at each change, until standard input is closed.
+// deviceProcess prints the room list as one JSON line per change until its standard input is closed.
 func deviceProcess() {
 	b := Browse(context.Background(), Options{
 		Probe:         func(context.Context, Room, netip.AddrPort) error { return errors.New("no server there") },
@@ -196,7 +196,7 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 	took := await(t, lines, 2*time.Second, "the room is found", func(r []Room) bool { return len(r) == 1 })
 	t.Logf("found after %v", took)
 
-	// A second room of the same name in the same place appears by itself, beside the first.
+	// A second room with the same name on the same host is discovered automatically and listed separately.
 	second := start(t, a, "room", "room-2", nil)
 	var both []Room
 	took = await(t, lines, 10*time.Second, "both rooms", func(r []Room) bool { both = r; return len(r) == 2 })

@@ -30,9 +30,9 @@ const (
 // ErrQRScale means that the scale of a QR image is out of range.
 var ErrQRScale = errors.New("QR scale must be 1 to 64 pixels per module")
 
-// TerminalQR draws text as a QR code of half blocks, two rows of modules in a line, quiet zone included.
-// Every line ends in a line feed. A join address takes about 49 columns and 25 lines. It fails if the
-// text is longer than a QR code can hold (2,953 bytes).
+// TerminalQR renders text as a QR code of half-block characters, two module rows per line, including the quiet zone.
+// Every line ends in a newline. A join address needs about 49 columns and 25 lines. It returns an error if text
+// exceeds the QR capacity of 2,953 bytes.
 func TerminalQR(text string, style Style) (string, error) {
 	code, err := qr.Encode(text, qr.L)
 	if err != nil {

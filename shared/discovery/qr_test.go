@@ -67,7 +67,7 @@ func TestTerminalQR(t *testing.T) {
 				}
 			}
 		}
-		// Quiet zone of four, then the finder pattern in the corner.
+		// Expect a four-module quiet zone, then the finder pattern in the corner.
 		if rows[3][4] || rows[4][3] || !rows[4][4] || !rows[4][10] || rows[5][5] || !rows[6][6] {
 			t.Errorf("style %d: no finder pattern in the corner", style)
 		}

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// ServiceType is the DNS-SD type under which rooms announce themselves, in the domain "local".
+// ServiceType is the DNS-SD service type that rooms advertise in the "local" domain.
 const ServiceType = "_phonghop._tcp"
 
 // domain is the mDNS domain. It has no trailing dot, which zeroconf would not recognize.

@@ -18,8 +18,7 @@ import (
 // Size is the length of a fingerprint in bytes.
 const Size = sha256.Size
 
-// Fingerprint is the SHA-256 of a public key in its SubjectPublicKeyInfo form (DER).
-// The zero value means "none known".
+// Fingerprint is the SHA-256 hash of a DER-encoded SubjectPublicKeyInfo. The zero value means unknown.
 type Fingerprint [Size]byte
 
 // ErrFingerprint means that a string is not in the format of Fingerprint.String.
@@ -51,13 +50,13 @@ func Parse(s string) (Fingerprint, error) {
 	return f, nil
 }
 
-// String returns the whole fingerprint in base64url without padding, 43 characters: the form used in
-// DNS-SD records, join addresses and settings.
+// String returns the full fingerprint as 43 characters of unpadded base64url, the form used in DNS-SD records, join
+// addresses and settings.
 func (f Fingerprint) String() string {
 	return base64.RawURLEncoding.EncodeToString(f[:])
 }
 
-// IsZero reports whether no fingerprint is known.
+// IsZero reports whether f is the zero (unknown) fingerprint.
 func (f Fingerprint) IsZero() bool { return f == Fingerprint{} }
 
 // Equal reports whether two fingerprints are equal, in constant time.

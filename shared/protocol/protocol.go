@@ -85,12 +85,12 @@ type Message struct {
 	// hello, subscribe, unsubscribe
 	Streams []Position `json:"streams,omitempty"`
 
-	// command, done, refused; event: the command that caused it
+	// Used by command, done and refused messages. In an event message, it is the command that caused the event.
 	Command string `json:"command,omitempty"`
 	// command: the previous unanswered command, which must be executed first
 	After string `json:"after,omitempty"`
 
-	// stream, event, events, command, presence, dropped
+	// Used by stream, event, events, command, presence and dropped messages.
 	Stream string `json:"stream,omitempty"`
 	// stream
 	Epoch    string          `json:"epoch,omitempty"`
@@ -117,7 +117,7 @@ type Message struct {
 	What string `json:"what,omitempty"`
 }
 
-// Event is an event inside a stream or events message.
+// Event is one event in a "stream" or "events" message.
 type Event struct {
 	Seq     uint64          `json:"seq"`
 	Command string          `json:"command,omitempty"`

@@ -54,21 +54,21 @@ func TestStatedFacts(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 // The server's limits cannot be imported, so they are read from its source.
 func TestStatedServerLimits(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 	for _, c := range []struct{ file, source, mark, want string }{
-		{"auth/account/service.go", `OwnDeviceLife\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
-		{"auth/account/service.go", `SharedDeviceLife\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
+		{"auth/account/service.go", `OwnDeviceTTL\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},
+		{"auth/account/service.go", `SharedDeviceTTL\s+= 12 \* time\.Hour`, "G5", "`shared` device 12 hours"},
 		{"auth/account/service.go", `MaxSessions\s+= 20\b`, "G5", "at most 20;"},
 		{"auth/account/throttle.go", `maxRetryAfter\s+= time\.Minute`, "G4", "in seconds, at most 60"},
 		{"auth/account/weak.go", `minDigits\s+= 6\b`, "G6", "at least 6 digits"},
 		{"auth/account/weak.go", `minRunes\s+= 8\b`, "G6", "at least 8 characters"},
 		{"auth/account/weak.go", `maxSecret\s+= 128\b`, "G6", "at most 128 bytes"},
 		{"web/web.go", `maxBody\s+= 128 << 10`, "H1", "at most 131072 bytes"},
-		{"web/web.go", `idleWithin\s+= 30 \* time\.Second`, "H17", "longer than 30 s"},
-		{"web/ticket.go", `ticketLife\s+= 30 \* time\.Second`, "M2", "within 30 s"},
+		{"web/web.go", `bodyIdleTimeout\s+= 30 \* time\.Second`, "H17", "longer than 30 s"},
+		{"web/ticket.go", `ticketTTL\s+= 30 \* time\.Second`, "M2", "within 30 s"},
 		{"web/caller.go", `cookieName = "__Host-phonghop"`, "G3", "`__Host-phonghop`"},
-		{"web/caller.go", `cookieWish = "X-Phonghop-Cookie"`, "G3", "`X-Phonghop-Cookie: 1`"},
+		{"web/caller.go", `cookieRequestHeader = "X-Phonghop-Cookie"`, "G3", "`X-Phonghop-Cookie: 1`"},
 		{"web/socket.go", `messagesPerSecond\s+= 60\b`, "L2", "60 messages a second"},
-		{"web/socket.go", `messagesAtOnce\s+= 200\b`, "L2", "200 at once"},
-		{"engine/presence.go", `presenceEvery\s+= 50 \* time\.Millisecond`, "N6", "every 50 ms"},
+		{"web/socket.go", `messageBurst\s+= 200\b`, "L2", "200 at once"},
+		{"engine/presence.go", `presenceInterval\s+= 50 \* time\.Millisecond`, "N6", "every 50 ms"},
 	} {
 		data, err := os.ReadFile("../../server/internal/" + c.file)
 		if err != nil {

@@ -63,7 +63,7 @@ type receipt struct {
 	positions []protocol.Position
 }
 
-const maxResume = 6 // events; small, so that snapshots are common
+const maxResume = 6 // in events; kept small so that snapshots are sent often
 
 func newFakeServer(rnd *rand.Rand) *fakeServer {
 	s := &fakeServer{

@@ -315,7 +315,7 @@ func (w *simulation) restartDevice(d *device) {
 		saved = append(saved, must(d.replica.ExportMeeting(id)))
 	}
 	if w.rnd.IntN(3) == 0 {
-		saved = nil // the cache is lost, the commands are not
+		saved = nil // lose the cached state but keep the pending commands
 	}
 	if _, err := next.ImportOutbox(must(d.replica.ExportOutbox())); err != nil {
 		w.failf("outbox: %v", err)

@@ -69,7 +69,7 @@ func stripInvisible(s string, lines bool) string {
 		case unicode.IsSpace(r):
 			blank = true
 		case !unicode.IsGraphic(r) || r == utf8.RuneError:
-			// control, format, private use, unassigned, bidi marks: dropped
+			// Drop control, format, private-use and unassigned characters, and bidi marks.
 		default:
 			if blank && b.Len() > 0 {
 				b.WriteByte(' ')

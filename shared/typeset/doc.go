@@ -162,7 +162,7 @@ func (d *Doc) startPage(page Size, landscape bool) {
 	}
 }
 
-// PageSize returns the width and height of the page being written.
+// PageSize returns the width and height of the current page.
 func (d *Doc) PageSize() (width, height float64) { return d.pdf.GetPageSize() }
 
 // Left returns the left margin.
@@ -174,7 +174,7 @@ func (d *Doc) Width() float64 {
 	return w - d.opt.Margins[1] - d.opt.Margins[3]
 }
 
-// Y returns where the next block begins.
+// Y returns the vertical position of the next block.
 func (d *Doc) Y() float64 {
 	d.flushHeadings()
 	return d.y

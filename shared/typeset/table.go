@@ -3,7 +3,7 @@ package typeset
 // Column describes one table column.
 type Column struct {
 	Title string
-	Width float64 // relative; the columns share the width of the text
+	Width float64 // relative to the other columns, which together fill the text width
 	Align string  // L, C, R; L by default
 }
 

@@ -25,7 +25,7 @@ const (
 func CheckInputMethodTools() error {
 	for _, tool := range []string{"dbus-daemon", "xprop", "ibus-daemon", "fcitx5"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			return fmt.Errorf("%s is missing: packaging/debian-packages.sh typing installs it", tool)
+			return fmt.Errorf("%s is missing; run packaging/debian-packages.sh typing", tool)
 		}
 	}
 	return nil

@@ -99,8 +99,8 @@ func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"ink"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
 		onMessage([]byte(messages))
 	}
-	if _, err := r.wait(0); err == nil || !strings.HasPrefix(err.Error(), "1 have not") {
-		t.Fatalf("three of four have been heard: %v", err)
+	if _, err := r.wait(0); err == nil || !strings.HasPrefix(err.Error(), "1 deliveries still missing") {
+		t.Fatalf("after three of four deliveries: %v", err)
 	}
 	onMessage([]byte(`page.shown`))
 	if _, err := r.wait(time.Minute); err != nil {

@@ -10,8 +10,8 @@ import (
 	"phonghop/server/servertest"
 )
 
-// Where no announcement gets through, apps go on with the machine that has taken the
-// server's place, also those that were off when it did.
+// Without mDNS announcements, clients fail over to the fallback node, including clients that were off during the
+// failover.
 func TestAppsFindTheFallbackNode(t *testing.T) {
 	room := servertest.New(t)
 	var lc net.ListenConfig
@@ -40,5 +40,5 @@ func TestAppsFindTheFallbackNode(t *testing.T) {
 	back := startDevice(t, off)
 	live(back)
 	back.Close()
-	live(startDevice(t, off)) // from now on it is known as the room's place
+	live(startDevice(t, off)) // the fallback is now saved as the room's address
 }

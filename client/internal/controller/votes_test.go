@@ -279,8 +279,8 @@ func TestRestartBetweenCredentialAndCast(t *testing.T) {
 	back.waitFor("found", func() bool { b, _ := back.Ballot(h.at); return b.Check == votes.ListFound })
 }
 
-// A person signed in on two devices has one secret ballot.
-func TestSecondDeviceOfAPerson(t *testing.T) {
+// A user signed in on two devices gets only one secret ballot.
+func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	second := startVoter(t, t.TempDir(), 0)
 	second.signIn(h.room, servertest.Delegate, false)

@@ -77,7 +77,7 @@ const standIn = "stand-in"
 // stand-in. The chair is handed over, the chair's device fails, and so does the server. The final state must match the
 // ledger.
 func TestAWholeSession(t *testing.T) {
-	d := convene(t)
+	d := newSessionScenario(t)
 	d.gatherAndOpen()
 	d.firstItems()
 	d.afterTheBreak()
@@ -97,8 +97,9 @@ func (d *sessionScenario) mustSucceed(code string) {
 	}
 }
 
-// convene has the secretary prepare six items, each with a guest, and two votes.
-func convene(t *testing.T) *sessionScenario {
+// newSessionScenario creates a scenario in which the secretary has prepared six items, each with a guest, and two
+// votes.
+func newSessionScenario(t *testing.T) *sessionScenario {
 	t.Helper()
 	d := &sessionScenario{t: t, room: servertest.NewDurable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: ledger{
 		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},

@@ -32,7 +32,7 @@ const (
 	subpixelSteps = 4
 )
 
-// Setter shapes runs and draws them. It is not safe for concurrent use.
+// Setter shapes and draws text runs. It is not safe for concurrent use.
 type Setter struct {
 	shaper     shaping.HarfbuzzShaper
 	runs       generationCache[runKey, shaping.Output]

@@ -93,7 +93,7 @@ func TestDamageIsContained(t *testing.T) {
 	}
 }
 
-// emptyDatabase is the database of a folder in which no room was made.
+// emptyDatabase returns the path of a database that has no room.
 func emptyDatabase(t *testing.T) string {
 	path := filepath.Join(t.TempDir(), "other")
 	mustClose(t, mustOpen(t, path))
@@ -166,7 +166,7 @@ func afterPowerCut(t *testing.T, path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	left := strings.Fields(string(text)) // the process, and when the database was made and changed last
+	left := strings.Fields(string(text)) // the process ID, and the database's creation and modification times
 	if err := os.WriteFile(name, fmt.Appendf(nil, "%-79s\n", left[0]+"\n"+left[1]+" 0"), 0o600); err != nil {
 		t.Fatal(err)
 	}

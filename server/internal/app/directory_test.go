@@ -28,7 +28,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// testTenant is one of several rooms of an installation, with its first secretary's sign-in.
+// testTenant is one room of a multi-room installation, with its first secretary signed in.
 type testTenant struct {
 	t          *testing.T
 	address    string
@@ -39,7 +39,8 @@ type testTenant struct {
 
 const pin = "480263"
 
-// openTenants opens rooms of one database as a server of a cluster does. All have a first secretary of the same name.
+// openTenants opens several rooms of one database, as a cluster node does. Their first secretaries all have the same
+// name.
 func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 	t.Helper()
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
@@ -128,8 +129,8 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 
 var client = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
 
-// ask sends a request, and returns the status and the code of a refusal.
-func (h *testTenant) ask(token, method, path string, body, answer any) (status int, said protocol.Problem) {
+// request sends a request and returns the status and any error response.
+func (h *testTenant) request(token, method, path string, body, answer any) (status int, said protocol.Problem) {
 	h.t.Helper()
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -159,10 +160,10 @@ func (h *testTenant) ask(token, method, path string, body, answer any) (status i
 	return resp.StatusCode, said
 }
 
-// want is ask for what has to be answered so.
-func (h *testTenant) want(status int, code, token, method, path string, body, answer any) {
+// expectResponse sends a request and checks the status and error code of the response.
+func (h *testTenant) expectResponse(status int, code, token, method, path string, body, answer any) {
 	h.t.Helper()
-	if got, said := h.ask(token, method, path, body, answer); got != status || said.Code != code {
+	if got, said := h.request(token, method, path, body, answer); got != status || said.Code != code {
 		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, said.Code, said.What, status, code)
 	}
 }
@@ -170,7 +171,7 @@ func (h *testTenant) want(status int, code, token, method, path string, body, an
 func (h *testTenant) signIn(person string) string {
 	h.t.Helper()
 	var s protocol.Session
-	h.want(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
+	h.expectResponse(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
 	return s.Token
 }
 
@@ -182,35 +183,35 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 		t.Fatalf("the secretaries of two rooms are both %s", a.person)
 	}
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
-	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
-	b.want(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
+	b.expectResponse(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
 	token := a.signIn("p-lam")
-	b.want(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
+	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
 
 	var found protocol.Directory
-	b.want(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)
+	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)
 	if len(found.People) != 1 || found.People[0] != (protocol.DirectoryPerson{Person: lam, Room: "Phòng a"}) {
 		t.Fatalf("found are %+v", found.People)
 	}
-	for range 2 { // sent again after a lost answer
-		b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
+	for range 2 { // a retry after a lost response
+		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
 	}
 	var me roster.Person
-	b.want(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
+	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
 	if me != lam {
 		t.Errorf("he is %+v", me)
 	}
 	var reached protocol.Contacts
-	b.want(http.StatusOK, "", b.adminToken, "GET", "/v1/contacts", nil, &reached)
+	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/contacts", nil, &reached)
 	if reached.Contacts["p-lam"].Mail != "lam@hailam.gov.vn" {
 		t.Errorf("contacts are %+v", reached)
 	}
 	b.checkGuestIsReadOnly(lam)
 	lam.Position, lam.Kind = "Chủ tịch", roster.KindProjector
-	a.want(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
-	a.want(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
-	for { // until the other room has noticed
-		if status, said := b.ask(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
+	a.expectResponse(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
+	a.expectResponse(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
+	for { // poll until the other room sees the change
+		if status, said := b.request(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
 			if said.Wipe != protocol.WipeSynced {
 				t.Errorf("the device is told %+v", said)
 			}
@@ -219,7 +220,7 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	}
 	var room protocol.RoomInfo
 	for !strings.Contains(string(mustJSON(t, room.People)), "Chủ tịch") {
-		b.want(http.StatusOK, "", "", "GET", "/v1/room", nil, &room)
+		b.expectResponse(http.StatusOK, "", "", "GET", "/v1/room", nil, &room)
 	}
 	if strings.Contains(string(mustJSON(t, room.People)), string(roster.KindProjector)) {
 		t.Errorf("another room has made him a big screen of this one, which sees all its meetings: %+v", room.People)
@@ -231,26 +232,26 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	for range 2 { // the same one may come back
-		b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
-		b.want(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
+		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+		b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
-	a.want(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
+	a.expectResponse(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
-		h.want(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+		h.expectResponse(http.StatusConflict, "exists", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	}
 	b.checkCannotAdd("p-lam", "lam")
 }
 
-// checkCannotAdd checks that somebody of another room is neither offered nor let in.
+// checkCannotAdd checks that a person from another room is not listed and cannot be added.
 func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
 	h.t.Helper()
 	var found protocol.Directory
-	if h.want(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
+	if h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
 		h.t.Errorf("offered are %+v", found.People)
 	}
-	h.want(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
+	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
 }
 
 // An imported room has a person whose ID is taken in another room. That other person never gets their meetings or
@@ -297,19 +298,18 @@ func TestPersonIDConflict(t *testing.T) {
 	h := &testTenant{t: t, address: address}
 	h.adminToken = h.signIn("nam-b")
 	const two = "tran-thu-van"
-	h.want(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
-	h.want(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+two, nil, nil)
+	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
+	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+two, nil, nil)
 	h.checkCannotAdd(two, "van")
 }
 
-// Who takes part in a meeting of another room sees it in his own, as long as it is not
-// over, and no one else does.
+// A participant sees another room's meeting in their own room's list until it ends. Nobody else sees it.
 func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.want(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
-	b.want(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
+	b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 	token := a.signIn("p-lam")
 	for i, preferred := range []string{
 		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,
@@ -317,28 +317,28 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 		`{"kind":"item.add","data":{"id":"i-1","type":"other","brief":{"title":"Báo cáo"}}}`,
 		`{"kind":"meeting.publish"}`,
 	} {
-		b.want(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(preferred)}, nil)
+		b.expectResponse(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(preferred)}, nil)
 	}
 	var here, there protocol.Meetings
-	for len(here.OtherRooms) == 0 { // until it has noticed
-		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
+	for len(here.OtherRooms) == 0 { // poll until the room sees the change
+		a.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
 	}
 	var info protocol.RoomInfo
-	b.want(http.StatusOK, "", "", "GET", "/v1/room", nil, &info)
-	b.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
+	b.expectResponse(http.StatusOK, "", "", "GET", "/v1/room", nil, &info)
+	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
 	want := []protocol.OtherRoomMeeting{{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]}}
 	if len(here.Meetings) > 0 || len(there.OtherRooms) > 0 || !reflect.DeepEqual(here.OtherRooms, want) {
 		t.Errorf("he sees\n%+v\nwant\n%+v", here, want)
 	}
 	var others protocol.Meetings
-	a.want(http.StatusOK, "", a.adminToken, "GET", "/v1/meetings", nil, &others)
+	a.expectResponse(http.StatusOK, "", a.adminToken, "GET", "/v1/meetings", nil, &others)
 	if len(others.OtherRooms) > 0 {
 		t.Errorf("who does not take part sees %+v", others.OtherRooms)
 	}
-	b.want(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
+	b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for len(here.OtherRooms) > 0 {
 		here = protocol.Meetings{}
-		a.want(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
+		a.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
 	}
 }
 
@@ -351,22 +351,22 @@ func mustJSON(t *testing.T, v any) []byte {
 	return out
 }
 
-// checkGuestIsReadOnly checks what the secretaries of a room may not change of a guest, and what is theirs.
+// checkGuestIsReadOnly checks which of a guest's details the room's administrators can and cannot change.
 func (h *testTenant) checkGuestIsReadOnly(guest roster.Person) {
 	h.t.Helper()
 	path := "/v1/people/" + string(guest.ID)
 	renamed := guest
 	renamed.Name = "Người khác"
 	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
-		if status, said := h.ask(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
+		if status, said := h.request(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
 			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, said)
 		}
 	}
 	var his protocol.Devices
-	h.want(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &his)
+	h.expectResponse(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &his)
 	for _, what := range []string{"", "/sign-in"} {
-		h.want(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
+		h.expectResponse(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
 	}
 	guest.Order = 99
-	h.want(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)
+	h.expectResponse(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)
 }

@@ -21,7 +21,7 @@ import (
 const s3MarkerFile = "documents-in-s3"
 
 // ErrDocumentStoreMismatch reports that the data directory belongs to a different document store.
-var ErrDocumentStoreMismatch = errors.New("the documents of this data folder are kept elsewhere")
+var ErrDocumentStoreMismatch = errors.New("the documents of this data directory are in a different store")
 
 // openDocuments opens the room's document store. With PostgreSQL the data folder cannot
 // tell which store that is, so the choice is checked against the database.
@@ -142,7 +142,7 @@ func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logg
 		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away", ErrDocumentStoreMismatch)
 	}
 	files, err := s3.Open(ctx, at.Files, filepath.Join(at.Dir, "cache", "documents"), room, func(err error) error {
-		if !known && at.Room.Claim == nil { // a claimed room is only new to this server
+		if !known && at.Room.Claim == nil { // a cluster room already exists and is only new to this node
 			return err
 		}
 		log.Warn("the document store is unreachable: only cached documents can be read, and uploads will fail", "err", err)

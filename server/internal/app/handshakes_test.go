@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// testConn is a connection at the server's end, and who is at the other.
+// testConn is the server end of a connection, together with its peer.
 type testConn struct {
 	net.Conn
 	peer net.Conn
@@ -21,34 +21,34 @@ func newTestConn(t *testing.T, l handshakeLimiter) testConn {
 	return testConn{&limitedConn{Conn: here, slots: l.slots}, there}
 }
 
-// listen has the server read, and tells whether it has got something by now.
-func (c testConn) listen() (heard func() bool) {
+// startRead starts a read on the server side. The returned function reports whether the read has finished.
+func (c testConn) startRead() (heard func() bool) {
 	read := make(chan error, 1)
 	go func() { _, err := c.Read(make([]byte, 1)); read <- err }()
 	return func() bool { synctest.Wait(); return len(read) > 0 }
 }
 
-// hello is the same with a peer who says something.
-func (c testConn) hello() (heard func() bool) {
+// sendAndRead makes the peer send one byte and starts a read on the server side.
+func (c testConn) sendAndRead() (heard func() bool) {
 	go func() { _, _ = c.peer.Write([]byte{22}) }()
-	return c.listen()
+	return c.startRead()
 }
 
 func TestHandshakesAreLimited(t *testing.T) {
 	for name, next := range map[string]func(testConn){
 		"is answered, and does not read": func(c testConn) { go func() { _, _ = c.Write([]byte{22}) }() },
-		"has more to say, and is silent": func(c testConn) { c.listen() },
+		"has more to say, and is silent": func(c testConn) { c.startRead() },
 		"is closed":                      func(c testConn) { _ = c.Close() },
 	} {
 		t.Run("the first "+name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				l := limitHandshakes(nil, 2)
-				newTestConn(t, l).listen() // who says nothing takes no turn
+				newTestConn(t, l).startRead() // a silent client does not take a handshake slot
 				first := newTestConn(t, l)
-				if !first.hello()() {
+				if !first.sendAndRead()() {
 					t.Fatal("the first waits")
 				}
-				second := newTestConn(t, l).hello()
+				second := newTestConn(t, l).sendAndRead()
 				if second() {
 					t.Fatal("two at once")
 				}
@@ -64,12 +64,12 @@ func TestEstablishedConnectionNeedsNoSlot(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := limitHandshakes(nil, 1)
 		in := newTestConn(t, l)
-		in.hello()()
+		in.sendAndRead()()
 		go func() { _, _ = in.peer.Read(make([]byte, 1)) }()
 		if _, err := in.Write([]byte{22}); err != nil {
 			t.Fatal(err)
 		}
-		if !newTestConn(t, l).hello()() || !in.hello()() {
+		if !newTestConn(t, l).sendAndRead()() || !in.sendAndRead()() {
 			t.Error("one of both waits")
 		}
 	})
@@ -77,9 +77,9 @@ func TestEstablishedConnectionNeedsNoSlot(t *testing.T) {
 
 func TestSlotWaitIsShorterThanHandshakeTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, s, began := limitHandshakes(nil, 1), &http.Server{}, time.Now() //nolint:gosec // bound sets the timeouts
+		l, s, began := limitHandshakes(nil, 1), &http.Server{}, time.Now() //nolint:gosec // configureHTTP sets the timeouts
 		configureHTTP(s, nil, slog.Default())
-		newTestConn(t, l).hello()()
+		newTestConn(t, l).sendAndRead()()
 		late := newTestConn(t, l)
 		go func() { _, _ = late.peer.Write([]byte{22}) }()
 		if _, err := late.Read(make([]byte, 1)); err == nil || time.Since(began) >= s.ReadHeaderTimeout {
@@ -92,10 +92,10 @@ func TestClosedConnectionReleasesSlot(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := limitHandshakes(nil, 1)
 		first, second := newTestConn(t, l), newTestConn(t, l)
-		first.hello()()
-		second.hello()()
+		first.sendAndRead()()
+		second.sendAndRead()()
 		_, _ = second.Close(), first.Close()
-		if synctest.Wait(); !newTestConn(t, l).hello()() {
+		if synctest.Wait(); !newTestConn(t, l).sendAndRead()() {
 			t.Error("nobody gets in any more")
 		}
 	})

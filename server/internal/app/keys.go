@@ -32,7 +32,7 @@ func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	}
 	var files map[string][]byte
 	if err := json.Unmarshal([]byte(said), &files); err != nil {
-		return fmt.Errorf("the room's keys in the database: %w", err)
+		return fmt.Errorf("cannot decode the room's keys stored in the database: %w", err)
 	}
 	if err := os.RemoveAll(h.keysDir); err != nil {
 		return err

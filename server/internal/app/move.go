@@ -18,7 +18,7 @@ import (
 )
 
 // errMoveIncomplete reports that Move was interrupted.
-var errMoveIncomplete = errors.New("only a part of the room has been brought here: repeat add-room with --from")
+var errMoveIncomplete = errors.New("the room was only partly imported: run add-room with --from again")
 
 // checkMoveComplete returns an error if the room is only partly imported.
 func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
@@ -83,13 +83,13 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 		err = moveVotes(ctx, votes, boxes, db.BallotStore(nil))
 	}
 	if err == nil {
-		err = moveRest(ctx, folder, id, db, to, log)
+		err = moveRemainingData(ctx, folder, id, db, to, log)
 	}
 	return err
 }
 
-// moveRest copies the documents and keys, then marks the move as complete.
-func moveRest(ctx context.Context, folder, id string, db *postgres.DB, to Location, log *slog.Logger) error {
+// moveRemainingData copies the documents and keys, then marks the move as complete.
+func moveRemainingData(ctx context.Context, folder, id string, db *postgres.DB, to Location, log *slog.Logger) error {
 	files, err := openFiles(ctx, to, db, id, log)
 	if err != nil {
 		return err
@@ -150,7 +150,7 @@ func moveFile(ctx context.Context, path string, to document.Blobs) error {
 	}
 	got, err := to.Put(ctx, f, info.Size())
 	if err == nil && got.Hash != filepath.Base(path) {
-		err = fmt.Errorf("%s is damaged: bring it back from a backup", path)
+		err = fmt.Errorf("%s is damaged: restore it from a backup", path)
 	}
 	if cache, ok := to.(*blob.Cache); ok && err == nil {
 		err = cache.Uncache(got.Hash) // the temporary folder may be smaller than the documents

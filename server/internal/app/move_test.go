@@ -28,8 +28,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// A room that began small goes on in a cluster: people, meetings, documents, their
-// words and the room's key are as before.
+// Moving a standalone room into a cluster preserves its people, meetings, documents, page text and key.
 func TestMove(t *testing.T) {
 	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
@@ -44,7 +43,7 @@ func TestMove(t *testing.T) {
 	create(t, f, who.ID)
 	mustClose(t, f)
 	hash := addDocument(t, folder)
-	// As an earlier version began the log: only the last entry is in the chain.
+	// Simulate a log from an older version, where only the last entry is in the hash chain.
 	sqlitetest.Alter(t, folder, `UPDATE entry SET hash = NULL WHERE id < (SELECT max(id) FROM entry)`)
 	if f, err = app.OpenDataDir(t.Context(), folder, quiet); err != nil {
 		t.Fatal(err)
@@ -94,8 +93,8 @@ func TestMove(t *testing.T) {
 	}
 }
 
-// moveAgain moves a room whose document is damaged at first, and then once more, as who
-// was interrupted does: each time to a place of which only the database is kept.
+// moveAgain moves a room with a damaged document, then retries as after an interruption. Only the target's database is
+// kept between attempts.
 func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 	t.Helper()
 	quiet, paper := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
@@ -130,8 +129,7 @@ func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 	}
 }
 
-// A server on which the documents' share is not mounted leaves the room to others, and
-// makes no folder in its place.
+// A node without the document share mounted leaves the room to other nodes and does not create the directory.
 func TestShareThatIsNotMounted(t *testing.T) {
 	url, share, quiet := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
@@ -174,7 +172,7 @@ func create(t *testing.T, f *app.DataDir, by roster.PersonID) {
 	}
 }
 
-// addDocument puts a document with words into the folder of a room that is closed.
+// addDocument adds a document with page text to the data directory of a closed room.
 func addDocument(t *testing.T, folder string) (hash string) {
 	t.Helper()
 	files, err := blob.Open(filepath.Join(folder, "documents"))
@@ -202,7 +200,7 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	return info.Hash
 }
 
-// roomView is what somebody sees of a room.
+// roomView is what a user sees of a room.
 type roomView struct {
 	room, key string
 	meetings  []protocol.MeetingSummary

@@ -23,7 +23,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// A room in PostgreSQL is as one in a file; its folder belongs to it alone.
+// A room in PostgreSQL behaves like one in SQLite, and its data directory cannot be used for another room.
 func TestRoomInPostgreSQL(t *testing.T) {
 	server := pgtest.Start(t)
 	here, other := server.Database(t), server.Database(t)
@@ -65,7 +65,7 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	}
 }
 
-// A server that never had a room takes it over while the store of its documents is away.
+// A node can take over a room for the first time while the document store is unavailable.
 func TestRoomWithoutItsDocuments(t *testing.T) {
 	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
 	store.SetUnavailable(true)
@@ -80,7 +80,7 @@ func TestRoomWithoutItsDocuments(t *testing.T) {
 	mustClose(t, f)
 }
 
-// openNode is a server of a cluster, with the room on it.
+// openNode starts a cluster node and opens the room on it.
 func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string) {
 	t.Helper()
 	register, err := postgres.OpenRegistry(t.Context(), url)
@@ -115,7 +115,7 @@ func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string)
 
 const vote = "m/i/v"
 
-// credential gets a ballot that is signed, as a device does.
+// credential obtains a signed ballot, as a client does.
 func credential(t *testing.T, at *app.DataDir, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
@@ -142,8 +142,7 @@ func credential(t *testing.T, at *app.DataDir, person string, seed byte) ballotb
 	return ballotbox.Ballot{Vote: vote, Token: r.Token(), Signature: signature, Marks: []int{0}}
 }
 
-// In a room that can have any of several servers a secret vote goes on when another
-// one takes the room: between the credential and the ballot, and after it.
+// A secret vote continues after a failover, both between the credential and the ballot and after the ballot.
 func TestSecretVoteOutlivesItsServer(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
 	first, folder := openNode(t, url, "a")
@@ -173,8 +172,7 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 	}
 }
 
-// The list of a secret vote comes along when its room moves into a cluster; one that is
-// under way has to end first.
+// Moving a room into a cluster copies the ballot lists of secret votes. A vote in progress must end first.
 func TestMoveBringsSecretVotes(t *testing.T) {
 	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")

@@ -45,7 +45,7 @@ func (c *sniffingConn) Read(p []byte) (int, error) {
 		return n, err
 	}
 	c.sniffed = true
-	if p[0] < 'A' || p[0] > 'Z' { // TLS begins with 22 (RFC 8446, 5.1), HTTP with a method
+	if p[0] < 'A' || p[0] > 'Z' { // a TLS record starts with byte 22 (RFC 8446, 5.1), an HTTP request with a method name
 		return n, err
 	}
 	c.servePlainHTTP(io.MultiReader(bytes.NewReader(p[:n]), c.Conn))

@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// newTestServer is a TLS server behind the listener of the encrypted port.
+// newTestServer returns a TLS server behind the redirecting listener.
 func newTestServer(t *testing.T) *httptest.Server {
 	t.Helper()
 	inside := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

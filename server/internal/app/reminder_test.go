@@ -14,8 +14,6 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Two rooms of one program tell the same person by the same messaging service, each in
-// its own name.
 func TestReminderIDsAreScopedByRoom(t *testing.T) {
 	told := map[string]string{} // by the message's id
 	service := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {

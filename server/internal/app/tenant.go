@@ -55,7 +55,7 @@ type Tenant struct {
 func OpenTenant(ctx context.Context, at Location, opt Options) (*Tenant, error) {
 	if filepath.IsAbs(at.Files) { // with the share unmounted, new documents would stay on this node
 		if _, err := os.Stat(at.Files); err != nil {
-			return nil, fmt.Errorf("the room's documents are not there; is the share mounted? %w", err)
+			return nil, fmt.Errorf("cannot access the room's documents; is the share mounted? %w", err)
 		}
 	}
 	f, err := Open(ctx, at, opt.Log)

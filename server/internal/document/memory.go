@@ -45,7 +45,7 @@ func (m *MemoryStore) Document(_ context.Context, hash string) (Record, error) {
 	defer m.mu.Unlock()
 	r, ok := m.records[hash]
 	if !ok {
-		return Record{}, ErrUnknown
+		return Record{}, ErrNotFound
 	}
 	return r, nil
 }
@@ -55,7 +55,7 @@ func (m *MemoryStore) PutUploader(_ context.Context, hash, person string) error 
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, ok := m.records[hash]; !ok {
-		return ErrUnknown
+		return ErrNotFound
 	}
 	if m.uploaders[hash] == nil {
 		m.uploaders[hash] = map[string]bool{}
@@ -87,7 +87,7 @@ func (m *MemoryStore) PutOriginal(_ context.Context, hash string, o Original) er
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, ok := m.records[hash]; !ok {
-		return ErrUnknown
+		return ErrNotFound
 	}
 	m.originals[hash] = o
 	return nil
@@ -99,7 +99,7 @@ func (m *MemoryStore) Original(_ context.Context, hash string) (Original, error)
 	defer m.mu.Unlock()
 	o, ok := m.originals[hash]
 	if !ok {
-		return Original{}, ErrUnknown
+		return Original{}, ErrNotFound
 	}
 	return o, nil
 }
@@ -114,7 +114,7 @@ func (m *MemoryStore) ConvertedFrom(_ context.Context, original string) (hash st
 		}
 	}
 	if hash == "" {
-		return "", ErrUnknown
+		return "", ErrNotFound
 	}
 	return hash, nil
 }
@@ -124,7 +124,7 @@ func (m *MemoryStore) PutText(_ context.Context, hash string, page int, text Tex
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if _, ok := m.records[hash]; !ok {
-		return ErrUnknown
+		return ErrNotFound
 	}
 	m.texts[hash][page] = text
 	return nil
@@ -136,7 +136,7 @@ func (m *MemoryStore) Text(_ context.Context, hash string, page int) (Text, erro
 	defer m.mu.Unlock()
 	text, ok := m.texts[hash][page]
 	if !ok {
-		return Text{}, ErrUnknown
+		return Text{}, ErrNotFound
 	}
 	return text, nil
 }

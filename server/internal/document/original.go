@@ -23,7 +23,7 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info
 			if _, err := s.blobPath(made); err == nil {
 				return s.record(ctx, made)
 			}
-		} else if !errors.Is(err, ErrUnknown) {
+		} else if !errors.Is(err, ErrNotFound) {
 			return Record{}, err
 		}
 		var record Record
@@ -60,7 +60,7 @@ func (s *Service) storeConverted(ctx context.Context, pdf string, replaced []str
 // CodeNotFound if the document was uploaded as a PDF.
 func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name string, err error) {
 	o, err := s.config.Store.Original(ctx, hash)
-	if errors.Is(err, ErrUnknown) {
+	if errors.Is(err, ErrNotFound) {
 		return nil, "", Refuse(CodeNotFound, "%s came as a PDF", hash)
 	}
 	if err != nil {

@@ -149,7 +149,7 @@ func (s *Service) text(ctx context.Context, hash string, page int, background bo
 	}
 	previous, err := s.config.Store.Text(ctx, hash, page)
 	known := err == nil
-	if known && previous.RendererVersion >= RendererVersion || !known && !errors.Is(err, ErrUnknown) {
+	if known && previous.RendererVersion >= RendererVersion || !known && !errors.Is(err, ErrNotFound) {
 		return previous, err
 	}
 	text, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (Text, error) {
@@ -175,7 +175,7 @@ type textSaveError struct {
 	err  error
 }
 
-func (e *textSaveError) Error() string { return fmt.Sprintf("keep a page's text: %v", e.err) }
+func (e *textSaveError) Error() string { return fmt.Sprintf("cannot save page text: %v", e.err) }
 func (e *textSaveError) Unwrap() error { return e.err }
 
 // extractText extracts and saves the text of a page, falling back to the previous text if the page is unreadable. It

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// ErrUnknown is returned by a Store when the requested item does not exist.
-var ErrUnknown = errors.New("not in the store")
+// ErrNotFound is returned by a Store when the requested item does not exist.
+var ErrNotFound = errors.New("not in the store")
 
 // Record is the stored, immutable metadata of a document.
 type Record struct {
@@ -37,26 +37,26 @@ type PendingText struct {
 type Store interface {
 	// PutDocument saves a record.
 	PutDocument(ctx context.Context, r Record) error
-	// Document returns a record, or ErrUnknown.
+	// Document returns a document's record, or ErrNotFound.
 	Document(ctx context.Context, hash string) (Record, error)
 	// PutUploader records that a person uploaded the document. A document may have several uploaders. It returns
-	// ErrUnknown if the document does not exist.
+	// ErrNotFound if the document does not exist.
 	PutUploader(ctx context.Context, hash, person string) error
 	// UploadedBy reports whether the person uploaded the document.
 	UploadedBy(ctx context.Context, hash, person string) (bool, error)
 	// PutOriginal records the file that a document was converted from, replacing any earlier one. It returns
-	// ErrUnknown if the document does not exist.
+	// ErrNotFound if the document does not exist.
 	PutOriginal(ctx context.Context, hash string, o Original) error
-	// Original returns the file that a document was converted from, or ErrUnknown if it was uploaded as a PDF.
+	// Original returns the file that a document was converted from, or ErrNotFound if it was uploaded as a PDF.
 	Original(ctx context.Context, hash string) (Original, error)
-	// ConvertedFrom returns the hash of the latest document converted from a file, or ErrUnknown.
+	// ConvertedFrom returns the hash of the latest document converted from a file, or ErrNotFound.
 	ConvertedFrom(ctx context.Context, original string) (hash string, err error)
 	// DeleteDocument removes a record with its texts and uploaders, if it exists.
 	DeleteDocument(ctx context.Context, hash string) error
-	// PutText saves and indexes the text of a page (1-based), even if empty. It returns ErrUnknown if the document
+	// PutText saves and indexes the text of a page (1-based), even if empty. It returns ErrNotFound if the document
 	// does not exist.
 	PutText(ctx context.Context, hash string, page int, text Text) error
-	// Text returns the text of a page, or ErrUnknown if none is stored.
+	// Text returns the text of a page, or ErrNotFound if none is stored.
 	Text(ctx context.Context, hash string, page int) (Text, error)
 	// ListPendingText returns the documents that have pages without stored text, in a stable order.
 	ListPendingText(ctx context.Context) ([]PendingText, error)

@@ -7,14 +7,14 @@ type Code string
 
 // Refusal codes, with the remedy for the secretary.
 const (
-	CodeEncrypted    Code = "pdf_encrypted"      // needs a password: save it without one
+	CodeEncrypted    Code = "pdf_encrypted"      // the file is password-protected; it must be saved without a password
 	CodeBroken       Code = "pdf_broken"         // corrupt, truncated or without pages: export it again
 	CodeEmpty        Code = "pdf_empty"          // no bytes
 	CodeNotPDF       Code = "pdf_not_pdf"        // unsupported format: convert it
 	CodeTooManyPages Code = "pdf_too_many_pages" // split it
 	CodeTimeout      Code = "pdf_timeout"        // takes too long: simplify or rescan it
 	CodeMemory       Code = "pdf_memory"         // needs too much memory: simplify or rescan it
-	CodeNoSuchPage   Code = "pdf_no_such_page"   // the page asked for does not exist
+	CodeNoSuchPage   Code = "pdf_no_such_page"   // the requested page does not exist
 	CodeBadRequest   Code = "pdf_bad_request"    // a width, tile or rectangle out of bounds
 	CodeTooLarge     Code = "upload_too_large"   // exceeds the size limit
 	CodeNoSpace      Code = "upload_no_space"    // the server's disk is full

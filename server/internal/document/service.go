@@ -224,7 +224,7 @@ func (s *Service) endUpload(ctx context.Context, hash string, refused bool) erro
 
 // discard deletes a refused file, unless another upload of the same content was accepted.
 func (s *Service) discard(ctx context.Context, hash string) error {
-	if _, err := s.config.Store.Document(ctx, hash); !errors.Is(err, ErrUnknown) {
+	if _, err := s.config.Store.Document(ctx, hash); !errors.Is(err, ErrNotFound) {
 		return err
 	}
 	// Another server may own the tenant by now and be receiving the same file. In that case this write fails, and the
@@ -250,7 +250,7 @@ func (s *Service) record(ctx context.Context, hash string) (Record, error) {
 		return Record{}, Refuse(CodeNotFound, "not a hash")
 	}
 	r, err := s.config.Store.Document(ctx, hash)
-	if errors.Is(err, ErrUnknown) {
+	if errors.Is(err, ErrNotFound) {
 		return Record{}, Refuse(CodeNotFound, "%s", hash)
 	}
 	if err != nil {
@@ -313,7 +313,7 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return fmt.Errorf("cannot delete document: %w", err)
 	}
-	if _, err := s.config.Store.ConvertedFrom(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrUnknown) {
+	if _, err := s.config.Store.ConvertedFrom(ctx, original.Hash); original.Hash != "" && errors.Is(err, ErrNotFound) {
 		_ = s.config.Blobs.Delete(original.Hash) // an orphaned file is harmless
 	}
 	s.mu.Lock()

@@ -29,7 +29,7 @@ func (p *fixture) allowedReaders(stream string) (who []string) {
 	return who
 }
 
-func TestADraftIsSeenByItsSecretaries(t *testing.T) { // [A2]
+func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.createDraft()
 		assertEqual(t, "the meeting", p.allowedReaders("meeting/m1"), []string{"desk", "clerk"})
@@ -40,7 +40,7 @@ func TestADraftIsSeenByItsSecretaries(t *testing.T) { // [A2]
 		if _, ok, err := p.registry.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
-		p.must("desk", "m1", meeting.Publish{})
+		p.mustDo("desk", "m1", meeting.Publish{})
 		assertEqual(t, "published", p.allowedReaders("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
 	})
 }
@@ -66,7 +66,7 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}
-		// Nothing of the restricted item is in what the meeting may read.
+		// The meeting stream reveals nothing about the restricted item.
 		if s := string(p.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "Kín") || strings.Contains(s, "kin.pdf") {
 			t.Errorf("the meeting reads %s", s)
 		}
@@ -95,7 +95,7 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 					readers[who] = p.join(who, "item/m1/i1")
 					readers[who].take(t)
 				}
-				p.must(c.by, "m1", c.wish)
+				p.mustDo(c.by, "m1", c.wish)
 				p.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused where it is closed
 				for who, r := range readers {
 					got := withoutPresence(r.take(t))
@@ -114,7 +114,7 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 	}
 }
 
-func TestTheExcludedGetNothingOfTheSameBatch(t *testing.T) { // [A6]
+func TestExcludedSubscriberGetsNothingFromSameBatch(t *testing.T) { // [A6]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		r := p.join("member", "meeting/m1", "item/m1/i3")

@@ -38,7 +38,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 					}
 					time.Sleep(10 * time.Millisecond)
 				}
-				p.must("head", "m1", show(2)) // at once, and after the ballots
+				p.mustDo("head", "m1", show(2)) // at once, and after the ballots
 
 				got := withoutPresence(now.take(t))
 				if n := len(got) - 1; n > 25 {
@@ -128,7 +128,7 @@ func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 	})
 }
 
-// events are those of messages, in their order.
+// events extracts the events from messages, in order.
 func events(all []protocol.Message) (out []protocol.Event) {
 	for _, m := range all {
 		switch m.Type {

@@ -10,20 +10,20 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// openWithVoters is the opened meeting with more people, each of whom may vote.
+// openWithVoters opens the meeting with n additional voters.
 func (p *fixture) openWithVoters(n int) (people []string) {
 	p.t.Helper()
 	p.openSitting()
 	for i := range n {
 		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
 		must(p.t, p.registry.Roster().Do(context.Background(), owner, roster.SetPerson{Person: who}))
-		p.must("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
+		p.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
 		people = append(people, string(who.ID))
 	}
 	return people
 }
 
-// BenchmarkCommand turns pages in meetings of ever more people.
+// BenchmarkCommand measures page turns in meetings of increasing size.
 func BenchmarkCommand(b *testing.B) {
 	for _, n := range []int{10, 1000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
@@ -32,13 +32,13 @@ func BenchmarkCommand(b *testing.B) {
 			p.openWithVoters(n)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
-				p.must("head", "m1", show(2+i%2))
+				p.mustDo("head", "m1", show(2+i%2))
 			}
 		})
 	}
 }
 
-// BenchmarkBallots has everybody vote at once, openly and hidden until the end.
+// BenchmarkBallots measures everybody voting at once, with live results and with results hidden until the end.
 func BenchmarkBallots(b *testing.B) {
 	for _, live := range []bool{true, false} {
 		b.Run(map[bool]string{true: "live", false: "after"}[live], func(b *testing.B) {
@@ -49,8 +49,8 @@ func BenchmarkBallots(b *testing.B) {
 			for i := 0; b.Loop(); i++ {
 				b.StopTimer()
 				vote := meeting.VoteID(fmt.Sprint("v", i))
-				p.must("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: plan(live, true)})
-				p.must("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
+				p.mustDo("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: plan(live, true)})
+				p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
 				b.StartTimer()
 				var answers []<-chan engine.Result
 				for _, who := range people {
@@ -62,9 +62,9 @@ func BenchmarkBallots(b *testing.B) {
 					}
 				}
 				b.StopTimer()
-				p.must("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
-				p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
-				p.must("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+				p.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
+				p.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
+				p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 				b.StartTimer()
 			}
 		})

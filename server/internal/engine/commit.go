@@ -277,7 +277,7 @@ func (l *MeetingActor) commit() {
 		}
 		if err != nil {
 			code := protocol.CodeUnavailable
-			if errors.Is(err, ErrFull) {
+			if errors.Is(err, ErrStorageFull) {
 				code = protocol.CodeStorageFull
 			}
 			slog.Error("not kept", "owner", l.owner, "events", len(b.entries), "err", err)

@@ -28,9 +28,8 @@ func (p *fixture) checkTimeMonotonic() {
 	}
 }
 
-// Somebody sets the machine's clock by hours while a vote is open: it takes
-// ballots for its minute all the same, and devices that come meanwhile know how
-// long.
+// The system clock jumps by hours during a vote. The vote still lasts one minute, and clients that connect meanwhile
+// get the right remaining time.
 func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour} {
 		t.Run(name, func(t *testing.T) {
@@ -58,14 +57,14 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 				}
 				p.clockOffset.Store(-int64(time.Hour))
 				p.reopen()
-				p.must("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+				p.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 				p.checkTimeMonotonic()
 			})
 		})
 	}
 }
 
-// The clock was set back before a vote is opened: its minute is one all the same.
+// A vote opened after the clock was set back still lasts one minute.
 func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -93,7 +92,7 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 		cast := func(who string) <-chan engine.Result {
 			return p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
-		for range 2 { // nor can it be kept at once that the vote waits
+		for range 2 { // the first attempt to save the extension fails too
 			p.log.FailNext(errBroken)
 		}
 		release := p.log.hold()
@@ -119,9 +118,9 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 	})
 }
 
-// An opinion in writing ends on its date. Where the server was not there then, or
-// somebody set the clock beyond it, it is taken for a while still.
-func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
+// A written opinion poll ends at its deadline. If the server was down then, or the clock jumped past it, a grace
+// period applies.
+func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 	const day = 24 * time.Hour
 	for name, c := range map[string]struct {
 		meanwhile func(*fixture)
@@ -134,12 +133,12 @@ func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, p *fixture) {
 				p.createDraft()
-				p.must("desk", "m1", meeting.Publish{})
+				p.mustDo("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.SetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
 					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
-				p.must("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-				p.must("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+				p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+				p.mustDo("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()
 				c.meanwhile(p)
 				synctest.Wait()
@@ -160,7 +159,7 @@ func TestAnOpinionEndsOnItsDate(t *testing.T) { // [Q17]
 	}
 }
 
-// As in the room.
+// These mirror the engine's unexported constants.
 const (
 	writtenOpinionGrace = 10 * time.Minute
 	maxDeadlineWait     = 30 * time.Second

@@ -16,7 +16,7 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 		p.files[hash("b")] = engine.FileInfo{Pages: 1, Bytes: 400, Sizes: [][2]float64{{100, 100}}}
 		p.openSitting()
 		rule, _ := poll.BuiltinRule(poll.SetCommittee)
-		p.must("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
+		p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}})
 		off := func(item meeting.ItemID) meeting.AddStroke {
 			return meeting.AddStroke{Item: item, Document: "d1", Stroke: ink.Stroke{ID: "s1", Page: 1, Version: 1, Tool: ink.Pen,
@@ -25,8 +25,8 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 		for name, c := range map[string]struct {
 			who  string
 			wish meeting.Command
-			like meeting.Command // answered as this one, where there is nothing
-			in   string          // of the meeting of like; m1 where empty
+			like meeting.Command // must get the same response as this command, whose target does not exist
+			in   string          // the meeting for like; m1 if empty
 		}{
 			"a stroke":             {"member", off("i2"), off("i9"), ""},
 			"strokes":              {"member", meeting.ReplaceStrokes{Item: "i2", Document: "d1", Strokes: []ink.Stroke{off("i2").Stroke}}, meeting.ReplaceStrokes{Item: "i9", Document: "d1", Strokes: []ink.Stroke{off("i2").Stroke}}, ""},
@@ -44,14 +44,13 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 				t.Errorf("%s: %s gets %s %q, and where there is nothing %s %q", name, c.who, got.Code, got.What, want.Code, want.What)
 			}
 		}
-		// Whoever prepares the meeting is told.
+		// A user who prepares the meeting gets the real reason.
 		if r := p.do("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}); r.Code != string(meeting.NotFound) || r.What != "hash" {
 			t.Errorf("the clerk: %s %q", r.Code, r.What)
 		}
 	})
 }
 
-// A draft that is not for a person reads as a meeting that is not there.
 func TestHiddenDraftLooksMissing(t *testing.T) { // [H4]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.createDraft()

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// answered reports an answer that is there already.
+// answered returns the result if it has already arrived, without blocking.
 func answered(c <-chan engine.Result) (engine.Result, bool) {
 	select {
 	case r := <-c:
@@ -44,8 +44,8 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 	})
 }
 
-// While a commit waits, pages are read on, by the rights that are durable; the new ones
-// count from its answer on.
+// While a commit is pending, reads use the committed permissions. New permissions apply once the command is
+// acknowledged.
 func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -78,7 +78,7 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 		code string
 	}{
 		"the log fails":    {func(p *fixture) { p.log.FailNext(errors.New("broken")) }, protocol.CodeUnavailable},
-		"the disk is full": {func(p *fixture) { p.log.FailNext(engine.ErrFull) }, protocol.CodeStorageFull},
+		"the disk is full": {func(p *fixture) { p.log.FailNext(engine.ErrStorageFull) }, protocol.CodeStorageFull},
 		"the disk hangs": {func(p *fixture) {
 			release := p.log.hold()
 			go func() { time.Sleep(15 * time.Second); release() }()
@@ -97,7 +97,7 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 				assertEqual(t, "state", p.view("desk", "m1"), before)
 				assertEqual(t, "list", p.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
-				// The same command may be given again, under the same id.
+				// The command can be retried with the same ID.
 				if again := <-p.send(key, "m1", show(2)); again.Code != "" {
 					t.Errorf("again: %+v", again)
 				}
@@ -106,12 +106,12 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 	}
 }
 
-func TestABatchFailsAsOne(t *testing.T) { // [C6]
+func TestBatchFailsAtomically(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		release := p.log.hold()
 		first := p.send(p.key("head"), "m1", show(2))
-		synctest.Wait() // it is being written; what comes now is the next batch
+		synctest.Wait() // the first batch is being written; later commands form the next batch
 		var answers []<-chan engine.Result
 		for _, c := range []meeting.Command{show(3), meeting.Close{}, show(4)} {
 			answers = append(answers, p.send(p.key("head"), "m1", c))
@@ -121,13 +121,13 @@ func TestABatchFailsAsOne(t *testing.T) { // [C6]
 		p.log.FailNext(errors.New("broken"))
 		release()
 		for _, a := range append(answers, first) {
-			// Nobody is told that the meeting is closed, because it is not.
+			// Nobody gets a "meeting closed" error, because the close was not committed.
 			assertEqual(t, "answer", <-a, engine.Result{Code: protocol.CodeUnavailable})
 		}
 		if n := p.log.Appends() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
 		}
-		p.must("head", "m1", show(4))
+		p.mustDo("head", "m1", show(4))
 	})
 }
 
@@ -140,7 +140,7 @@ func TestAddItemAfterFailedCommit(t *testing.T) { // [C6]
 			t.Fatalf("%+v", r)
 		}
 		p.reopen()
-		p.must("desk", "m1", add)
+		p.mustDo("desk", "m1", add)
 	})
 }
 
@@ -169,8 +169,7 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 	})
 }
 
-// A command of an older connection of the same client may come after it was
-// given again and refused.
+// A command from a client's old connection may arrive after its retry was rejected.
 func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -180,11 +179,11 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 			t.Fatalf("%+v", refused)
 		}
 		unknown := <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"})
-		p.must("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
+		p.mustDo("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
 		p.files[hash("c")] = engine.FileInfo{Pages: 1, Bytes: 1}
 		assertEqual(t, "again", <-p.send(turn, "m1", show(2)), refused)
 		assertEqual(t, "again", <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
-		p.must("member", "m1", show(2)) // as another command
+		p.mustDo("member", "m1", show(2)) // as another command
 
 		release := p.log.hold() // and in one batch
 		p.send(p.key("member"), "m1", show(3))
@@ -215,8 +214,6 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 	})
 }
 
-// A command that was carried out is never refused afterwards, whatever has
-// changed since.
 func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		ctx := context.Background()
@@ -241,7 +238,7 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 		for key, c := range cmds {
 			assertEqual(t, c.Kind(), <-p.send(key, meetings[key], c), first[key])
 		}
-		// Nor because the disk fails for another command of its batch.
+		// Nor is it rejected when the write fails for another command in its batch.
 		release := p.log.hold()
 		p.send(p.key("desk"), "m1", meeting.MoveItem{ID: "i1"})
 		synctest.Wait()
@@ -260,9 +257,9 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.createDraft()
-		p.must("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: hash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
-		p.must("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
-		p.must("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
+		p.mustDo("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: hash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
+		p.mustDo("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
+		p.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
 		var c meeting.Content
 		decode(t, p.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
 		for i, want := range []meeting.Version{{Number: 1, Name: "của-tôi.pdf", Pages: 9, Bytes: 900}, {Number: 2, Name: "hai.pdf", Pages: 4, Bytes: 400}} {
@@ -299,7 +296,7 @@ func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
 	p.openSitting()
 	r := p.join("head", "item/m1/i1")
 	now = now.Add(-time.Hour)
-	p.must("head", "m1", show(3))
+	p.mustDo("head", "m1", show(3))
 	all := withoutPresence(r.take(t))
 	last := all[len(all)-1]
 	if want := time.Date(2026, 11, 24, 1, 0, 0, 123_000_000, time.UTC); !last.At.Equal(want) {

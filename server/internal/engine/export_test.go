@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// SummaryOf is what the list of meetings keeps of one.
+// SummaryOf exposes the function that builds a meeting's list entry.
 var SummaryOf = summaryOf
 
 // IdleCheckInterval exposes idleCheckInterval to tests.

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// encodings is how often a message was encoded for many since the last call.
+// encodings returns how many shared frames were encoded since the last call.
 func (p *fixture) encodings() (n int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -26,7 +26,7 @@ func (p *fixture) encodings() (n int) {
 func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		p.must("head", "m1", show(2))
+		p.mustDo("head", "m1", show(2))
 		streams := []string{"room", "meeting/m1", "item/m1/i1"}
 		crowd := func(positions ...protocol.Position) (all []*fakeSubscriber) {
 			p.encodings()
@@ -64,8 +64,8 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 		crowd(back...)
 		crowd(old...)
 
-		// After an event, nobody is told what was true before it.
-		p.must("head", "m1", show(3))
+		// An event invalidates the cached response.
+		p.mustDo("head", "m1", show(3))
 		r := p.join("member", "item/m1/i1")
 		if m := stream(t, r); m.Seq != seq+1 {
 			t.Errorf("the stream stands at %d, want %d", m.Seq, seq+1)
@@ -73,14 +73,13 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 	})
 }
 
-// Whoever joins while others give commands has no commit of his own: what waits
-// together is kept together.
+// A subscription between commands does not force a commit: queued commands are still committed together.
 func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		release := p.log.hold()
 		first := p.send(p.key("head"), "m1", show(2))
-		synctest.Wait() // it is being written; what comes now is the next batch
+		synctest.Wait() // the first batch is being written; later commands form the next batch
 		before := p.log.Appends()
 		var answers []<-chan engine.Result
 		var all []*fakeSubscriber
@@ -118,8 +117,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 	})
 }
 
-// What becomes durable together is told in one message to who takes that, and
-// one by one to programs from before.
+// Events committed together are sent in one message, or one by one to older clients.
 func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -132,7 +130,7 @@ func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 		p.encodings()
 		release := p.log.hold()
 		answers := []<-chan engine.Result{p.send(p.key("head"), "m1", show(2))}
-		synctest.Wait() // it is being written; what comes now is the next batch
+		synctest.Wait() // the first batch is being written; later commands form the next batch
 		const pages = 50
 		for i := range pages {
 			answers = append(answers, p.send(p.key("head"), "m1", show(3+i%2)))

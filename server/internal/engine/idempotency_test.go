@@ -30,7 +30,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 			t.Run(name+how, func(t *testing.T) {
 				withFixture(t, func(t *testing.T, p *fixture) {
 					p.openSitting()
-					p.must("head", "m1", show(1))
+					p.mustDo("head", "m1", show(1))
 					p.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					p.cast("head", 0)
 					keys, answers := []engine.CommandKey{}, []engine.Result{}
@@ -55,25 +55,24 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 	}
 }
 
-// Answers without a change cost no write of their own, until they are many or
-// the meeting ends.
+// Receipts of no-op commands are not written until many accumulate or the meeting ends.
 func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		p.must("head", "m1", show(1))
+		p.mustDo("head", "m1", show(1))
 		before := p.log.Appends()
 		for range 50 {
-			p.must("head", "m1", show(1))
+			p.mustDo("head", "m1", show(1))
 		}
 		if n := p.log.Appends() - before; n != 0 {
 			t.Errorf("%d writes for idle taps", n)
 		}
-		p.must("head", "m1", show(2))
+		p.mustDo("head", "m1", show(2))
 		if n := p.log.Appends() - before; n != 1 {
 			t.Errorf("%d writes for one change", n)
 		}
 		for range 2000 {
-			p.must("head", "m1", show(2))
+			p.mustDo("head", "m1", show(2))
 		}
 		if n := p.log.Appends() - before; n < 2 || n > 5 {
 			t.Errorf("%d writes for 2,000 idle taps", n)
@@ -81,8 +80,8 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 	})
 }
 
-// The disk fails for a command while the next one is under way: that one is put
-// off, and does not come before the first when both are given again.
+// A write fails while the next command is in flight. That command is deferred, so the order is preserved when both are
+// retried.
 func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -111,15 +110,15 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		recall := meeting.RecallFollowers{Item: "i1"} // means something each time
+		recall := meeting.RecallFollowers{Item: "i1"} // produces an event every time
 		old := p.key("head")
 		first := <-p.send(old, "m1", recall)
-		for range 3000 { // so that it is known to the log alone
-			p.must("head", "m1", recall)
+		for range 3000 { // evicts the receipt from the cache, so that only the log has it
+			p.mustDo("head", "m1", recall)
 		}
 		before := p.log.receiptLookupCount()
 		for i := range 100 {
-			p.must("head", "m1", show(2+i%2))
+			p.mustDo("head", "m1", show(2+i%2))
 		}
 		if n := p.log.receiptLookupCount() - before; n != 0 {
 			t.Errorf("the log was asked %d times for 100 new commands", n)
@@ -127,7 +126,7 @@ func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 		at := p.view("head", "m1")["item/m1/i1"].Seq
 		release := p.log.hold()
 		busy := p.send(p.key("head"), "m1", recall)
-		synctest.Wait() // it is being written; what comes now is one batch
+		synctest.Wait() // the write is in progress; the following commands form one batch
 		answers := []<-chan engine.Result{busy, p.send(p.key("head"), "m1", recall), p.send(p.key("member"), "m1", meeting.Close{}),
 			p.send(old, "m1", recall), p.send(p.key("head"), "m1", recall)}
 		release()
@@ -146,17 +145,16 @@ func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 	})
 }
 
-// A full disk does not take back what was answered: whoever missed the answer is
-// still told that it is done.
-func TestAnsweredBeforeTheDiskWasFull(t *testing.T) { // [C4] [C6]
+// A retry of an acknowledged command still succeeds when the disk is full.
+func TestRetrySucceedsWhenDiskIsFull(t *testing.T) { // [C4] [C6]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		old := p.key("head")
 		first := <-p.send(old, "m1", meeting.RecallFollowers{Item: "i1"})
-		p.reopen() // the log alone knows it
-		p.log.FailNext(engine.ErrFull)
+		p.reopen() // only the log has the receipt
+		p.log.FailNext(engine.ErrStorageFull)
 		assertEqual(t, "given again", <-p.send(old, "m1", meeting.RecallFollowers{Item: "i1"}), first)
-		p.log.FailNext(engine.ErrFull)
+		p.log.FailNext(engine.ErrStorageFull)
 		if r := p.do("head", "m1", meeting.RecallFollowers{Item: "i1"}); r.Code != protocol.CodeStorageFull {
 			t.Errorf("a new one: %+v", r)
 		}

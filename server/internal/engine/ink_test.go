@@ -32,7 +32,7 @@ func addStroke(t tester, id string) meeting.AddStroke {
 	}}
 }
 
-// decodeLayer is the layer as a snapshot has it.
+// decodeLayer decodes the layer from a snapshot message.
 func decodeLayer(t tester, m protocol.Message) (l ink.Layer) {
 	t.Helper()
 	decode(t, m.Snapshot, &l)
@@ -46,7 +46,7 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 		apart := p.join("deputy", "meeting/m1", "item/m1/i1")
 		member.take(t)
 		apart.take(t)
-		res := p.must("head", "m1", addStroke(t, "s1"))
+		res := p.mustDo("head", "m1", addStroke(t, "s1"))
 		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layer, Epoch: "epoch-1", Seq: 1}})
 		expect(t, "who has the document open", withoutPresence(member.take(t)), "event "+layer+" stroke.added")
 		expect(t, "who has not", withoutPresence(apart.take(t)))
@@ -62,19 +62,19 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 	})
 }
 
-func TestAHiddenLayersStrokesStayWithTheServer(t *testing.T) {
+func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 	hide := func(on bool) meeting.Command { return meeting.HideLayer{Item: "i1", Document: "d1", On: on} }
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		p.must("head", "m1", addStroke(t, "before"))
+		p.mustDo("head", "m1", addStroke(t, "before"))
 		here, chair := p.join("member", layer), p.join("head", layer)
 		held := here.take(t)[0]
 		chair.take(t)
-		p.must("head", "m1", hide(true))
+		p.mustDo("head", "m1", hide(true))
 		expect(t, "who has the document open", here.take(t), "event "+layer+" layer.hidden")
-		p.must("head", "m1", addStroke(t, "meanwhile"))
-		p.must("head", "m1", addStroke(t, "gone"))
-		p.must("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
+		p.mustDo("head", "m1", addStroke(t, "meanwhile"))
+		p.mustDo("head", "m1", addStroke(t, "gone"))
+		p.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
 		expect(t, "and is told no more", here.take(t))
 		expect(t, "the chair", chair.take(t), "event "+layer+" layer.hidden", "event "+layer+" stroke.added",
 			"event "+layer+" stroke.added", "event "+layer+" strokes.erased")
@@ -85,11 +85,11 @@ func TestAHiddenLayersStrokesStayWithTheServer(t *testing.T) {
 				t.Errorf("%s has %s, %s %d", who, m.Snapshot, m.Epoch, m.Seq)
 			}
 		}
-		p.must("head", "m1", hide(false))
+		p.mustDo("head", "m1", hide(false))
 		for who, r := range map[string]*fakeSubscriber{"who saw it before": here, "who did not": late} {
 			shown := r.take(t)
 			expect(t, who, shown, "event "+layer+" layer.hidden")
-			// The number is not the next one of either: both ask again.
+			// The sequence number is not the next one for either client, so both resubscribe.
 			at := protocol.Position{Stream: layer, Epoch: held.Epoch, Seq: held.Seq + 1}
 			if shown[0].Seq <= at.Seq+1 {
 				t.Errorf("%s gets number %d", who, shown[0].Seq)
@@ -116,26 +116,25 @@ func TestLayerIsForItsAudience(t *testing.T) {
 		deputy := p.join("deputy", "ink/m1/i2/d1")
 		guest.take(t)
 		expect(t, "the deputy", deputy.take(t), "stream ink/m1/i2/d1")
-		p.must("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
+		p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
 		expect(t, "when the item has ended", guest.take(t), "dropped "+layer+" not_found")
-		p.must("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: hash("a"), Name: "a.pdf"})
+		p.mustDo("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: hash("a"), Name: "a.pdf"})
 		open := p.join("member", "ink/m1/i3/d9")
 		open.take(t)
-		p.must("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
+		p.mustDo("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
 		expect(t, "when the document has gone", open.take(t), "dropped ink/m1/i3/d9 not_found")
 	})
 }
 
-// A stroke survives a restart with and without snapshots, and one that is
-// sent again is there once.
+// A stroke survives a restart with and without snapshots, and a resent stroke is not duplicated.
 func TestStrokesSurvive(t *testing.T) {
 	for name, again := range map[string]func(*fixture){"restart": (*fixture).reopen, "crash": (*fixture).crash} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, p *fixture) {
 				p.openSitting()
-				p.must("head", "m1", meeting.OpenInk{Item: "i1"})
+				p.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
 				for n := range 30 {
-					p.must("member", "m1", addStroke(t, fmt.Sprint("s", n)))
+					p.mustDo("member", "m1", addStroke(t, fmt.Sprint("s", n)))
 				}
 				key := p.key("head")
 				first := <-p.send(key, "m1", addStroke(t, "last"))
@@ -174,7 +173,7 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 		assertEqual(t, "in pieces", p.do("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
 		far.Stroke.Page = 10
 		assertEqual(t, "on no page", p.do("head", "m1", far).Code, protocol.CodeInvalid)
-		p.must("head", "m1", addStroke(t, "near"))
+		p.mustDo("head", "m1", addStroke(t, "near"))
 	})
 }
 
@@ -185,8 +184,7 @@ func liveStroke(t tester, id string, from int, points ...ink.Point) protocol.Pre
 	}}}
 }
 
-// What is being written reaches all who have the document open, gathered, and
-// is in no history.
+// Live strokes are batched, sent to everyone who has the document open, and not stored.
 func TestLiveStrokes(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -249,12 +247,12 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			told(what, head, b, 0)
 		}
 		told("two at once", head, protocol.Presence{Kind: protocol.PresenceInk, Strokes: append(bad.Strokes, bad.Strokes...)}, 0)
-		p.must("head", "m1", meeting.OpenInk{Item: "i1"})
+		p.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
 		told("common work", member, bad, 1)
-		p.must("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
+		p.mustDo("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
 		told("locked", member, bad, 0)
 		told("locked, the chair", head, bad, 1)
-		// A writer who floods keeps only the newest parts.
+		// When a writer floods the server, only the newest segments are kept.
 		head.take(t)
 		for n := range 50 {
 			p.sendPresence(head, layer, liveStroke(t, "s", n, ink.Point{X: 1}))
@@ -307,14 +305,13 @@ func TestLaserRejectsNaN(t *testing.T) {
 	})
 }
 
-// Ten people who write for a while: what their layer takes to send to a late
-// reader stays far below a message's bound.
+// The snapshot of a heavily used layer stays far below the message size limit.
 func TestLayerOfTenWritersIsSmall(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		p.must("head", "m1", meeting.OpenInk{Item: "i1"})
+		p.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
 		for n := range 1000 {
-			p.must([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStroke(t, fmt.Sprint("s", n)))
+			p.mustDo([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStroke(t, fmt.Sprint("s", n)))
 		}
 		m := p.join("guest", layer).take(t)[0]
 		data, err := json.Marshal(m)

@@ -10,8 +10,8 @@ import (
 
 // Errors that a Log may return, wrapped.
 var (
-	// ErrFull reports that the disk is full. Nothing was written.
-	ErrFull = errors.New("storage is full")
+	// ErrStorageFull reports that the disk is full. Nothing was written.
+	ErrStorageFull = errors.New("storage is full")
 	// ErrConflict reports that a sequence number or receipt already exists: another server writes to the log, or a
 	// command is a duplicate.
 	ErrConflict = errors.New("log: sequence conflict")

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presenceEvery is how often presence changes are sent. They are coalesced into one frame, so the cost does not grow
+// presenceInterval is how often presence changes are sent. They are coalesced into one frame, so the cost does not grow
 // with the audience.
-const presenceEvery = 50 * time.Millisecond
+const presenceInterval = 50 * time.Millisecond
 
 // presence holds transient state that is never logged: who follows the presenter, and the presenter's viewport.
 type presence struct {
@@ -43,7 +43,7 @@ func (p *presence) stop()                 { p.timer.Stop() }
 func (p *presence) arm() {
 	if !p.armed {
 		p.armed = true
-		p.timer.Reset(presenceEvery)
+		p.timer.Reset(presenceInterval)
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presences lists what was told, of one kind.
+// presences returns the received presence messages of one kind.
 func presences(t tester, r *fakeSubscriber, kind string) (out []protocol.Presence) {
 	t.Helper()
 	for _, m := range r.take(t) {
@@ -96,7 +96,7 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		time.Sleep(time.Second)
 		assertEqual(t, "who comes late", presences(t, late, protocol.PresenceView), []protocol.Presence{last})
 		assertEqual(t, "who was there is not told again for each who comes", presences(t, member, protocol.PresenceView), []protocol.Presence(nil))
-		p.must("head", "m1", show(2))
+		p.mustDo("head", "m1", show(2))
 		later := p.join("clerk", "item/m1/i1")
 		time.Sleep(time.Second)
 		assertEqual(t, "of a page that was turned", presences(t, later, protocol.PresenceView), []protocol.Presence(nil))
@@ -110,7 +110,7 @@ func TestPresenceStaysInTheAudience(t *testing.T) { // [N2]
 		p.sendPresence(guest, "item/m1/i1", reading(true))
 		time.Sleep(time.Second)
 		assertEqual(t, "with the guest", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers, Followers: 1}})
-		p.must("desk", "m1", meeting.SetAudience{ID: "i1"})
+		p.mustDo("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
 		guest.take(t)
 		assertEqual(t, "without the guest", presences(t, head, protocol.PresenceFollowers), []protocol.Presence{{Kind: protocol.PresenceFollowers}})

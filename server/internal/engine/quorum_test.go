@@ -9,13 +9,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The rule that a sitting is opened by is the committee's, whatever a client says.
+// A sitting always opens with the committee's quorum rule.
 func TestClientQuorumRuleIsIgnored(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.createDraft()
-		p.must("desk", "m1", meeting.Publish{})
-		p.must("member", "m1", meeting.RecordPresence{As: attendance.Present})
-		p.must("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
+		p.mustDo("desk", "m1", meeting.Publish{})
+		p.mustDo("member", "m1", meeting.RecordPresence{As: attendance.Present})
+		p.mustDo("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
 		s, err := meeting.State{}.RestoreMeeting(p.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
 		if err != nil {
 			t.Fatal(err)

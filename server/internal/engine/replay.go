@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ErrDiffers reports that stored data is not what the events produce.
-var ErrDiffers = errors.New("it differs from the replayed events")
+// ErrReplayMismatch reports that stored data is not what the events produce.
+var ErrReplayMismatch = errors.New("it differs from the replayed events")
 
 // Replay rebuilds the state of one owner from its events alone, to check what is
 // stored beside them. It is not safe for concurrent use.
@@ -141,7 +141,7 @@ func CheckTaskRow(stored, want TaskRow) error {
 		return fmt.Sprintf("%q %q %v %d", []string{l.Task, l.Root, l.Assigner, l.Meeting, l.Due}, l.People, l.Finished, l.Changed.UnixMilli())
 	}
 	if columns(stored) != columns(want) {
-		return ErrDiffers
+		return ErrReplayMismatch
 	}
 	return sameState(stored.Body, want.Body, reencode[task.Task])
 }
@@ -200,7 +200,7 @@ func sameState(stored, want []byte, roundTrip func([]byte) ([]byte, error)) erro
 		}
 	}
 	if !reflect.DeepEqual(emptyAsNull(trees[0]), emptyAsNull(trees[1])) {
-		return ErrDiffers
+		return ErrReplayMismatch
 	}
 	return nil
 }

@@ -47,7 +47,7 @@ func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
 				g := drawCommand(t)
 				g.result = <-p.send(g.key, g.meeting, g.cmd)
 				again := slices.ContainsFunc(all, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
-				if !again && g.result.Code != protocol.CodeUnavailable && g.result.What != "meeting" { // nobody keeps what a meeting that is not there was asked
+				if !again && g.result.Code != protocol.CodeUnavailable && g.result.What != "meeting" { // no receipts are stored for a meeting that does not exist
 					all = append(all, g)
 				}
 			}
@@ -73,7 +73,7 @@ type issuedCommand struct {
 
 func (p *fixture) checkRetryResult(g issuedCommand) {
 	p.t.Helper()
-	if len(g.result.Positions) > 0 || !p.log.lostAnswers() {
+	if len(g.result.Positions) > 0 || !p.log.hasLostReceipts() {
 		assertEqual(p.t, "given again", <-p.send(g.key, g.meeting, g.cmd), g.result)
 	}
 }
@@ -215,7 +215,7 @@ func drawCommand(t *rapid.T) issuedCommand {
 	}
 }
 
-// plan is an open vote in which everybody may change his mind.
+// plan returns the plan of a named vote in which voters may change their ballots.
 func plan(live, closes bool) meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule, AllowChanges: true}

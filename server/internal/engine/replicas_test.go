@@ -26,7 +26,7 @@ type testClient struct {
 	who     string
 	replica *replica.Replica
 	conn    *fakeSubscriber
-	answers map[string]string // by command, empty while it waits
+	answers map[string]string // by command ID; empty while pending
 	later   bool              // something was put off
 }
 
@@ -36,7 +36,7 @@ func (p *fixture) newClient(who string) *testClient {
 }
 
 func (s *testClient) connect() {
-	s.conn = &fakeSubscriber{who: s.who, revision: len(s.who) % 2} // some programs are older
+	s.conn = &fakeSubscriber{who: s.who, revision: len(s.who) % 2} // some clients use an older protocol revision
 	s.serve(s.replica.Connected(time.Now())...)
 }
 
@@ -137,7 +137,7 @@ func (s *testClient) effects(e replica.Effects) {
 	}
 }
 
-// retry gives what was put off once more.
+// retry resends the commands that failed with a retryable error.
 func (s *testClient) retry() {
 	s.later = false
 	s.effects(s.replica.Retry())
@@ -221,7 +221,7 @@ func settle(p *fixture, all []*testClient) {
 		s.effects(s.replica.Open("m2"))
 	}
 	for range 100 {
-		time.Sleep(time.Second) // whatever the room does is done by then
+		time.Sleep(time.Second) // lets the server finish its work
 		heard := 0
 		for _, s := range all {
 			heard += s.receive(1 << 20)

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// stream takes the one stream message that a subscription is answered by.
+// stream returns the single stream message that answers a subscription.
 func stream(t tester, r *fakeSubscriber) protocol.Message {
 	t.Helper()
 	all := withoutPresence(r.take(t))
@@ -23,7 +23,7 @@ func stream(t tester, r *fakeSubscriber) protocol.Message {
 	return all[0]
 }
 
-func TestAReaderGetsASnapshotThenEveryEvent(t *testing.T) { // [S3] [R3]
+func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		r := p.join("member", "item/m1/i1")
@@ -34,7 +34,7 @@ func TestAReaderGetsASnapshotThenEveryEvent(t *testing.T) { // [S3] [R3]
 		s, err := meeting.State{}.RestoreItem("i1", m.Snapshot)
 		must(t, err)
 		for page := 2; page < 6; page++ {
-			p.must("head", "m1", show(page))
+			p.mustDo("head", "m1", show(page))
 		}
 		for i, e := range withoutPresence(r.take(t)) {
 			if e.Seq != m.Seq+uint64(i)+1 || e.By != "head" || e.Command == "" || e.At.IsZero() {
@@ -63,7 +63,7 @@ func TestResume(t *testing.T) { // [R2]
 		p.openSitting()
 		start := p.view("member", "m1")["item/m1/i1"].Seq
 		for i := range uint64(protocol.MaxResume) {
-			p.must("head", "m1", show(2+int(i%2)))
+			p.mustDo("head", "m1", show(2+int(i%2)))
 		}
 		last := start + protocol.MaxResume
 		check := func(when string, cases map[string]resumed) {
@@ -91,8 +91,8 @@ func TestResume(t *testing.T) { // [R2]
 			"another history": {at("epoch-0", last), 0, true},
 		}
 		check("live", all)
-		// What a stored snapshot has is not read again: a killed server has
-		// stored one on the way, one that ended by itself at the end.
+		// Events covered by a snapshot are not reloaded. A killed server has an intermediate snapshot; one that shut
+		// down cleanly has a final one.
 		p.crash()
 		all["far behind"] = resumed{all["far behind"].at, 0, true}
 		check("after a crash", all)
@@ -129,10 +129,10 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		if other := ask("head", item, "epoch-1", seq); other.Snapshot == nil || other.Epoch != m.Epoch {
 			t.Errorf("went on with numbers of the old epoch: %+v", other)
 		}
-		if p.must("head", "m1", show(3)).Positions[0].Epoch != m.Epoch {
+		if p.mustDo("head", "m1", show(3)).Positions[0].Epoch != m.Epoch {
 			t.Error("a command was answered in the old epoch")
 		}
-		// Nobody keeps the room busy with this.
+		// Repeating the request does not renew the epoch again.
 		for range 3 {
 			if again := ask("member", item, m.Epoch, seq+99); again.Epoch != m.Epoch || told != 1 {
 				t.Errorf("told %d times, %+v", told, again)
@@ -155,15 +155,15 @@ type resumed struct {
 	snapshot bool
 }
 
-func TestNobodyIsResumedAcrossAPublicTitle(t *testing.T) { // [R4]
+func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.createDraft()
-		p.must("desk", "m1", meeting.Publish{})
-		p.must("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
+		p.mustDo("desk", "m1", meeting.Publish{})
+		p.mustDo("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
 		before := p.view("member", "m1")["meeting/m1"]
-		p.must("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}, Minutes: 5})
-		p.must("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
-		p.must("desk", "m1", meeting.MoveItem{ID: "i1"})
+		p.mustDo("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}, Minutes: 5})
+		p.mustDo("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
+		p.mustDo("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {
 			r := &fakeSubscriber{who: "member"}
 			p.subscribe(r, protocol.Position{Stream: "meeting/m1", Epoch: before.Epoch, Seq: before.Seq})
@@ -182,13 +182,13 @@ func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
 		slow, quick := p.join("member", "item/m1/i1"), p.join("deputy", "item/m1/i1")
 		at := stream(t, slow)
 		quick.take(t)
-		p.must("head", "m1", show(2))
+		p.mustDo("head", "m1", show(2))
 		withoutPresence(slow.take(t))
 		slow.mu.Lock()
-		slow.closed = true // its queue is full: it is cut off, and will come again
+		slow.closed = true // its queue is full, so it is disconnected and will reconnect
 		slow.mu.Unlock()
 		for page := 3; page < 9; page++ {
-			p.must("head", "m1", show(page))
+			p.mustDo("head", "m1", show(page))
 		}
 		if n := len(withoutPresence(quick.take(t))); n != 7 {
 			t.Errorf("the other one got %d events", n)
@@ -212,7 +212,7 @@ func TestOneEncodingForManyReaders(t *testing.T) {
 		for _, r := range all {
 			r.take(t)
 		}
-		p.must("head", "m1", show(2))
+		p.mustDo("head", "m1", show(2))
 		synctest.Wait()
 		first := all[0].frames
 		if len(first) == 0 {
@@ -239,11 +239,11 @@ func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
 		must(t, p.registry.Unsubscribe(ctx, r, "item/m1/i1"))
 		must(t, p.registry.Unsubscribe(ctx, r, "item/m9/i1"))
 		must(t, p.registry.Unsubscribe(ctx, r, "no such stream"))
-		p.must("head", "m1", show(2))
-		p.must("head", "m1", meeting.PauseSitting{})
+		p.mustDo("head", "m1", show(2))
+		p.mustDo("head", "m1", meeting.PauseSitting{})
 		expect(t, "after unsubscribe", withoutPresence(r.take(t)), "event meeting/m1 sitting.paused")
 		p.registry.UnsubscribeAll(r)
-		p.must("head", "m1", meeting.ResumeSitting{})
+		p.mustDo("head", "m1", meeting.ResumeSitting{})
 		must(t, p.registry.Roster().Do(ctx, owner, person("new", false)))
 		expect(t, "after leaving", r.take(t))
 		must(t, p.registry.Unsubscribe(ctx, r, "room"))
@@ -254,7 +254,7 @@ func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
 func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		p.must("head", "m1", addStroke(t, "first"))
+		p.mustDo("head", "m1", addStroke(t, "first"))
 		var points []ink.Point
 		for i := range ink.MaxPoints {
 			points = append(points, ink.Point{X: 100 + float64(i*7919%397), Y: 100 + float64(i*7907%397), Millis: i * 100})
@@ -265,10 +265,10 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 			for i := range 100 {
 				s := addStroke(t, fmt.Sprint(size, "-", i))
 				s.Stroke.Ink = long
-				p.must("head", "m1", s)
+				p.mustDo("head", "m1", s)
 				ids, size = append(ids, s.Stroke.ID), size+len(long)
 			}
-			p.must("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
+			p.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}
 		r := &fakeSubscriber{who: "member"}
 		p.subscribe(r, protocol.Position{Stream: layer, Epoch: "epoch-1", Seq: 1})
@@ -282,7 +282,7 @@ func TestResumeFrameWeightMatchesEvents(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		seq := p.view("member", "m1")["item/m1/i1"].Seq
-		p.must("head", "m1", show(2))
+		p.mustDo("head", "m1", show(2))
 		p.join("member", "item/m1/i1").take(t) // the snapshot is encoded, and its size known
 		r := &fakeSubscriber{who: "member"}
 		p.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq + 1})

@@ -8,9 +8,9 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// What a person voted is read by nobody before the announcement, also not by
-// who chairs; and what cannot be kept sealed is not kept at all.
-func TestNobodyReadsWhatIsSealed(t *testing.T) {
+// Nobody, not even the chair, can read a ballot before the announcement. A ballot that cannot be stored sealed is not
+// stored.
+func TestSealedBallotsAreUnreadable(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
 		r := p.join("head", "meeting/m1", "item/m1/i1")
@@ -19,8 +19,8 @@ func TestNobodyReadsWhatIsSealed(t *testing.T) {
 			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
 			AllowRemarks: true,
 		}}
-		p.must("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-		p.must("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+		p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+		p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 		p.do("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
 		p.do("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		for _, m := range r.take(t) {
@@ -34,6 +34,6 @@ func TestNobodyReadsWhatIsSealed(t *testing.T) {
 				t.Errorf("%s: %s", stream, v.Snapshot)
 			}
 		}
-		p.must("head", "m1", show(2)) // and the meeting goes on
+		p.mustDo("head", "m1", show(2)) // and the meeting goes on
 	})
 }

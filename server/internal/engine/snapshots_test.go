@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// recordSnapshots notes which streams' snapshots are stored, and may hold them up.
+// recordSnapshots records which streams' snapshots are saved, and can block the saves.
 func (d *faultyLog) recordSnapshots(hold chan struct{}) (stored func() []string) {
 	all := map[string]int{}
 	d.mu.Lock()
@@ -40,7 +40,7 @@ func TestSnapshotsDoNotBlockCommands(t *testing.T) {
 		hold := make(chan struct{})
 		stored := p.log.recordSnapshots(hold)
 		for i := range 1100 {
-			p.must("head", "m1", show(2+i%2)) // also while one is being stored
+			p.mustDo("head", "m1", show(2+i%2)) // also while one is being stored
 		}
 		if got := stored(); len(got) > 0 {
 			t.Errorf("stored %q while the disk is busy", got)

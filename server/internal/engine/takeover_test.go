@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A secretary of the room sees which meetings others keep, and takes one over.
-func TestAMeetingOfOthersIsTakenOver(t *testing.T) { // [C35] [H14]
+// A room administrator can list other secretaries' meetings and take one over.
+func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.createDraft()
 		if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
@@ -22,14 +22,14 @@ func TestAMeetingOfOthersIsTakenOver(t *testing.T) { // [C35] [H14]
 		if r := p.do("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
 			t.Errorf("a member takes over a draft: %+v", r)
 		}
-		p.must("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
+		p.mustDo("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
 		if len(p.registry.OtherMeetings("outsider")) != 0 || len(p.registry.Meetings("outsider")) != 1 {
 			t.Error("the meeting is not his now")
 		}
 		if s := string(p.view("outsider", "m1")["meeting/m1"].Snapshot); !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
 			t.Errorf("named by himself: %s", s)
 		}
-		p.must("outsider", "m1", meeting.Publish{})
+		p.mustDo("outsider", "m1", meeting.Publish{})
 		for who, want := range map[string]string{"desk": "outsider", "clerk": "outsider", "outsider": "outsider", "member": ""} {
 			if got := p.registry.Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
 				t.Errorf("%s is told that it was taken over by %+v", who, got)
@@ -39,14 +39,13 @@ func TestAMeetingOfOthersIsTakenOver(t *testing.T) { // [C35] [H14]
 	})
 }
 
-// A meeting that is over can be taken over for a while, too, and comes after those
-// that are still to be held.
-func TestAMeetingThatIsOverIsStillOffered(t *testing.T) { // [C35] [H14]
+// A finished meeting can still be taken over for a while. It is listed after upcoming meetings.
+func TestFinishedMeetingCanBeTakenOver(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
-		p.must("head", "m1", meeting.EndSitting{})
-		p.must("head", "m1", meeting.Close{})
-		p.must("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: p.registry.Now().Add(time.Hour), Ends: p.registry.Now().Add(2 * time.Hour)}})
+		p.mustDo("head", "m1", meeting.EndSitting{})
+		p.mustDo("head", "m1", meeting.Close{})
+		p.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: p.registry.Now().Add(time.Hour), Ends: p.registry.Now().Add(2 * time.Hour)}})
 		offered := func() (ids []string) {
 			for _, m := range p.registry.OtherMeetings("outsider") {
 				ids = append(ids, m.ID+" "+m.Phase)

@@ -88,7 +88,7 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 	switch {
 	case err == nil:
 		return r.result(t.registry.epoch.Name()), nil
-	case errors.Is(err, ErrFull):
+	case errors.Is(err, ErrStorageFull):
 		return Result{Code: protocol.CodeStorageFull}, nil
 	case ctx.Err() != nil:
 		return Result{}, ctx.Err()

@@ -159,7 +159,7 @@ func (t *Tasks) onPersonRemoved(who roster.PersonID) {
 			}
 		}
 		if err != nil && !errors.Is(err, ErrClosed) {
-			slog.Warn("tasks do not know yet who has left the room", "err", err)
+			slog.Warn("cannot update the tasks of a person removed from the room", "err", err)
 		}
 	})
 }

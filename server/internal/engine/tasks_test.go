@@ -15,7 +15,7 @@ import (
 
 var t1 = task.Ref{Task: "t1"}
 
-// doTask gives a command on a task, and says how it was answered.
+// doTask runs a task command and returns its result.
 func (p *fixture) doTask(key engine.CommandKey, c task.Command) engine.Result {
 	p.t.Helper()
 	r, err := p.registry.Tasks().Do(context.Background(), engine.TaskCommand{Key: key, Payload: c})
@@ -38,7 +38,7 @@ func give(lead roster.PersonID) task.Assign {
 	return task.Assign{Ref: t1, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
 }
 
-// tasksOf are the tasks as a device that comes new gets them.
+// tasksOf returns the task list that a newly connected client receives.
 func (p *fixture) tasksOf(who string) task.List {
 	p.t.Helper()
 	r := p.join(who, protocol.TasksStream(who))
@@ -51,8 +51,7 @@ func (p *fixture) tasksOf(who string) task.List {
 	return b
 }
 
-// What a meeting's secretary writes down for the chair is at once with him who
-// does it, and comes after a while away as what he missed.
+// A task that the secretary records for the chair reaches the assignee at once, or on reconnection.
 func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -91,7 +90,7 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 		p.mustDoTasks("clerk", give("member"))
 		key := p.key("member")
 		report := task.Report{Ref: t1, Message: task.Message{Step: "s1", Text: "Đang làm"}}
-		p.log.FailNext(engine.ErrFull)
+		p.log.FailNext(engine.ErrStorageFull)
 		if r := p.doTask(key, report); r.Code != protocol.CodeStorageFull {
 			t.Errorf("on a full disk: %+v", r)
 		}
@@ -117,7 +116,7 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 	})
 }
 
-// Names, rights and files are the server's.
+// The server sets names, permissions and file details itself.
 func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()
@@ -166,7 +165,7 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 		if got, _ := p.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("nobody knows that he is gone: %+v", got.Assignee)
 		}
-		// The server was killed before the tasks knew.
+		// The server is killed before the tasks are updated.
 		p.mustDoTasks("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
 		body, err := roster.EncodeEvent(roster.PersonRemoved{Person: "guest"})
 		must(t, err)
@@ -183,7 +182,6 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 	})
 }
 
-// A book that is read from its snapshot and what came since is the same.
 func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 	withFixture(t, func(t *testing.T, p *fixture) {
 		p.openSitting()

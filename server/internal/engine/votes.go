@@ -179,7 +179,7 @@ func (l *MeetingActor) issueVoteCommand(what string, item meeting.ItemID, v meet
 func (l *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
 	(&Command{Key: CommandKey{Client: "room", Command: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
 		if r.Code != "" {
-			slog.Warn("the server's own command was not carried out", "kind", cmd.Kind(), "owner", l.owner, "code", r.Code)
+			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", l.owner, "code", r.Code)
 		}
 	}}).handle(l)
 }

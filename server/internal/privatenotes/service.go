@@ -293,8 +293,8 @@ type Command struct {
 var ErrOutOfOrder = errors.New("privatenotes: preceding command has no result")
 
 // Submit executes a command. When it returns positions, the change is durable and was sent to the owner's devices. The
-// error is a *meeting.Refusal, wraps engine.ErrFull, or is another error after which nothing has changed. The same
-// command may be submitted again.
+// error is a *meeting.Refusal, wraps engine.ErrStorageFull, or is another error after which nothing has changed. The
+// same command may be submitted again.
 func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
 	sheet := meeting.TargetLayer(c.Payload)
 	on, isParticipant, err := s.config.Meetings.PageBounds(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))

@@ -89,8 +89,8 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 	s := newService(store)
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
-	store.FailNext(engine.ErrFull)
-	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, engine.ErrFull) {
+	store.FailNext(engine.ErrStorageFull)
+	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatal(err)
 	}
 	if got := r.take(); len(got) != 0 {

@@ -48,7 +48,7 @@ type Store interface {
 	Load(ctx context.Context, b BookID, reducer int) (Saved, error)
 	// Append durably stores an entry, together with the results of commands that changed nothing. If it returns an
 	// error, the entry is not stored. It returns ErrConflict if the sequence number is not the next one or the command
-	// is already stored, and engine.ErrFull if the disk is full.
+	// is already stored, and engine.ErrStorageFull if the disk is full.
 	Append(ctx context.Context, b BookID, e Entry, noOps ...Result) error
 	// SaveResults stores the results of commands that changed nothing, without an entry.
 	SaveResults(ctx context.Context, b BookID, noOps ...Result) error

@@ -84,7 +84,7 @@ func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Posit
 		}
 		for _, path := range []string{"attendance", "phones", "papers/minutes.docx", "papers/minutes/text", "papers/attendance.pdf"} {
 			if !may {
-				d.refused("GET", "/v1/meetings/m1/"+path, nil, 403, protocol.CodeNotAllowed)
+				d.expectError("GET", "/v1/meetings/m1/"+path, nil, 403, protocol.CodeNotAllowed)
 			}
 		}
 	}

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// contentRoutes are all that serve something of a document, by the names SPEC.md
-// gives them in [H6], with what each of the readers below is answered.
+// contentRoutes lists every route that serves document content, named as in SPEC.md [H6], with the expected status for
+// each of the users below.
 var contentRoutes = []struct {
 	route, query, body string
 	want               [5]int
@@ -85,7 +85,7 @@ func TestDocumentAccess(t *testing.T) {
 			if c.body != "" {
 				body = strings.NewReader(fill(c.body))
 			}
-			// As a browser asks: with the cookie.
+			// Authenticate with the cookie, as a browser does.
 			resp := d.do(method, fill(path+c.query), body, map[string]string{"Cookie": "__Host-phonghop=" + d.token, "Authorization": ""})
 			data, err := io.ReadAll(resp.Body)
 			_ = resp.Body.Close()

@@ -34,7 +34,7 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 	if status := chair.call("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
-	chair.refused("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
+	chair.expectError("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
 	all := desk.allDevices()
 	if len(all) != 3 || all[0].Person != servertest.Chair {
 		t.Fatalf("who is connected does not come first: %+v", all)
@@ -48,7 +48,7 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 	if !deviceOf(t, all, servertest.Secretary).Current {
 		t.Error("the device in hand is not told from the others")
 	}
-	delegate.refused("GET", "/v1/devices", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	delegate.expectError("GET", "/v1/devices", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
 	_ = socket.ws.Close()
 	r.Stop()
@@ -65,12 +65,12 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 	socket := chair.connect()
 	id := desk.devicesOf(servertest.Chair)[0].ID
 	path := "/v1/people/" + servertest.Chair + "/devices/" + id + "/sign-in"
-	chair.refused("DELETE", path, nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError("DELETE", path, nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	if status := desk.call("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
-	desk.refused("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
-	if code := socket.closed(); code != protocol.CloseSignIn {
+	desk.expectError("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
+	if code := socket.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
 	chair.expectWipe("")
@@ -87,6 +87,6 @@ func TestALostDeviceStaysLost(t *testing.T) { // [H28] [H37]
 	if status := desk.call("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
-	desk.refused("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
+	desk.expectError("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
 	chair.expectWipe(protocol.WipeAll)
 }

@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// exportAnnotated fetches an annotated copy, which says that it is one.
+// exportAnnotated fetches an annotated copy and checks that it is labelled as one.
 func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, strokes []annotate.Stroke) {
 	d.t.Helper()
 	resp := d.do("GET", "/v1/meetings/"+theMeeting+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
@@ -40,7 +40,7 @@ func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, 
 	return resp.Header, strokes[:last]
 }
 
-func taken(all []annotate.Stroke) string {
+func describeStrokes(all []annotate.Stroke) string {
 	var out []string
 	for _, s := range all {
 		out = append(out, strings.TrimSpace(s.ID+" by "+s.Name+" "+s.Subject))
@@ -60,36 +60,36 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	s.command(myNotes, "k2", noteStroke(t, "open", "other", "elsewhere", 2))
 
 	header, strokes := delegate.exportAnnotated("open", open, "shared")
-	if got := taken(strokes); got != "of-the-chair by Đỗ Khắc Tường" {
+	if got := describeStrokes(strokes); got != "of-the-chair by Đỗ Khắc Tường" {
 		t.Errorf("shared: %s", got)
 	}
 	if header.Get("Content-Type") != "application/pdf" || header.Get("Cache-Control") != "no-store" ||
 		!strings.Contains(header.Get("Content-Disposition"), "bao-cao%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
 		t.Errorf("%v", header)
 	}
-	if _, strokes = delegate.exportAnnotated("open", open, "mine"); taken(strokes) != "mine by Lưu Thị Hoài Ngân" {
-		t.Errorf("mine: %s", taken(strokes))
+	if _, strokes = delegate.exportAnnotated("open", open, "mine"); describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {
+		t.Errorf("mine: %s", describeStrokes(strokes))
 	}
 	if _, strokes = chair.exportAnnotated("open", open, "mine"); len(strokes) != 0 {
-		t.Errorf("the chair has the delegate's: %s", taken(strokes))
+		t.Errorf("the chair has the delegate's: %s", describeStrokes(strokes))
 	}
 
 	chair.command(theMeeting, meeting.HideLayer{Item: "open", Document: "d1", On: true})
 	if _, strokes = delegate.exportAnnotated("open", open, "shared"); len(strokes) != 0 {
-		t.Errorf("a hidden layer: %s", taken(strokes))
+		t.Errorf("a hidden layer: %s", describeStrokes(strokes))
 	}
 	if _, strokes = chair.exportAnnotated("open", open, "shared"); len(strokes) != 1 {
-		t.Errorf("the chair's copy: %s", taken(strokes))
+		t.Errorf("the chair's copy: %s", describeStrokes(strokes))
 	}
 
 	path := func(item, hash, layer string) string {
 		return "/v1/meetings/" + theMeeting + "/items/" + item + "/documents/" + hash + "/annotated" + layer
 	}
-	delegate.refused("GET", path("closed", closed, "?layer=shared"), nil, http.StatusNotFound, protocol.CodeNotFound)
-	delegate.refused("GET", path("open", closed, "?layer=mine"), nil, http.StatusNotFound, protocol.CodeNotFound)
-	delegate.refused("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
-	delegate.refused("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
-	signedIn(t, r, "").refused("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	delegate.expectError("GET", path("closed", closed, "?layer=shared"), nil, http.StatusNotFound, protocol.CodeNotFound)
+	delegate.expectError("GET", path("open", closed, "?layer=mine"), nil, http.StatusNotFound, protocol.CodeNotFound)
+	delegate.expectError("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
+	delegate.expectError("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
+	signedIn(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignIn)
 }
 
 // Strokes move with their text to a new version, and a note lists those that cannot be placed.
@@ -135,7 +135,7 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 		t.Errorf("carried: %+v", m)
 	}
 	for _, path := range []string{carried("open", third, closed), carried("closed", closed, closed), carried("open", third, ""), carried("open", closed, third)} {
-		delegate.refused("GET", path, nil, 404, protocol.CodeNotFound)
+		delegate.expectError("GET", path, nil, 404, protocol.CodeNotFound)
 	}
 }
 
@@ -148,11 +148,11 @@ func TestExportRechecksAccess(t *testing.T) {
 	r.Annotating = func() {
 		secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
 	}
-	delegate.refused("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
+	delegate.expectError("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.Annotating = func() {
 		if status := secretary.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil); status != http.StatusNoContent {
 			t.Errorf("the guest's PIN: %d", status)
 		}
 	}
-	guest.refused("GET", path, nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	guest.expectError("GET", path, nil, http.StatusUnauthorized, protocol.CodeSignIn)
 }

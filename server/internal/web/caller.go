@@ -13,8 +13,8 @@ import (
 // cookieName names the session cookie. The __Host- prefix restricts it to TLS and to this host.
 const cookieName = "__Host-phonghop"
 
-// cookieWish is sent by the browser client to request a session cookie. Cross-site pages cannot set it.
-const cookieWish = "X-Phonghop-Cookie"
+// cookieRequestHeader is sent by the browser client to request a session cookie. Cross-site pages cannot set it.
+const cookieRequestHeader = "X-Phonghop-Cookie"
 
 // personHeader names the person that the browser client believes is signed in. All tabs share the cookie, which may
 // now belong to someone else.

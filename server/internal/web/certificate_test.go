@@ -20,7 +20,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// issueCertificate is a certificate of an institution's authority, with its key.
+// issueCertificate creates a certificate and key issued by an institution's CA.
 func issueCertificate(t *testing.T, host string, ends time.Time) (root *x509.Certificate, files map[string][]byte) {
 	t.Helper()
 	sign := func(tpl, parent *x509.Certificate, public, by *ecdsa.PrivateKey) *x509.Certificate {
@@ -121,7 +121,7 @@ func TestCertificateUpload(t *testing.T) {
 		t.Error("one tap removes it")
 	}
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: protocol.RoomStream}}})
-	socket.until(protocol.TypeStream)
+	socket.readUntil(protocol.TypeStream)
 	if _, page = b.send("/certificate/drop", nil, b.base); strings.Contains(page, "https://localhost:") || trusted() == nil {
 		t.Errorf("removed: %s", page)
 	}
@@ -136,7 +136,7 @@ func TestCertificateUpload(t *testing.T) {
 // A private key is accepted only over TLS and only from administrators.
 func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 	r := servertest.New(t)
-	s, c := inClearAs(t, r, servertest.Secretary)
+	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
 	for _, method := range []string{"GET", "POST"} {
 		if resp := plainHTTPRequest(t, method, s.URL+"/certificate", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s without encryption: %d", method, resp.StatusCode)

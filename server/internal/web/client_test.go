@@ -93,8 +93,8 @@ func (d *device) call(method, path string, in, out any) int {
 	return resp.StatusCode
 }
 
-// refused makes a call that must fail with a status and a code.
-func (d *device) refused(method, path string, in any, status int, code string) {
+// expectError makes a call and checks that it fails with the given status and code.
+func (d *device) expectError(method, path string, in any, status int, code string) {
 	d.t.Helper()
 	var p protocol.Problem
 	if got := d.call(method, path, in, &p); got != status || p.Code != code || p.Message == "" {
@@ -111,7 +111,7 @@ func encoded(t testing.TB, c meeting.Command) json.RawMessage {
 	return body
 }
 
-// command carries a command out over HTTP.
+// command runs a command over HTTP.
 func (d *device) command(id string, c meeting.Command) {
 	d.t.Helper()
 	d.count++
@@ -169,7 +169,7 @@ type socket struct {
 	ws *websocket.Conn
 }
 
-// dial opens a socket and says nothing.
+// dial opens a socket without sending a hello.
 func (d *device) dial() *socket {
 	d.t.Helper()
 	s, err := d.tryDial("")
@@ -194,13 +194,13 @@ func (d *device) tryDial(query string) (*socket, error) {
 	return &socket{d.t, ws}, nil
 }
 
-// connect opens a socket, says hello, and takes the welcome.
+// connect opens a socket, sends the hello and reads the welcome.
 func (d *device) connect(streams ...protocol.Position) *socket {
 	d.t.Helper()
 	return d.connectAs("client-"+strconv.FormatInt(sockets.Add(1), 10), streams...)
 }
 
-// sockets counts the test's sockets: each is of a client of its own.
+// sockets counts the opened sockets, to give each a unique client ID.
 var sockets atomic.Int64
 
 func (d *device) connectAs(client string, streams ...protocol.Position) *socket {
@@ -229,8 +229,8 @@ func (s *socket) receive() (m protocol.Message) {
 	return m
 }
 
-// until hears messages until one is of a type, and returns that.
-func (s *socket) until(kind string) protocol.Message {
+// readUntil reads messages until one has the given type, and returns it.
+func (s *socket) readUntil(kind string) protocol.Message {
 	s.t.Helper()
 	for {
 		if m := s.receive(); m.Type == kind {
@@ -239,8 +239,8 @@ func (s *socket) until(kind string) protocol.Message {
 	}
 }
 
-// closed waits for the end and returns its close code.
-func (s *socket) closed() int {
+// waitForClose waits for the socket to close and returns the close code.
+func (s *socket) waitForClose() int {
 	s.t.Helper()
 	_ = s.ws.SetReadDeadline(time.Now().Add(20 * time.Second))
 	for {

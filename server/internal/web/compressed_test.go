@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/engine"
 )
 
-// countingConn counts what comes in over a line.
+// countingConn counts the bytes read from a connection.
 type countingConn struct {
 	net.Conn
 	n *atomic.Int64
@@ -29,7 +29,7 @@ func (c countingConn) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Long messages for many are compressed for apps, and for nobody else.
+// Long broadcast messages are compressed for native clients only.
 func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 	long := []byte(`{"type":"stream","people":[` + strings.Repeat(`{"name":"Nguyễn Văn An","position":"Phó Giám đốc Sở"},`, 500) + `0]}`)
 	short := []byte(`{"type":"event"}`)
@@ -76,7 +76,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 				t.Fatalf("%s: message %d has %d bytes, %v", name, i, len(got), err)
 			}
 		}
-		// The last one is for this socket alone, and comes as it is.
+		// The last message is not a broadcast, so it is sent uncompressed.
 		if got := int(n.Load()) - len(long); got > want.most || got < want.at {
 			t.Errorf("%s: %d bytes for %d", name, got, len(long))
 		}

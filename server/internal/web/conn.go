@@ -39,7 +39,7 @@ type conn struct {
 	userAgent string
 	address   string // for join links, see Server.advertisedAddress
 	isBrowser bool
-	revision  int           // of the protocol; set by the hello
+	revision  int           // protocol revision, set by the hello message
 	readDone  chan struct{} // closed when reading has ended
 	released  chan struct{} // closed when the hub has released the connection
 	quota     *personQuota  // the person's; set by hub.join

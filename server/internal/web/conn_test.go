@@ -21,31 +21,31 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// pipeConn is a socket of a hub over a line that holds nothing: a write waits until the peer reads.
+// pipeConn is a hub socket over an unbuffered pipe: a write blocks until the peer reads.
 type pipeConn struct {
 	*conn
 	peer   *websocket.Conn
-	writes *atomic.Int64 // to the line, since it is a socket
+	writes *atomic.Int64 // writes to the connection since the upgrade
 }
 
-// taken is a response whose connection can be taken over.
-type taken struct {
+// hijackableWriter is a response writer that supports Hijack.
+type hijackableWriter struct {
 	http.ResponseWriter
 	net.Conn
 	in     *bufio.Reader
 	writes *atomic.Int64
 }
 
-func (w taken) Write(p []byte) (int, error) {
+func (w hijackableWriter) Write(p []byte) (int, error) {
 	w.writes.Add(1)
 	return w.Conn.Write(p)
 }
 
-func (w taken) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+func (w hijackableWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return w, bufio.NewReadWriter(w.in, bufio.NewWriter(w)), nil
 }
 
-// pipe connects somebody whose session lasts for an hour.
+// pipe connects a person whose session lasts one hour.
 func pipe(t *testing.T, h *hub, person string) pipeConn {
 	t.Helper()
 	here, there := net.Pipe()
@@ -63,7 +63,7 @@ func pipe(t *testing.T, h *hub, person string) pipeConn {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ws, err := upgrade(taken{httptest.NewRecorder(), here, in, p.writes}, r)
+	ws, err := upgrade(hijackableWriter{httptest.NewRecorder(), here, in, p.writes}, r)
 	if err = errors.Join(err, <-dialed); err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +79,7 @@ func pipe(t *testing.T, h *hub, person string) pipeConn {
 	return p
 }
 
-// stalledConn is a socket of a hub whose queue nobody empties.
+// stalledConn returns a hub socket whose queue is never drained.
 func stalledConn(t *testing.T, h *hub, person string) *conn {
 	t.Helper()
 	c := pipe(t, h, person).conn
@@ -89,8 +89,8 @@ func stalledConn(t *testing.T, h *hub, person string) *conn {
 
 func (c *conn) ended() bool { return c.ctx.Err() != nil }
 
-// over reports whether nothing hangs on its line any more.
-func (c *conn) over() bool {
+// isDone reports whether the connection has shut down completely.
+func (c *conn) isDone() bool {
 	select {
 	case <-c.done:
 		return true
@@ -128,17 +128,17 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 			p.startPings()
 			p.deliverRange(0, 3)
 		}
-		last := all[len(all)-1] // nobody before him reads
+		last := all[len(all)-1] // none of the earlier peers reads
 		if last.expectRange(t, 0, 3); time.Since(began) > 0 {
 			t.Errorf("he waited for %s", time.Since(began))
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
-		go func() { _, _, _ = last.peer.ReadMessage() }() // he takes his pings
+		go func() { _, _, _ = last.peer.ReadMessage() }() // the peer reads its pings
 		time.Sleep(2*protocol.PingInterval + closeTimeout)
 		synctest.Wait()
 		for i, p := range all {
-			if p.over() == (p == last) {
-				t.Errorf("socket %d is over: %v", i, p.over())
+			if p.isDone() == (p == last) {
+				t.Errorf("socket %d is over: %v", i, p.isDone())
 			}
 		}
 	})
@@ -147,7 +147,7 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := pipe(t, newHub(1), "one")
-		p.writing = true // a sender has the message, and waits for its content
+		p.writing = true // a sender holds the frame and waits for it to be encoded
 		p.closeWith(protocol.CloseRestart)
 		time.Sleep(2 * closeTimeout)
 		go func() { _ = p.send(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
@@ -185,7 +185,7 @@ func TestQueuedMessagesAreCoalesced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := pipe(t, newHub(1), "one")
 		p.deliverRange(0, 1)
-		synctest.Wait() // that one is on the line
+		synctest.Wait() // this one is being written
 		p.deliverRange(1, 100)
 		if p.expectRange(t, 0, 100); p.writes.Load() != 2 {
 			t.Errorf("%d writes", p.writes.Load())

@@ -62,7 +62,7 @@ func TestAutoRenewedCertificateWarning(t *testing.T) {
 	}
 }
 
-// hangingStore is a store whose database has gone away.
+// hangingStore is a store whose database is unreachable.
 type hangingStore struct{ kvstore.Store }
 
 func (hangingStore) Open(ctx context.Context, _ string) (kvstore.File, bool, error) {
@@ -82,7 +82,7 @@ func TestDeviceSaveTimesOut(t *testing.T) {
 	})
 }
 
-// What is remembered of devices is bounded, is written seldom, and outlives the server.
+// Device records are bounded, saved infrequently, and survive a restart.
 func TestDevicesAreRemembered(t *testing.T) {
 	store := kvstore.NewMemoryStore()
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)

@@ -17,7 +17,7 @@ func (d *device) devicesOf(person string) []protocol.SignedInDevice {
 	return found.Devices
 }
 
-// expectWipe asks for something and checks what the device is told to drop.
+// expectWipe sends a request and checks what the device is told to wipe.
 func (d *device) expectWipe(want string) {
 	d.t.Helper()
 	var p protocol.Problem
@@ -35,14 +35,14 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 		t.Fatalf("%+v", all)
 	}
 	path := "/v1/people/" + servertest.Chair + "/devices/"
-	desk.refused("DELETE", path+"unknown", nil, http.StatusNotFound, protocol.CodeNotFound)
-	desk.refused("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+all[1].ID, nil, http.StatusNotFound, protocol.CodeNotFound)
-	for range 2 { // the same wish twice
+	desk.expectError("DELETE", path+"unknown", nil, http.StatusNotFound, protocol.CodeNotFound)
+	desk.expectError("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+all[1].ID, nil, http.StatusNotFound, protocol.CodeNotFound)
+	for range 2 { // the request is idempotent
 		if status := desk.call("DELETE", path+all[1].ID, nil, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 	}
-	if code := socket.closed(); code != protocol.CloseSignIn {
+	if code := socket.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
 	lost.expectWipe(protocol.WipeAll)
@@ -72,7 +72,7 @@ func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 		t.Error("PIN by the desk")
 	}
 	chair.expectWipe(protocol.WipeSynced)
-	r.AccountStore().FailNext(http.ErrAbortHandler) // he is off the room, and his sessions are still there
+	r.AccountStore().FailNext(http.ErrAbortHandler) // the person is removed, but their sessions still exist
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {
 		if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
 			t.Errorf("remove: %d, want %d", status, want)

@@ -73,9 +73,9 @@ func (p *idleTimeoutReader) extendDeadline() error {
 		return os.ErrDeadlineExceeded
 	}
 	now := time.Now()
-	_ = p.c.SetReadDeadline(now.Add(idleWithin))
+	_ = p.c.SetReadDeadline(now.Add(bodyIdleTimeout))
 	// The response is written only after the whole file is received and inspected.
-	_ = p.c.SetWriteDeadline(now.Add(idleWithin + 5*time.Minute))
+	_ = p.c.SetWriteDeadline(now.Add(bodyIdleTimeout + 5*time.Minute))
 	return nil
 }
 
@@ -164,7 +164,7 @@ type idleTimeoutWriter struct {
 }
 
 func (s *idleTimeoutWriter) Write(b []byte) (int, error) {
-	_ = s.c.SetWriteDeadline(time.Now().Add(idleWithin))
+	_ = s.c.SetWriteDeadline(time.Now().Add(bodyIdleTimeout))
 	return s.ResponseWriter.Write(b)
 }
 

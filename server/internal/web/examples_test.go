@@ -23,9 +23,8 @@ const (
 	khach = "p-khach"
 )
 
-// scenes are steps towards a meeting that an example fits in, each on top of
-// the one before. A step is WHO COMMAND.
-var scenes = []struct {
+// setupStages are cumulative setup stages that build a meeting for the examples. Each step has the form "WHO COMMAND".
+var setupStages = []struct {
 	name  string
 	steps []string
 }{
@@ -64,11 +63,11 @@ const (
 	secret  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-1","plan":{"question":"Nhân sự?","electors":"members","poll":{"method":"approve","mode":"secret","options":[{"key":"agree","side":"for"},{"key":"disagree","side":"against"}],"rule":{"set":"own","base":"members","need":{"num":1,"den":2,"more":true}}}}}}`
 )
 
-// handedIn is what happens before a word on a document that was handed in.
-var handedIn = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
+// submissionSteps are the steps that precede a command on a submitted document.
+var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
 
-// exampleSetups says who gives the example of a command, in which scene, and what has to happen just before. Of the
-// second example of a kind the key ends in "2".
+// exampleSetups gives each example command's sender, setup stage and preceding steps. The key of a kind's second
+// example ends in "2".
 var exampleSetups = map[string]struct {
 	who, scene string
 	before     []string
@@ -165,20 +164,20 @@ var exampleSetups = map[string]struct {
 	"papers.ask":           {vp, "documents", nil},
 	"papers.remind":        {vp, "documents", []string{"p-vp EXAMPLE papers.ask"}},
 	"paper.hand_in":        {binh, "documents", []string{"p-vp EXAMPLE papers.ask"}},
-	"paper.take_back":      {binh, "open", handedIn},
-	"paper.accept":         {vp, "open", handedIn},
-	"paper.return":         {vp, "open", handedIn},
+	"paper.take_back":      {binh, "open", submissionSteps},
+	"paper.accept":         {vp, "open", submissionSteps},
+	"paper.return":         {vp, "open", submissionSteps},
 	"meeting.publish 2":    {vp, "documents", nil},
 }
 
-// example is a command of the page.
+// example is an example command from SPEC.md.
 type example struct {
 	line int
 	key  string
 	body string
 }
 
-// examplesOf reads the blocks of SPEC.md of one form, whole.
+// examplesOf returns the SPEC.md code blocks with the given label.
 func examplesOf(t *testing.T, form string) (out []example) {
 	t.Helper()
 	data, err := os.ReadFile("../../../shared/protocol/SPEC.md")
@@ -194,8 +193,8 @@ func examplesOf(t *testing.T, form string) (out []example) {
 	return out
 }
 
-// ofPreparer are commands whose events he who gives them does not read.
-var ofPreparer = map[string]bool{"paper.hand_in": true, "paper.take_back": true}
+// submitterCommands are commands whose events the sender cannot read.
+var submitterCommands = map[string]bool{"paper.hand_in": true, "paper.take_back": true}
 
 // examples reads the commands of SPEC.md, also those within messages and requests.
 func examples(t *testing.T) (out []example) {
@@ -228,7 +227,7 @@ func examples(t *testing.T) (out []example) {
 	return out
 }
 
-// exampleRunner plays the examples, each in a meeting of its own.
+// exampleRunner runs each example in its own meeting.
 type exampleRunner struct {
 	t       *testing.T
 	room    *servertest.Room
@@ -239,10 +238,10 @@ type exampleRunner struct {
 	count   int
 }
 
-// mustDo gives a command and wants it done.
+// mustDo sends a command and fails the test if it is rejected.
 func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
 	s.t.Helper()
-	if s.count++; s.said[who]%150 == 0 { // one that says much is read more slowly [L2]
+	if s.count++; s.said[who]%150 == 0 { // reconnect to avoid the rate limit [L2]
 		s.sockets[who] = signedIn(s.t, s.room, who).connect()
 	}
 	s.said[who]++
@@ -264,7 +263,7 @@ func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
 func (s *exampleRunner) prepare(id, scene string, before []string) {
 	s.t.Helper()
 	var steps []string
-	for _, one := range scenes {
+	for _, one := range setupStages {
 		steps = append(steps, one.steps...)
 		if one.name == scene {
 			break
@@ -294,7 +293,7 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 	}
 	desk := signedIn(t, r, vp)
 	first, second := desk.upload("a.pdf", servertest.PDF("first", 20)).Hash, desk.upload("b.pdf", servertest.PDF("second", 20)).Hash
-	s.kept = strings.NewReplacer("FIRST", first, "SECOND", second, // files that are there, and a day to come
+	s.kept = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
 		"2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
 	for _, e := range examples(t) {
@@ -303,8 +302,7 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 	return s
 }
 
-// Every command that SPEC.md shows is one that the server carries out, in a
-// meeting where it makes sense.
+// Each command runs in a meeting that is set up for it.
 func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 	s := newExampleRunner(t)
 	all := examples(t)
@@ -316,7 +314,7 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 		}
 		id := fmt.Sprint("m-", e.line)
 		s.prepare(id, f.scene, f.before)
-		if m := s.mustDo(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !ofPreparer[e.key] {
+		if m := s.mustDo(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !submitterCommands[e.key] {
 			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.line, e.body, m.Type, m.Code, m.What)
 		}
 	}

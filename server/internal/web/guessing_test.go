@@ -61,7 +61,7 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	}
 	for range 2 {
 		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "860214"}
-		desk.refused("POST", "/v1/people", again, http.StatusConflict, "exists")
+		desk.expectError("POST", "/v1/people", again, http.StatusConflict, "exists")
 		if code := desk.tryPIN(servertest.Delegate, "860214", "d"); code != protocol.CodeWrongPIN {
 			t.Errorf("signing in under the removed id: %q", code)
 		}
@@ -87,7 +87,7 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 			t.Fatalf("the address outlives a PIN set by %s", by)
 		}
 		// This room has not noticed yet that the session has ended.
-		owner.refused("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignIn)
+		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignIn)
 
 		var session protocol.Session
 		reader.call("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The room's secretaries read how the server is from anywhere, programs on its machine
-// without a name, in the language that they ask for. [H27a]
+// Room administrators can read the health report from anywhere, and local programs without signing in, in the
+// requested language. [H27a]
 func TestHealthReport(t *testing.T) {
 	r := servertest.New(t)
 	r.Health = func(language string) protocol.HealthReport { return protocol.HealthReport{Version: language} }

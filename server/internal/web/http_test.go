@@ -51,7 +51,7 @@ func TestRoutesRequireSession(t *testing.T) {
 			"POST /v1/socket-ticket", "DELETE /v1/sessions/current", "PUT /v1/room", "POST /v1/people", "PUT /v1/people/chair/pin",
 			"GET /v1/meetings/m1/items/open/documents/aa", "GET /v1/meetings/m1/items/open/documents/aa/pages/1"} {
 			method, path, _ := strings.Cut(path, " ")
-			d.refused(method, path, struct{}{}, http.StatusUnauthorized, protocol.CodeSignIn)
+			d.expectError(method, path, struct{}{}, http.StatusUnauthorized, protocol.CodeSignIn)
 		}
 	}
 }
@@ -60,11 +60,11 @@ func TestSignInAndOut(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
 	in := protocol.SignInRequest{Person: servertest.Chair, PIN: "000000", Device: protocol.Device{ID: "d"}}
-	d.refused("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
+	d.expectError("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	in.Person = "nobody"
-	d.refused("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
+	d.expectError("POST", "/v1/sessions", in, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	in.Device.ID = "not an id"
-	d.refused("POST", "/v1/sessions", in, http.StatusBadRequest, protocol.CodeInvalid)
+	d.expectError("POST", "/v1/sessions", in, http.StatusBadRequest, protocol.CodeInvalid)
 
 	d = signedIn(t, r, servertest.Chair)
 	s := d.connect()
@@ -72,12 +72,12 @@ func TestSignInAndOut(t *testing.T) {
 	if got := d.call("DELETE", "/v1/sessions/current", nil, nil); got != http.StatusNoContent {
 		t.Fatalf("sign out: %d", got)
 	}
-	if code := s.closed(); code != protocol.CloseSignIn {
+	if code := s.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("socket of an ended session: %d", code)
 	}
 	d.token = old // a token that is replayed
-	d.refused("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
-	if code := d.dial().closed(); code != protocol.CloseSignIn {
+	d.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	if code := d.dial().waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("new socket of an ended session: %d", code)
 	}
 }
@@ -115,7 +115,7 @@ func TestCookie(t *testing.T) {
 	for origin, want := range map[string]int{"": 200, r.URL: 200, "https://evil.example": 200} {
 		resp := d.do("GET", "/v1/me", nil, map[string]string{"Cookie": c.String(), "Origin": origin})
 		_ = resp.Body.Close()
-		if resp.StatusCode != want { // a foreign page may send a GET, but cannot read its answer
+		if resp.StatusCode != want { // a cross-site page may send a GET but cannot read the response
 			t.Errorf("GET from %q: %d", origin, resp.StatusCode)
 		}
 	}
@@ -130,38 +130,38 @@ func TestPeople(t *testing.T) {
 	r := servertest.New(t)
 	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
-	chair.refused("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
-	for range 2 { // the same wish twice
+	for range 2 { // the request is idempotent
 		if status := desk.call("POST", "/v1/people", p, &got); status != http.StatusCreated || got.Name != "Lê Thanh Bình" {
 			t.Fatalf("add: %d %+v", status, got)
 		}
 	}
 	p.Person.Name = "Another"
-	desk.refused("POST", "/v1/people", p, http.StatusConflict, "exists")
+	desk.expectError("POST", "/v1/people", p, http.StatusConflict, "exists")
 	p.Person.ID, p.PIN = "cuong", "123456"
-	desk.refused("POST", "/v1/people", p, http.StatusUnprocessableEntity, protocol.CodeWeakPIN)
+	desk.expectError("POST", "/v1/people", p, http.StatusUnprocessableEntity, protocol.CodeWeakPIN)
 	p.Person.ID = "a/b"
-	desk.refused("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
+	desk.expectError("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
 
 	d := signedIn(t, r, "")
 	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
 	s := chair.connect(protocol.Position{Stream: protocol.RoomStream})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	got.Position = "Chuyên viên"
 	if desk.call("PUT", "/v1/people/binh", got, nil) != 200 {
 		t.Error("change")
 	}
-	if m := s.until(protocol.TypeEvent); m.By != servertest.Secretary || !strings.Contains(string(m.Body), "Chuyên viên") {
+	if m := s.readUntil(protocol.TypeEvent); m.By != servertest.Secretary || !strings.Contains(string(m.Body), "Chuyên viên") {
 		t.Errorf("event: %+v", m)
 	}
 	if desk.call("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
 		t.Error("remove")
 	}
-	d.refused("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
-	desk.refused("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
-	chair.refused("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
-	chair.refused("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
+	d.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
+	desk.expectError("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
+	chair.expectError("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	if chair.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
 		t.Error("own PIN")
 	}
@@ -171,29 +171,28 @@ func TestPeople(t *testing.T) {
 	if desk.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("PIN by the desk")
 	}
-	if code := s.closed(); code != protocol.CloseSignIn {
+	if code := s.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("socket after the PIN was set anew: %d", code)
 	}
 }
 
-// Somebody who is taken off the room is out at once, also where the end of his
-// sessions could not be kept.
+// A removed person loses access at once, even if ending their sessions could not be saved.
 func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	desk, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.MeetingStream("m1")})
-	s.until(protocol.TypeStream)
-	r.AccountStore().FailNext(engine.ErrFull)
-	desk.refused("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
-	if code := s.closed(); code != protocol.CloseSignIn {
+	s.readUntil(protocol.TypeStream)
+	r.AccountStore().FailNext(engine.ErrStorageFull)
+	desk.expectError("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
+	if code := s.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("the socket was closed with %d", code)
 	}
-	delegate.refused("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
 	if desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("the same wish again")
 	}
-	delegate.refused("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
+	delegate.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
 }
 
 // deadlineRecorder is a writer that remembers the deadlines it was given.
@@ -246,7 +245,7 @@ func TestBadBodies(t *testing.T) {
 			t.Errorf("%s: %d %+v, want %d %s", name, resp.StatusCode, p, c.status, c.code)
 		}
 	}
-	d.refused("GET", "/v1/nowhere", nil, 404, protocol.CodeNotFound)
+	d.expectError("GET", "/v1/nowhere", nil, 404, protocol.CodeNotFound)
 }
 
 func TestDocuments(t *testing.T) {
@@ -287,16 +286,16 @@ func TestDocuments(t *testing.T) {
 		}
 	}
 
-	// Neither the restricted item's, nor through an item that does not have it.
-	delegate.refused("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
-	delegate.refused("GET", "/v1/meetings/m1/items/open/documents/"+closed+"/pages/1?width=800", nil, 404, protocol.CodeNotFound)
-	delegate.refused("GET", "/v1/meetings/m1/items/open/documents/..%2f..%2fphonghop.db", nil, 404, protocol.CodeNotFound)
+	// A document is not served from a restricted item, or through an item that does not contain it.
+	delegate.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
+	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+closed+"/pages/1?width=800", nil, 404, protocol.CodeNotFound)
+	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/..%2f..%2fphonghop.db", nil, 404, protocol.CodeNotFound)
 	if secretary.call("GET", "/v1/meetings/m1/items/closed/documents/"+closed+"/info", nil, nil) != 200 {
 		t.Error("the secretary cannot read the restricted document")
 	}
-	delegate.refused("POST", "/v1/documents?name=a.pdf", struct{}{}, http.StatusForbidden, protocol.CodeNotAllowed)
+	delegate.expectError("POST", "/v1/documents?name=a.pdf", struct{}{}, http.StatusForbidden, protocol.CodeNotAllowed)
 	screen := signedIn(t, r, servertest.Screen)
-	screen.refused("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
+	screen.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
 }
 
 func TestUpload(t *testing.T) {
@@ -323,7 +322,7 @@ func TestUpload(t *testing.T) {
 		t.Errorf("name: %q, %d pages", up.Name, up.Pages)
 	}
 
-	// Cut in the middle: nothing is left of it.
+	// An interrupted upload leaves nothing behind.
 	ctx, cancel := context.WithCancel(context.Background())
 	body, feed := io.Pipe()
 	req, err := http.NewRequestWithContext(ctx, "POST", r.URL+"/v1/documents?name=cut.pdf", body)
@@ -356,5 +355,5 @@ func TestCommandTwice(t *testing.T) {
 		t.Errorf("%+v and then %+v", first, second)
 	}
 	req.Command, req.Body = "show-1", encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
-	chair.refused("POST", "/v1/meetings/m1/commands", req, http.StatusConflict, "bad_state")
+	chair.expectError("POST", "/v1/meetings/m1/commands", req, http.StatusConflict, "bad_state")
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// deadlines is a writer that notes until when may be read.
+// deadlines is a response writer that records the read deadline.
 type deadlines struct {
 	http.ResponseWriter
 	read time.Time

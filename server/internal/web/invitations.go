@@ -130,7 +130,7 @@ func (s *Server) sendInvitations(w http.ResponseWriter, r *http.Request, who cal
 	if err != nil {
 		return 0, nil, err
 	}
-	done, err := s.acquireDocSlot(r) // also keeps two secretaries from inviting twice
+	done, err := s.acquireDocSlot(r) // also prevents two secretaries from sending duplicate invitations
 	if err != nil {
 		return 0, nil, err
 	}

@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// setUpInvitations is a secretary with a published meeting, and people with and without addresses.
+// setUpInvitations publishes a meeting whose people have or lack e-mail addresses, and returns its secretary.
 func setUpInvitations(t *testing.T, r *servertest.Room) *device {
 	t.Helper()
 	d := signedIn(t, r, servertest.Secretary)
@@ -40,10 +40,10 @@ func plannedFor(hour int) meeting.Description {
 
 const invitationsPath = "/v1/meetings/" + theMeeting + "/invitations"
 
-// waitTimeout is only used up where a test fails.
+// waitTimeout only elapses when a test fails.
 const waitTimeout = 90 * time.Second
 
-// sendNow asks for letters, and waits until each has left or was refused.
+// sendNow requests invitation e-mails and waits until each is sent or rejected.
 func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protocol.Invitations) {
 	t.Helper()
 	if status := d.call("POST", invitationsPath, body, &out); status != http.StatusOK {
@@ -62,7 +62,7 @@ func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protoc
 	return out
 }
 
-// states lists where the letters stand, person by person.
+// states formats the delivery state of each person's e-mail.
 func states(i protocol.Invitations) string {
 	var out []string
 	for _, p := range i.People {
@@ -71,13 +71,12 @@ func states(i protocol.Invitations) string {
 	return strings.Join(out, " ")
 }
 
-// From the first letter over a wrong address and a change of time to the end:
-// everybody has what he must know, once.
+// Covers the first e-mail, a wrong address, a time change and the end. Everybody gets each update once.
 func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	r := servertest.New(t)
 	r.Mail.RcptReplies = map[string]string{"ngan@hailam.gov.vn": "550 5.1.1 no such user"}
 	d := setUpInvitations(t, r)
-	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s0"}, http.StatusConflict, string(meeting.BadState))
+	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s0"}, http.StatusConflict, string(meeting.BadState))
 	d.command(theMeeting, meeting.Publish{})
 	var before protocol.Invitations
 	d.call("GET", invitationsPath, nil, &before)
@@ -108,7 +107,7 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4"}); states(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
 		t.Errorf("after a change: %s, %d due", states(got), got.Due)
 	}
-	// What he has is taken back where he has it, also from one whose last letter was refused.
+	// The cancellation goes to the address that received the invitation, even if the last e-mail was rejected.
 	r.Mail.Set(func(s *smtptest.Server) {
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
@@ -125,10 +124,10 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	if n := len(r.Mail.Messages()); n != 5 {
 		t.Errorf("%d letters came", n)
 	}
-	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}}, http.StatusBadRequest, protocol.CodeInvalid)
+	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}}, http.StatusBadRequest, protocol.CodeInvalid)
 }
 
-// Without a mail server there are the text, the list and the entry, as before.
+// Without a mail server, the invitation text, the list and the calendar entry are still available.
 func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	r := servertest.New(t)
 	r.Stop()
@@ -136,7 +135,7 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	r.Start()
 	d := setUpInvitations(t, r)
 	d.command(theMeeting, meeting.Publish{})
-	d.refused("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, http.StatusConflict, string(meeting.BadState))
+	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, http.StatusConflict, string(meeting.BadState))
 	var got protocol.Invitations
 	if status := d.call("GET", invitationsPath, nil, &got); status != http.StatusOK || got.Mail || got.Text == "" {
 		t.Errorf("%d, %+v", status, got)
@@ -151,7 +150,7 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	}
 }
 
-// Nobody finds an address where people are shown to all, and none outlives its person.
+// Contact details are not in the public people list, and are deleted with the person.
 func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)
@@ -162,12 +161,12 @@ func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 		t.Errorf("%v %s", err, data)
 	}
 	added := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"}, PIN: "618203", Contact: roster.Contact{Mail: "binh@"}}
-	d.refused("POST", "/v1/people", added, http.StatusBadRequest, protocol.CodeInvalid)
+	d.expectError("POST", "/v1/people", added, http.StatusBadRequest, protocol.CodeInvalid)
 	added.Contact = roster.Contact{Phone: "0912 345 678"}
 	if status := d.call("POST", "/v1/people", added, nil); status != http.StatusCreated {
 		t.Errorf("a person with a telephone: %d", status)
 	}
-	d.refused("PUT", "/v1/people/guest/contact", roster.Contact{Mail: "toàn"}, http.StatusBadRequest, protocol.CodeInvalid)
+	d.expectError("PUT", "/v1/people/guest/contact", roster.Contact{Mail: "toàn"}, http.StatusBadRequest, protocol.CodeInvalid)
 	d.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil)
 	var got protocol.Contacts
 	d.call("GET", "/v1/contacts", nil, &got)

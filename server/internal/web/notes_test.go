@@ -27,7 +27,7 @@ func noteStroke(t testing.TB, item, document, id string, page int) meeting.AddSt
 	}}
 }
 
-// command gives a command on a stream and waits for its answer.
+// command sends a command on a stream and waits for the response.
 func (s *socket) command(stream, id string, c meeting.Command) protocol.Message {
 	s.t.Helper()
 	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: stream, Body: encoded(s.t, c)})
@@ -38,7 +38,7 @@ func (s *socket) command(stream, id string, c meeting.Command) protocol.Message 
 	}
 }
 
-func deviceTracker(t testing.TB, m protocol.Message) notes.State {
+func restoreNotes(t testing.TB, m protocol.Message) notes.State {
 	t.Helper()
 	if m.Code != "" || len(m.Snapshot) == 0 {
 		t.Fatalf("no snapshot: %+v", m)
@@ -50,26 +50,26 @@ func deviceTracker(t testing.TB, m protocol.Message) notes.State {
 	return s
 }
 
-// One's notes come to all of one's own devices, at once and after a restart.
-func TestNotesOnAllOnesDevices(t *testing.T) { // [W7]
+// Private notes sync to all of the user's devices, immediately and after a restart.
+func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	r := servertest.NewDurable(t)
 	prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	first, second := d.connect(protocol.Position{Stream: myNotes}), d.connect(protocol.Position{Stream: myNotes})
-	deviceTracker(t, first.until(protocol.TypeStream))
-	at := second.until(protocol.TypeStream)
+	restoreNotes(t, first.readUntil(protocol.TypeStream))
+	at := second.readUntil(protocol.TypeStream)
 	done := first.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2))
 	if len(done.Positions) != 1 || done.Positions[0].Stream != myNotes || done.Positions[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
-	if e := second.until(protocol.TypeEvent); e.Stream != myNotes || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
+	if e := second.readUntil(protocol.TypeEvent); e.Stream != myNotes || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
 		t.Errorf("%+v", e)
 	}
 	first.command(myNotes, "k2", noteStroke(t, "open", "d1", "s2", 2))
 	r.Stop()
 	r.Start()
 	again := d.connect(protocol.Position{Stream: myNotes, Epoch: at.Epoch, Seq: 1})
-	m := again.until(protocol.TypeStream)
+	m := again.readUntil(protocol.TypeStream)
 	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
@@ -77,7 +77,7 @@ func TestNotesOnAllOnesDevices(t *testing.T) { // [W7]
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
 	fresh := d.connect(protocol.Position{Stream: myNotes})
-	if s := deviceTracker(t, fresh.until(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := restoreNotes(t, fresh.readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Errorf("%v", s.LayerIDs())
 	}
 }
@@ -87,7 +87,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	owner := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
-	owner.until(protocol.TypeStream)
+	owner.readUntil(protocol.TypeStream)
 	if m := owner.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeDone {
 		t.Fatalf("%+v", m)
 	}
@@ -107,13 +107,13 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 		}
 		s := d.connect(all...)
 		for range streams {
-			data, err := json.Marshal(s.until(protocol.TypeStream))
+			data, err := json.Marshal(s.readUntil(protocol.TypeStream))
 			if err != nil {
 				t.Fatal(err)
 			}
 			seen.Write(data)
 		}
-		// Erasing under the same id touches one's own book only.
+		// Erasing the same stroke ID affects only the user's own notes.
 		s.command(myNotes, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
 		s.command(myNotes, "clear", meeting.ClearLayer{Item: "open", Document: "d1"})
 		if strings.Contains(seen.String(), "bí mật") || strings.Contains(seen.String(), `s1`) {
@@ -121,7 +121,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 		}
 	}
 	fresh := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
-	if s := deviceTracker(t, fresh.until(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
+	if s := restoreNotes(t, fresh.readUntil(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
 		t.Error("somebody else changed the notes")
 	}
 }
@@ -130,7 +130,7 @@ func TestNotesAreRefused(t *testing.T) {
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	s := signedIn(t, r, servertest.Delegate).connect(protocol.Position{Stream: myNotes})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	for name, c := range map[string]struct {
 		stream string
 		wish   meeting.Command
@@ -139,7 +139,7 @@ func TestNotesAreRefused(t *testing.T) {
 		"no such page":       {myNotes, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
 		"another command":    {myNotes, meeting.Publish{}, string(meeting.UnknownKind)},
 		"no such meeting":    {"person/none", noteStroke(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
-		"a restricted item":  {myNotes, noteStroke(t, "closed", "d2", "s1", 99), ""}, // nothing is told of how many pages it has
+		"a restricted item":  {myNotes, noteStroke(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
 		"an unknown item":    {myNotes, noteStroke(t, "none", "d2", "s2", 99), ""},
 		"the shared layer":   {"ink/" + theMeeting + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
 		"no name of an item": {myNotes, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
@@ -149,27 +149,26 @@ func TestNotesAreRefused(t *testing.T) {
 			t.Errorf("%s: %+v", name, m)
 		}
 	}
-	stranger := secretary // keeps the room, and is in this meeting; not in another
+	stranger := secretary // a room administrator who is in this meeting but not in the other
 	stranger.command("m2", meeting.Create{Description: meeting.Description{Title: "Phiên họp khác"}})
 	s.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "person/m2"}}})
-	if m := s.until(protocol.TypeStream); m.Code != protocol.CodeNotFound {
+	if m := s.readUntil(protocol.TypeStream); m.Code != protocol.CodeNotFound {
 		t.Errorf("notes in a meeting of others: %+v", m)
 	}
 }
 
-// Whoever is taken off a meeting keeps what he wrote.
 func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	s := d.connect(protocol.Position{Stream: myNotes})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	s.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2))
 	secretary.command(theMeeting, meeting.RemoveParticipant{Person: servertest.Delegate})
 	if m := s.command(myNotes, "k2", noteStroke(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
 		t.Errorf("what was written offline meanwhile: %+v", m)
 	}
-	if s := deviceTracker(t, d.connect(protocol.Position{Stream: myNotes}).until(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := restoreNotes(t, d.connect(protocol.Position{Stream: myNotes}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")
 	}
 	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, Streams: []protocol.Position{{Stream: myNotes}}})

@@ -11,7 +11,7 @@ import (
 // Server-rendered pages without scripts: joining, help, and reading in old browsers. The style is inline and the
 // Content-Security-Policy names it by hash, so injected content is neither styled nor run.
 
-// pageStyle is the style of these pages.
+// pageStyle is the CSS of the server-rendered pages.
 const pageStyle = `
 body{font:20px/1.5 "Noto Sans","Segoe UI",Roboto,Arial,sans-serif;margin:0;background:#f4f6f8;color:#16202a;overflow-wrap:anywhere}
 main{max-width:40rem;margin:4vh auto;padding:1.5rem;background:#fff;border-radius:12px}

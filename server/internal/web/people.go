@@ -32,7 +32,7 @@ func (s *Server) signIn(w http.ResponseWriter, r *http.Request) (int, any, error
 		return 0, nil, err
 	}
 	t, session := who.token, who.session
-	if r.Header.Get(cookieWish) != "" {
+	if r.Header.Get(cookieRequestHeader) != "" {
 		expires := session.Expires
 		if body.Device.Shared {
 			expires = time.Time{} // expires when the browser closes
@@ -76,7 +76,7 @@ func (s *Server) me(_ http.ResponseWriter, _ *http.Request, who caller) (int, an
 	return http.StatusOK, who.person, nil
 }
 
-func (s *Server) nameRoom(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
+func (s *Server) setRoomName(w http.ResponseWriter, r *http.Request, who caller) (int, any, error) {
 	body, err := readJSON[roster.SetRoomName](w, r)
 	if err != nil {
 		return 0, nil, err

@@ -112,7 +112,7 @@ func pageDevice(r *http.Request) (id, key string) {
 }
 
 func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
-	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure wherever there is an encrypted connection
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is set on every TLS connection
 		Name: cookieNameFor(r) + deviceCookie, Value: key, Path: "/", MaxAge: 365 * 24 * 60 * 60,
 		Secure: !isPlainHTTP(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
 	})

@@ -70,7 +70,7 @@ func (b *noScriptBrowser) send(path string, form url.Values, origin string) (int
 	return b.ask(req)
 }
 
-// link is where the first link leads whose text contains a word.
+// link returns the target of the first link whose text contains word.
 func (b *noScriptBrowser) link(page, word string) string {
 	b.t.Helper()
 	for _, m := range regexp.MustCompile(`(?s)<a [^>]*href="([^"]+)"[^>]*>(.*?)</a>`).FindAllStringSubmatch(page, -1) {
@@ -148,8 +148,8 @@ func TestReadingWithoutScripts(t *testing.T) {
 	}
 }
 
-// Who is not in an item's audience finds neither its name nor its documents.
-func TestPlainPagesKeepAudiences(t *testing.T) {
+// A user outside an item's audience sees neither its title nor its documents.
+func TestNoScriptPagesRespectAudience(t *testing.T) {
 	r := servertest.New(t)
 	_, open, closed := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)
@@ -168,8 +168,8 @@ func TestPlainPagesKeepAudiences(t *testing.T) {
 	}
 }
 
-// The page that follows shows what is presented.
-func TestPlainPageFollows(t *testing.T) {
+// The follow page shows what is being presented.
+func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)
@@ -191,7 +191,6 @@ func TestPlainPageFollows(t *testing.T) {
 	}
 }
 
-// Another site's form signs nobody in or out.
 func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 	r := servertest.New(t)
 	b := newNoScriptBrowser(t, r)
@@ -207,7 +206,7 @@ func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 	}
 }
 
-// Pages have no script, and no style but the one that their policy names.
+// Pages have no scripts, and only the style that the CSP allows.
 func TestPagesHaveStrictCSP(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
@@ -242,7 +241,6 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 	}
 }
 
-// Every answer has the headers that keep other sites out.
 func TestSecurityHeaders(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Delegate)

@@ -18,8 +18,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// values are a profile's keys with what stands behind each, those of what it
-// installs under "root ".
+// values returns a profile's keys and values. Keys of the installed payload have the prefix "root ".
 func values(t *testing.T, profile []byte) map[string]string {
 	t.Helper()
 	out, key, within := map[string]string{}, "", ""
@@ -57,9 +56,8 @@ func values(t *testing.T, profile []byte) map[string]string {
 	}
 }
 
-// An iPad takes the room's authority as a profile; a later one of the same room
-// takes the place of the first.
-func TestTheProfileForIPads(t *testing.T) {
+// An iPad installs the room's CA as a profile. A newer profile of the same room replaces the old one.
+func TestAppleProfile(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")
 	fetch := func(path string) []byte {
@@ -107,7 +105,7 @@ func TestTheProfileForIPads(t *testing.T) {
 	}
 }
 
-// Each device reads of itself first; an iPad says that it is a Mac.
+// The help page lists the user's platform first. An iPad identifies itself as a Mac.
 func TestHelpBeginsWithTheReadersDevice(t *testing.T) {
 	r := servertest.New(t)
 	d := signedIn(t, r, "")

@@ -11,7 +11,7 @@ import (
 
 func TestRecoveryPageNeedsTLSAndFollowsTheSignIn(t *testing.T) { // [P7]
 	r := servertest.New(t)
-	s, c := inClearAs(t, r, servertest.Secretary)
+	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
 	for _, method := range []string{"GET", "POST"} {
 		if resp := plainHTTPRequest(t, method, s.URL+"/recovery", nil, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL}); resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s without TLS: %d", method, resp.StatusCode)

@@ -17,8 +17,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Every body of a request that SPEC.md shows is one that the server takes, and
-// it answers with the status that the page has for it.
+// The server accepts every request body in SPEC.md and responds with the documented status.
 func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	r := servertest.New(t)
 	const anPIN = "402917" // as the examples have it
@@ -58,7 +57,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			continue
 		}
 		method, path, _ := strings.Cut(route, " ")
-		who, person := desk, "p-binh" // whom an example before has added
+		who, person := desk, "p-binh" // added by an earlier example
 		if body == "NewPIN" {         // of one's own
 			who, person = &device{t: t, room: r, http: desk.http, token: token(t, r, an, anPIN)}, an
 		}
@@ -75,7 +74,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	}
 }
 
-// token signs a person in by a PIN of his own.
+// token signs a person in with the given PIN and returns the session token.
 func token(t *testing.T, r *servertest.Room, person, code string) string {
 	t.Helper()
 	var s protocol.Session
@@ -83,8 +82,7 @@ func token(t *testing.T, r *servertest.Room, person, code string) string {
 	return s.Token
 }
 
-// Whatever SPEC.md shows of what a client says on the socket, the server goes
-// on listening, and answers what is asked for.
+// The server accepts every client message in SPEC.md, keeps the socket open and responds.
 func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 	s := newExampleRunner(t)
 	const id = "m-0041" // of the examples
@@ -99,25 +97,25 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		switch m.Type {
 		case protocol.TypeHello, protocol.TypeSubscribe, protocol.TypeUnsubscribe, protocol.TypePresence:
 		default:
-			continue // the server's, or a command: see the test of those
+			continue // server messages and commands are tested elsewhere
 		}
 		ws.send(m)
 		said++
 		if m.Type == protocol.TypeHello {
-			ws.until(protocol.TypeWelcome)
+			ws.readUntil(protocol.TypeWelcome)
 		}
 		if m.Type == protocol.TypeUnsubscribe {
 			continue // has no answer [S4]
 		}
 		for range m.Streams {
-			got := ws.until(protocol.TypeStream)
+			got := ws.readUntil(protocol.TypeStream)
 			if asked := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.Streams, asked) || got.Code != "" || got.Snapshot == nil {
 				t.Errorf("SPEC.md, line %d: %s is answered: %q", e.line, got.Stream, got.Code)
 			}
 		}
 	}
 	ws.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "room"}}})
-	if got := ws.until(protocol.TypeStream); got.Stream != "room" || said < 8 {
+	if got := ws.readUntil(protocol.TypeStream); got.Stream != "room" || said < 8 {
 		t.Errorf("after %d messages: %+v", said, got)
 	}
 }

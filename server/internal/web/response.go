@@ -114,7 +114,7 @@ func (s *Server) problemOf(r *http.Request, err error) problem {
 			what = "" // the detail contains local paths
 		}
 		return *newProblem(statusOf(string(ofFile.Code)), string(ofFile.Code), what)
-	case errors.Is(err, engine.ErrFull):
+	case errors.Is(err, engine.ErrStorageFull):
 		return *newProblem(http.StatusInsufficientStorage, protocol.CodeStorageFull, "")
 	case errors.As(err, &tooLarge):
 		return *newProblem(http.StatusRequestEntityTooLarge, protocol.CodeTooLarge, fmt.Sprintf("more than %d bytes", tooLarge.Limit))
@@ -145,7 +145,7 @@ func (s *Server) logFailure(r *http.Request, key string, cause any) {
 // accountProblem maps the errors of package account, and returns nil for others.
 func accountProblem(err error) *problem {
 	var (
-		slow  *account.SlowDownError
+		slow  *account.RateLimitError
 		ended *account.SessionRevokedError
 		weak  *account.WeakSecretError
 	)
@@ -160,7 +160,7 @@ func accountProblem(err error) *problem {
 		return newProblem(http.StatusUnauthorized, protocol.CodeAdmitted, "")
 	case errors.As(err, &weak):
 		return newProblem(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
-	case errors.Is(err, account.ErrWrong):
+	case errors.Is(err, account.ErrInvalidCredentials):
 		return newProblem(http.StatusUnauthorized, protocol.CodeWrongPIN, "")
 	case errors.As(err, &ended):
 		p := *errSignIn
@@ -168,9 +168,9 @@ func accountProblem(err error) *problem {
 		return &p
 	case errors.Is(err, account.ErrNoSession):
 		return errSignIn
-	case errors.Is(err, account.ErrDevice):
+	case errors.Is(err, account.ErrInvalidDevice):
 		return invalid("device")
-	case errors.Is(err, account.ErrPerson):
+	case errors.Is(err, account.ErrInvalidPersonID):
 		return invalid("person")
 	}
 	return nil

@@ -21,14 +21,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The roles of the table, beside those of servertest.People: the guest is
-// invited to the item "open".
+// Roles in the access table, in addition to servertest.People. The guest is invited to the item "open".
 const (
 	clerk  = "clerk"  // a secretary of the meeting, not of the room
-	keeper = "keeper" // a secretary of the room, without a place in the meeting
+	keeper = "keeper" // a room administrator who is not in the meeting
 	former = "former" // was taken off the meeting
-	gone   = "gone"   // was taken off the room
-	wall   = "wall"   // a big screen of the room, without a place in the meeting
+	gone   = "gone"   // removed from the room
+	wall   = "wall"   // a projector that is not in the meeting
 	nobody = ""       // has not signed in
 )
 
@@ -36,19 +35,18 @@ var roles = []string{servertest.Secretary, clerk, servertest.Chair, servertest.D
 
 var phases = []meeting.Phase{meeting.Draft, meeting.Published, meeting.Open, meeting.Paused, meeting.Adjourned, meeting.Closed}
 
-// accessRule says what somebody is answered who asks at some point of the meeting: the code of the refusal, or nothing
-// where he may.
+// accessRule returns the error code that a role gets in a meeting phase, or "" if it is allowed.
 type accessRule func(role string, phase meeting.Phase) string
 
 func everybody(string, meeting.Phase) string { return "" }
 
-// unserved is for what this room's server is made without.
-func unserved(string, meeting.Phase) string { return protocol.CodeNotFound }
+// featureDisabled is the rule for features that the test server does not have.
+func featureDisabled(string, meeting.Phase) string { return protocol.CodeNotFound }
 
-// unknown is for a sign-in with a wrong name [G4].
+// unknown is the rule for a sign-in with an unknown name [G4].
 func unknown(string, meeting.Phase) string { return protocol.CodeSignIn }
 
-// missing is for what is not there for anybody.
+// missing is the rule for resources that do not exist.
 func missing(string, meeting.Phase) string { return protocol.CodeNotFound }
 
 // [G5] [H1]
@@ -59,7 +57,7 @@ func anySignedIn(role string, _ meeting.Phase) string {
 	return ""
 }
 
-// only is for some of those who have signed in; the others are answered with a code.
+// only allows the given signed-in roles; the others get the error code.
 func only(code string, some ...string) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if why := anySignedIn(role, phase); why != "" || slices.Contains(some, role) {
@@ -74,62 +72,62 @@ var (
 	uploaders = only(protocol.CodeNotAllowed, servertest.Secretary, keeper, clerk) // [H17]
 )
 
-// takesPart is for the participants and the room's screens, in a draft for its secretaries.
-func takesPart(role string, phase meeting.Phase) string { // [A1] [A1a] [A2] [H4]
+// allowParticipants allows participants and projectors; in a draft, only the meeting's secretaries.
+func allowParticipants(role string, phase meeting.Phase) string { // [A1] [A1a] [A2] [H4]
 	if phase == meeting.Draft {
 		return only(protocol.CodeNotFound, servertest.Secretary, clerk)(role, phase)
 	}
 	return only(protocol.CodeNotFound, servertest.Secretary, clerk, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, wall)(role, phase)
 }
 
-// chairOrSecretary is for the meeting's secretaries, and those who may preside.
+// chairOrSecretary allows the meeting's secretaries and those who may chair.
 func chairOrSecretary(role string, phase meeting.Phase) string { // [H29]
-	if why := takesPart(role, phase); why != "" {
+	if why := allowParticipants(role, phase); why != "" {
 		return why
 	}
 	return only(protocol.CodeNotAllowed, servertest.Secretary, clerk, servertest.Chair)(role, phase)
 }
 
-// secretaryOnly is for the meeting's secretaries.
+// secretaryOnly allows the meeting's secretaries.
 func secretaryOnly(role string, phase meeting.Phase) string { // [H34]
-	if why := takesPart(role, phase); why != "" {
+	if why := allowParticipants(role, phase); why != "" {
 		return why
 	}
 	return only(protocol.CodeNotAllowed, servertest.Secretary, clerk)(role, phase)
 }
 
-// sees is for who sees the item "open".
-func sees(role string, phase meeting.Phase) string { // [A3]
+// allowItemViewers allows those who can see the item "open".
+func allowItemViewers(role string, phase meeting.Phase) string { // [A3]
 	if role == servertest.Guest && (phase == meeting.Adjourned || phase == meeting.Closed) {
 		return protocol.CodeNotFound
 	}
 	if role == wall && phase != meeting.Open && phase != meeting.Paused { // [A1a]
 		return protocol.CodeNotFound
 	}
-	return takesPart(role, phase)
+	return allowParticipants(role, phase)
 }
 
-// trusted is for the audience of the item "closed".
-func trusted(role string, phase meeting.Phase) string { // [A4]
+// allowRestrictedAudience allows the audience of the item "closed".
+func allowRestrictedAudience(role string, phase meeting.Phase) string { // [A4]
 	if phase == meeting.Draft {
 		return only(protocol.CodeNotFound, servertest.Secretary)(role, phase)
 	}
 	return only(protocol.CodeNotFound, servertest.Secretary, servertest.Chair)(role, phase)
 }
 
-// commands is for one's own wish in the item "open": a closed meeting tells
-// all who take part that it is closed.
+// commands is the rule for a user's own request in the item "open". A closed meeting tells all participants that it is
+// closed.
 func commands(role string, phase meeting.Phase) string { // [C8] [C12]
 	if phase == meeting.Closed {
-		return takesPart(role, phase)
+		return allowParticipants(role, phase)
 	}
 	if role == wall && phase != meeting.Draft { // [A1a]
 		return protocol.CodeNotAllowed
 	}
-	return sees(role, phase)
+	return allowItemViewers(role, phase)
 }
 
-// both is for who has two rights.
+// both requires both rules to pass.
 func both(a, b accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if why := a(role, phase); why != "" {
@@ -139,9 +137,9 @@ func both(a, b accessRule) accessRule {
 	}
 }
 
-// coalescingConn is a route in the table: where SPEC.md says who may, and a request. What changes something is asked
-// for so that nothing comes of it for who may.
-type coalescingConn struct {
+// routeCase is a row of the access table: a route, its SPEC.md rules and a request. Mutating requests are chosen
+// to have no effect when allowed.
+type routeCase struct {
 	route, rules string
 	may          accessRule
 	body         string
@@ -154,17 +152,17 @@ const (
 	ofTask = "/v1/tasks/{task}/documents/{hash}"
 )
 
-var table = []coalescingConn{
+var table = []routeCase{
 	{"GET /healthz", "H6", everybody, ""},
-	{"GET /metrics", "H6", unserved, ""},
+	{"GET /metrics", "H6", featureDisabled, ""},
 	{"GET /join", "H6", everybody, ""},
 	{"GET /help", "H6", everybody, ""},
 	{"GET /read", "H6", everybody, ""},
 	{"POST /read/sign-in", "G4", unknown, "no form"},
 	{"POST /read/sign-out", "H6", everybody, ""},
-	{"GET /read/{meeting}", "H6 A1 A2", pageRule(takesPart), ""},
-	{"GET /read/{meeting}/now", "H6 A1 A2", pageRule(takesPart), ""},
-	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", pageRule(sees), ""},
+	{"GET /read/{meeting}", "H6 A1 A2", pageRule(allowParticipants), ""},
+	{"GET /read/{meeting}/now", "H6 A1 A2", pageRule(allowParticipants), ""},
+	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", pageRule(allowItemViewers), ""},
 	{"GET /help.png", "H6", everybody, ""},
 	{"GET /authority.pem", "H6", everybody, ""},
 	{"GET /phonghop.mobileconfig", "H6", everybody, ""},
@@ -201,20 +199,20 @@ var table = []coalescingConn{
 	{"PUT /v1/rules/{rule}", "T5", desk, "{}"},
 	{"DELETE /v1/rules/{rule}", "T5", desk, ""},
 	{"GET /v1/meetings", "H14", anySignedIn, ""},
-	{"GET /v1/meetings/{meeting}", "H15 A1 A2", takesPart, ""},
+	{"GET /v1/meetings/{meeting}", "H15 A1 A2", allowParticipants, ""},
 	{"POST /v1/meetings/{meeting}/commands", "H16 C8 C12", commands, `{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`},
 	{"POST /v1/documents", "H17", uploaders, ""},
 	{"GET /v1/uploads/{upload}", "H17a", uploaders, ""},
 	{"DELETE /v1/uploads/{upload}", "H17a", uploaders, ""},
-	{"POST " + ofFile + "/turned", "H17b", both(uploaders, sees), "{}"},
-	{"GET " + ofFile, "H18", sees, ""},
-	{"GET " + ofFile + "/info", "H19", sees, ""},
-	{"GET " + ofFile + "/original", "H18a", both(both(uploaders, sees), missing), ""},
-	{"GET " + ofFile + "/annotated", "W8", sees, ""},
-	{"GET " + ofFile + "/carried", "W10", sees, ""},
-	{"GET " + ofFile + "/pages/{page}", "H20", sees, ""},
-	{"GET " + ofFile + "/pages/{page}/tile", "H21", sees, ""},
-	{"GET " + ofFile + "/pages/{page}/text", "H22", sees, ""},
+	{"POST " + ofFile + "/turned", "H17b", both(uploaders, allowItemViewers), "{}"},
+	{"GET " + ofFile, "H18", allowItemViewers, ""},
+	{"GET " + ofFile + "/info", "H19", allowItemViewers, ""},
+	{"GET " + ofFile + "/original", "H18a", both(both(uploaders, allowItemViewers), missing), ""},
+	{"GET " + ofFile + "/annotated", "W8", allowItemViewers, ""},
+	{"GET " + ofFile + "/carried", "W10", allowItemViewers, ""},
+	{"GET " + ofFile + "/pages/{page}", "H20", allowItemViewers, ""},
+	{"GET " + ofFile + "/pages/{page}/tile", "H21", allowItemViewers, ""},
+	{"GET " + ofFile + "/pages/{page}/text", "H22", allowItemViewers, ""},
 	{"GET " + ofTask, "Z7", both(anySignedIn, missing), ""}, // nobody has given any
 	{"GET " + ofTask + "/info", "Z7", both(anySignedIn, missing), ""},
 	{"GET " + ofTask + "/original", "Z7", both(uploaders, missing), ""},
@@ -227,7 +225,7 @@ var table = []coalescingConn{
 	{"POST /v1/task-calendar", "Z9", anySignedIn, ""},
 	{"DELETE /v1/task-calendar", "Z9", anySignedIn, ""},
 	{"GET /v1/calendars/{person}/{key}", "Z9", missing, ""}, // nobody has the key
-	{"GET /v1/meetings/{meeting}/search", "H23", takesPart, ""},
+	{"GET /v1/meetings/{meeting}/search", "H23", allowParticipants, ""},
 	{"GET /v1/search", "H24a", anySignedIn, ""},
 	{"GET /v1/meetings/{meeting}/attendance", "H29", chairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/seat-cards", "H30", chairOrSecretary, ""},
@@ -240,19 +238,19 @@ var table = []coalescingConn{
 	{"GET /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, ""},
 	{"POST /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, "{}"},
 	{"GET /v1/meetings/{meeting}/phones", "H35", secretaryOnly, ""},
-	{"GET /v1/meetings/{meeting}/calendar", "H35", takesPart, ""},
-	{"GET " + ofVote, "Q7", sees, ""},
-	{"POST " + ofVote + "/credential", "Q8", sees, "{}"},
+	{"GET /v1/meetings/{meeting}/calendar", "H35", allowParticipants, ""},
+	{"GET " + ofVote, "Q7", allowItemViewers, ""},
+	{"POST " + ofVote + "/credential", "Q8", allowItemViewers, "{}"},
 	{"GET " + ofVote + "/ballots", "Q11", only(protocol.CodeNotFound), ""}, // nothing is announced
-	{"GET " + ofVote + "/report", "Q13", sees, ""},
-	{"GET " + ofVote + "/opinions", "Q14", sees, ""},
-	{"GET " + ofVote + "/opinions/{person}", "Q14", sees, ""},
+	{"GET " + ofVote + "/report", "Q13", allowItemViewers, ""},
+	{"GET " + ofVote + "/opinions", "Q14", allowItemViewers, ""},
+	{"GET " + ofVote + "/opinions/{person}", "Q14", allowItemViewers, ""},
 	{"POST /v1/ballots", "Q9", everybody, "{}"},
 	{"POST /v1/socket-ticket", "M2", anySignedIn, ""},
 	{"GET /v1/socket", "M2", everybody, ""},
 }
 
-// pageRule is a page's right: who has not signed in is asked to [H6].
+// pageRule adapts a rule for HTML pages, which ask anonymous users to sign in [H6].
 func pageRule(may accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if why := may(role, phase); why != protocol.CodeSignIn {
@@ -262,7 +260,7 @@ func pageRule(may accessRule) accessRule {
 	}
 }
 
-// roleFixture is a meeting in which everybody of the table has his role.
+// roleFixture is a meeting with one person for each role in the table.
 type roleFixture struct {
 	room    *servertest.Room
 	devices map[string]*device
@@ -314,7 +312,7 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	return p
 }
 
-// step brings the meeting to a phase from the one before.
+// step advances the meeting to the given phase from the previous one.
 func (p *roleFixture) step(to meeting.Phase) {
 	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
 	switch to {
@@ -334,8 +332,8 @@ func (p *roleFixture) step(to meeting.Phase) {
 var queries = map[string]string{"/pages/{page}": "?width=200", "/pages/{page}/tile": "?width=3200&x=0&y=0", "/search": "?q=open", "/annotated": "?layer=shared", "/carried": "?from={hash}",
 	"/v1/documents": "?name=a.pdf", "/opinions/{person}": "?form=forms"}
 
-// ask makes the request of a line and gives the code of the refusal.
-func (p *roleFixture) ask(t *testing.T, l coalescingConn, role, item string) string {
+// ask sends the request of a table row and returns the error code.
+func (p *roleFixture) ask(t *testing.T, l routeCase, role, item string) string {
 	t.Helper()
 	method, path, _ := strings.Cut(l.route, " ")
 	for end, query := range queries {
@@ -388,8 +386,8 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 					continue
 				}
 				if some := l.may(servertest.Secretary, phase) == ""; some && (want == "" || want == protocol.CodeNotFound) {
-					if want = trusted(role, phase); strings.HasPrefix(l.route, "GET /read") {
-						want = pageRule(trusted)(role, phase)
+					if want = allowRestrictedAudience(role, phase); strings.HasPrefix(l.route, "GET /read") {
+						want = pageRule(allowRestrictedAudience)(role, phase)
 					}
 				}
 				if got := p.ask(t, l, role, "closed"); got != want {
@@ -400,8 +398,8 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 	}
 }
 
-// onNotes are the commands on one's own notes, and where SPEC.md says so.
-var onNotes = map[string]struct{ rule, data string }{
+// noteCommands are the commands on private notes, with their SPEC.md rules.
+var noteCommands = map[string]struct{ rule, data string }{
 	"stroke.add":      {"W7", `"stroke":{"id":"s-1","page":1,"version":1,"tool":"pen","colour":1,"width":1,"ink":"ECiMSIhgiIgYTjA"}`},
 	"strokes.erase":   {"W7", `"ids":["s-1"]`},
 	"strokes.replace": {"W7", `"ids":["s-1"],"strokes":[]`},
@@ -411,8 +409,7 @@ var onNotes = map[string]struct{ rule, data string }{
 	"meeting.see":     {"W9", `"page":0`},
 }
 
-// Everybody who takes part has notes of his own at every point of a meeting,
-// and nobody gives any other command there.
+// Every participant can edit their private notes in every phase. No other command is accepted on that stream.
 func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	p := newRoleFixture(t)
 	count := 0
@@ -431,8 +428,8 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 			}
 			s := p.devices[role].connect()
 			for _, kind := range meeting.CommandKinds() {
-				n, ok := onNotes[kind]
-				want := takesPart(role, phase) // [C8]
+				n, ok := noteCommands[kind]
+				want := allowParticipants(role, phase) // [C8]
 				if want == "" && !ok {
 					want = string(meeting.UnknownKind)
 				}
@@ -444,7 +441,7 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	}
 }
 
-// A route without a line in the table, or a line without its rule, is a mistake.
+// Every route needs a table row, and every row needs a rule.
 func TestEveryRouteIsInTheTable(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	if err != nil {
@@ -463,7 +460,7 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 	code := strings.NewReplacer(`doc+"`, `"GET `+ofFile, `ofTask+"`, `"GET `+ofTask).Replace(source)
 	var served, told []string
 	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(code, -1) {
-		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" { // the front page and its files are everybody's
+		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" { // the front page and its files are public
 			served = append(served, m[1])
 		}
 	}

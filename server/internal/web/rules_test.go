@@ -16,7 +16,7 @@ func TestRulesOfTheCommittee(t *testing.T) { // [T5]
 	rule := roster.Rule{Name: " Quy chế làm việc ", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, StandIns: true}
 	const at = "/v1/rules/r-1"
-	member.refused("PUT", at, rule, 403, protocol.CodeNotAllowed)
+	member.expectError("PUT", at, rule, 403, protocol.CodeNotAllowed)
 	var first, again roster.Rule
 	if status := desk.call("PUT", at, rule, &first); status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
 		t.Fatalf("%d, %+v", status, first)
@@ -26,24 +26,24 @@ func TestRulesOfTheCommittee(t *testing.T) { // [T5]
 	}
 	bad := rule
 	bad.Need.Num = 7
-	desk.refused("PUT", at, bad, 400, protocol.CodeInvalid)
+	desk.expectError("PUT", at, bad, 400, protocol.CodeInvalid)
 	bad = rule
 	bad.Tie = roster.TieLost
-	desk.refused("PUT", at, bad, 409, "exists")
+	desk.expectError("PUT", at, bad, 409, "exists")
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	bad.Version = 1
 	if status := desk.call("PUT", at, bad, &again); status != http.StatusOK || again.Version != 2 {
 		t.Errorf("changed: %d, %+v", status, again)
 	}
-	s.until(protocol.TypeEvent)
-	member.refused("DELETE", at, nil, 403, protocol.CodeNotAllowed)
+	s.readUntil(protocol.TypeEvent)
+	member.expectError("DELETE", at, nil, 403, protocol.CodeNotAllowed)
 	for range 2 {
 		if status := desk.call("DELETE", at, nil, nil); status != http.StatusNoContent {
 			t.Errorf("removed: %d", status)
 		}
 	}
-	desk.refused("DELETE", "/v1/rules/a%20b", nil, 404, protocol.CodeNotFound)
+	desk.expectError("DELETE", "/v1/rules/a%20b", nil, 404, protocol.CodeNotFound)
 }
 
 func TestDaysOffOfAYear(t *testing.T) { // [T6]
@@ -51,18 +51,18 @@ func TestDaysOffOfAYear(t *testing.T) { // [T6]
 	desk, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	n := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25"}, Worked: []string{"2028-02-05"}}
 	const at = "/v1/days-off/2028"
-	member.refused("PUT", at, n, 403, protocol.CodeNotAllowed)
+	member.expectError("PUT", at, n, 403, protocol.CodeNotAllowed)
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	for range 2 {
 		if status := desk.call("PUT", at, n, nil); status != http.StatusNoContent {
 			t.Errorf("entered: %d", status)
 		}
 	}
-	s.until(protocol.TypeEvent)
-	desk.refused("PUT", "/v1/days-off/2029", n, 400, protocol.CodeInvalid)
-	desk.refused("PUT", "/v1/days-off/next", n, 404, protocol.CodeNotFound)
-	member.refused("DELETE", at, nil, 403, protocol.CodeNotAllowed)
+	s.readUntil(protocol.TypeEvent)
+	desk.expectError("PUT", "/v1/days-off/2029", n, 400, protocol.CodeInvalid)
+	desk.expectError("PUT", "/v1/days-off/next", n, 404, protocol.CodeNotFound)
+	member.expectError("DELETE", at, nil, 403, protocol.CodeNotAllowed)
 	for range 2 {
 		if status := desk.call("DELETE", at, nil, nil); status != http.StatusNoContent {
 			t.Errorf("removed: %d", status)

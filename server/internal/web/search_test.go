@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// texts has the pages of a document read now, not some time later.
+// texts forces text extraction of a document's pages.
 func (d *device) texts(item, hash string, pages int) {
 	d.t.Helper()
 	for page := 1; page <= pages; page++ {
@@ -29,7 +29,7 @@ func (d *device) search(typed, more string) (found protocol.SearchResponse) {
 	return found
 }
 
-// places gives the hits as "document/page".
+// places formats the hits as "document/page".
 func places(f protocol.SearchResponse) string {
 	var out []string
 	for _, h := range f.Hits {
@@ -38,7 +38,7 @@ func places(f protocol.SearchResponse) string {
 	return strings.Join(out, " ")
 }
 
-// A search sees what its person may read now, and no more.
+// Search returns only what the user may currently read.
 func TestSearch(t *testing.T) { // [H23] [H24]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
@@ -60,23 +60,22 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 		t.Errorf("the chair finds %s", got)
 	}
 	for _, bad := range []string{"&item=closed", "&hash=" + closed, "&item=open&hash=" + closed, "&item=none", "&hash=..%2f"} {
-		delegate.refused("GET", "/v1/meetings/m1/search?q=personnel"+bad, nil, 404, protocol.CodeNotFound)
+		delegate.expectError("GET", "/v1/meetings/m1/search?q=personnel"+bad, nil, 404, protocol.CodeNotFound)
 	}
-	delegate.refused("GET", "/v1/meetings/none/search?q=a", nil, 404, protocol.CodeNotFound)
+	delegate.expectError("GET", "/v1/meetings/none/search?q=a", nil, 404, protocol.CodeNotFound)
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=%ff", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&from=x", "?q=a&from=99999999999999999999"} {
-		delegate.refused("GET", "/v1/meetings/m1/search"+bad, nil, 400, protocol.CodeInvalid)
+		delegate.expectError("GET", "/v1/meetings/m1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
-	signedIn(t, r, "").refused("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignIn)
+	signedIn(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignIn)
 
-	// An item that is closed to somebody in the meantime is not searched any more.
+	// An item that becomes restricted is no longer searched for users outside its audience.
 	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := delegate.search("report", ""); len(got.Hits) > 0 {
 		t.Errorf("found after the item was closed to him: %s", places(got))
 	}
 }
 
-// The newest version of each document, each content once, scans named, and as
-// many answers as it takes.
+// Search covers the latest version of each document, skips duplicate content, reports scans, and paginates.
 func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	r := servertest.New(t)
 	s, old, _ := prepareMeeting(t, r)

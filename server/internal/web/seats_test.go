@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The codes at the door and on the seats are for those who run the meeting, and lead nowhere else than to the room.
+// Only those who run the meeting can get the door and seat QR codes, which link only to this room.
 func TestSeatCards(t *testing.T) { // [H30]
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Secretary)
@@ -22,6 +22,6 @@ func TestSeatCards(t *testing.T) { // [H30]
 		t.Errorf("the cards: %d, %s", resp.StatusCode, resp.Header.Get("Content-Type"))
 	}
 	for _, address := range []string{"a%20b", "host/path", strings.Repeat("a", 300)} {
-		d.refused("GET", path+"?address="+address, nil, http.StatusBadRequest, protocol.CodeInvalid)
+		d.expectError("GET", path+"?address="+address, nil, http.StatusBadRequest, protocol.CodeInvalid)
 	}
 }

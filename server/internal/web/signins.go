@@ -30,7 +30,7 @@ func (s *Server) signInAndLog(r *http.Request, in protocol.SignInRequest) (calle
 	var who caller
 	if err == nil {
 		if who, err = s.callerFor(t, session); err != nil {
-			err = account.ErrWrong // the PIN of a removed person
+			err = account.ErrInvalidCredentials // the PIN of a removed person
 		}
 	}
 	if err != nil {
@@ -55,12 +55,12 @@ func (s *Server) logRefusal(r *http.Request, person string, device protocol.Devi
 	// Hanging up must not keep an attempt out of the log.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), commandTimeout)
 	defer cancel()
-	var slow *account.SlowDownError
+	var slow *account.RateLimitError
 	switch {
 	case errors.Is(err, account.ErrAdmitted):
 		line.What = protocol.DeviceAdmitted
 		err = s.SignIns.Record(ctx, line, r.RemoteAddr)
-	case errors.Is(err, account.ErrWrong), errors.As(err, &slow):
+	case errors.Is(err, account.ErrInvalidCredentials), errors.As(err, &slow):
 		line.Code = s.problemOf(r, err).Code
 		err = s.SignIns.RecordRefusal(ctx, line, r.RemoteAddr)
 	default:

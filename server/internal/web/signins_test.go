@@ -59,8 +59,8 @@ func TestLogOfSignIns(t *testing.T) {
 	if got := desk.signIns("to=2020-01-01"); len(got) != 0 {
 		t.Errorf("before the room was there: %+v", got)
 	}
-	desk.refused("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
-	signedIn(t, r, servertest.Delegate).refused("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	desk.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
+	signedIn(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
 	resp := desk.do("GET", "/v1/sign-ins?form=csv", nil, nil)
 	defer func() { _ = resp.Body.Close() }()

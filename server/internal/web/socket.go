@@ -23,7 +23,7 @@ import (
 // of MaxStreams.
 const (
 	messagesPerSecond = 60
-	messagesAtOnce    = 200
+	messageBurst      = 200
 )
 
 var upgrader = websocket.Upgrader{
@@ -128,7 +128,7 @@ func (s *Server) socketCaller(r *http.Request) (caller, error) {
 func (s *Server) readLoop(c *conn) {
 	ctx := c.ctx // cancelled when the connection closes
 	d := newSocketSession(s, c)
-	limit := rate.NewLimiter(messagesPerSecond, messagesAtOnce)
+	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
 	c.ws.SetPongHandler(func(string) error { return c.extendReadDeadline() })
 	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloTimeout))
 	for {
@@ -337,7 +337,7 @@ func (d *socketSession) noteCommand(ctx context.Context, m protocol.Message, id 
 		d.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: positions})
 	case errors.As(err, &refused):
 		refuse(string(refused.Code), refused.What)
-	case errors.Is(err, engine.ErrFull):
+	case errors.Is(err, engine.ErrStorageFull):
 		refuse(protocol.CodeStorageFull, "")
 	case errors.Is(err, privatenotes.ErrOutOfOrder):
 		refuse(protocol.CodeUnavailable, "after")

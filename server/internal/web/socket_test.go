@@ -29,7 +29,7 @@ func TestSocketFollowsPages(t *testing.T) {
 	seq := map[string]uint64{}
 	var epoch string
 	for range 4 {
-		m := s.until(protocol.TypeStream)
+		m := s.readUntil(protocol.TypeStream)
 		switch m.Stream {
 		case mine, open:
 			if m.Code != "" || len(m.Snapshot) == 0 || m.Seq == 0 {
@@ -42,7 +42,7 @@ func TestSocketFollowsPages(t *testing.T) {
 			}
 		}
 	}
-	// The chair turns pages on a socket of his own.
+	// The chair turns pages on a separate socket.
 	c := chair.connect()
 	for n, cmd := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "open", To: meeting.Running},
 		meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 7}}} {
@@ -51,12 +51,12 @@ func TestSocketFollowsPages(t *testing.T) {
 			stream = open
 		}
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("c%d", n), Stream: stream, Body: encoded(t, cmd)})
-		if m := c.until(protocol.TypeDone); m.Command != fmt.Sprintf("c%d", n) || len(m.Positions) == 0 {
+		if m := c.readUntil(protocol.TypeDone); m.Command != fmt.Sprintf("c%d", n) || len(m.Positions) == 0 {
 			t.Errorf("done: %+v", m)
 		}
 	}
 	for {
-		m := s.until(protocol.TypeEvent)
+		m := s.readUntil(protocol.TypeEvent)
 		seq[m.Stream]++
 		if m.Seq != seq[m.Stream] {
 			t.Fatalf("%s: %d after %d", m.Stream, m.Seq, seq[m.Stream]-1)
@@ -65,34 +65,34 @@ func TestSocketFollowsPages(t *testing.T) {
 			break
 		}
 	}
-	// Back after an absence: only what was missed.
+	// After reconnecting, the client receives only the missed events.
 	again := delegate.connect(protocol.Position{Stream: open, Epoch: epoch, Seq: seq[open] - 1}, protocol.Position{Stream: open, Epoch: "another", Seq: seq[open]})
-	if m := again.until(protocol.TypeStream); m.Snapshot != nil || len(m.Events) != 1 || m.Events[0].Seq != seq[open] {
+	if m := again.readUntil(protocol.TypeStream); m.Snapshot != nil || len(m.Events) != 1 || m.Events[0].Seq != seq[open] {
 		t.Errorf("resumed with %+v", m)
 	}
-	if m := again.until(protocol.TypeStream); m.Snapshot == nil {
+	if m := again.readUntil(protocol.TypeStream); m.Snapshot == nil {
 		t.Errorf("resumed in another history with %+v", m)
 	}
 }
 
-// All devices come again, and get everything anew.
+// All clients reconnect and receive full snapshots.
 func TestSocketsEndWithTheirEpoch(t *testing.T) { // [R1]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	at := protocol.Position{Stream: protocol.MeetingStream("m1")}
 	other := signedIn(t, r, servertest.Chair).connect(at)
 	d := signedIn(t, r, servertest.Delegate)
-	first := d.connect(at).until(protocol.TypeStream)
+	first := d.connect(at).readUntil(protocol.TypeStream)
 	at.Epoch, at.Seq = first.Epoch, first.Seq+1
-	ahead := d.connect() // the end would overtake a welcome that has not left yet
+	ahead := d.connect() // otherwise the close could overtake a queued welcome
 	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{at}})
 	for _, s := range []*socket{other, ahead} {
-		if code := s.closed(); code != protocol.CloseRestart {
+		if code := s.waitForClose(); code != protocol.CloseRestart {
 			t.Errorf("closed with %d", code)
 		}
 	}
 	at.Seq = first.Seq
-	for { // whoever comes while the others are sent away is sent away, too
+	for { // a client that connects during the disconnect is disconnected too
 		s := d.connect(at)
 		var m protocol.Message
 		err := s.ws.ReadJSON(&m)
@@ -124,12 +124,12 @@ func TestSocketRefusesFromEveryWrongRole(t *testing.T) {
 			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)}, meeting.AllowActing{Person: meeting.PersonID(who), On: true},
 			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"}} {
 			s.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encoded(t, cmd)})
-			if m := s.until(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
+			if m := s.readUntil(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
 				t.Errorf("%s by %s: %+v", cmd.Kind(), who, m)
 			}
 		}
 		s.send(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encoded(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
-		if m := s.until(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed {
+		if m := s.readUntil(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed {
 			t.Errorf("create by %s: %+v", who, m)
 		}
 	}
@@ -160,7 +160,7 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	} {
 		s := d.dial()
 		c.say(s)
-		if code := s.closed(); code != c.code {
+		if code := s.waitForClose(); code != c.code {
 			t.Errorf("%s: closed with %d, want %d", name, code, c.code)
 		}
 	}
@@ -171,7 +171,7 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	}
 	_ = s.ws.NetConn().Close()
 	// The others do not notice.
-	if m := d.connect(protocol.Position{Stream: "meeting/m1"}).until(protocol.TypeStream); m.Code != "" {
+	if m := d.connect(protocol.Position{Stream: "meeting/m1"}).readUntil(protocol.TypeStream); m.Code != "" {
 		t.Errorf("%+v", m)
 	}
 }
@@ -191,12 +191,12 @@ func TestSocketTickets(t *testing.T) { // [M2]
 	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Person != servertest.Delegate {
 		t.Errorf("%+v", m)
 	}
-	// A server that was started again, or stood still, signs nobody out.
+	// A server restart or pause does not sign anybody out.
 	d.call("POST", "/v1/socket-ticket", nil, &ticket)
 	r.Stop()
 	r.Start()
 	for _, used := range []string{ticket.Ticket, "nonsense"} {
-		d.refused("GET", "/v1/socket?ticket="+used, nil, http.StatusServiceUnavailable, protocol.CodeUnavailable)
+		d.expectError("GET", "/v1/socket?ticket="+used, nil, http.StatusServiceUnavailable, protocol.CodeUnavailable)
 	}
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	_, resp, err := dialer.Dial("wss"+r.URL[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + d.token}, "Origin": {"https://evil.example"}})
@@ -213,12 +213,12 @@ func TestRestrictionDropsReaders(t *testing.T) {
 	secretary, open, _ := prepareMeeting(t, r)
 	delegate := signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.ItemStream("m1", "open")})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	secretary.command("m1", meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
-	if m := s.until(protocol.TypeDropped); m.Stream != protocol.ItemStream("m1", "open") {
+	if m := s.readUntil(protocol.TypeDropped); m.Stream != protocol.ItemStream("m1", "open") {
 		t.Errorf("%+v", m)
 	}
-	delegate.refused("GET", "/v1/meetings/m1/items/open/documents/"+open, nil, 404, protocol.CodeNotFound)
+	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+open, nil, 404, protocol.CodeNotFound)
 }
 
 func TestFailedWriteIsNotAcknowledged(t *testing.T) {
@@ -226,18 +226,18 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	prepareMeeting(t, r)
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
-	s.until(protocol.TypeStream)
+	s.readUntil(protocol.TypeStream)
 	c := chair.connect()
-	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
+	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrStorageFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
 		r.Log().FailNext(failure)
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
-		if m := c.until(protocol.TypeRefused); m.Code != want {
+		if m := c.readUntil(protocol.TypeRefused); m.Code != want {
 			t.Errorf("%v: %+v", failure, m)
 		}
 	}
 	c.send(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
-	c.until(protocol.TypeDone)
-	if m := s.until(protocol.TypeEvent); !strings.Contains(string(m.Body), "sitting.started") {
+	c.readUntil(protocol.TypeDone)
+	if m := s.readUntil(protocol.TypeEvent); !strings.Contains(string(m.Body), "sitting.started") {
 		t.Errorf("the first that others see: %+v", m)
 	}
 }
@@ -247,21 +247,20 @@ func TestRestart(t *testing.T) {
 	prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
 	s := d.connect(protocol.Position{Stream: "meeting/m1"})
-	at := s.until(protocol.TypeStream)
+	at := s.readUntil(protocol.TypeStream)
 	r.Stop()
-	if code := s.closed(); code != protocol.CloseRestart {
+	if code := s.waitForClose(); code != protocol.CloseRestart {
 		t.Errorf("closed with %d", code)
 	}
 	r.Start()
 	d.http.CloseIdleConnections()
 	s = d.connect(protocol.Position{Stream: "meeting/m1", Epoch: at.Epoch, Seq: at.Seq})
-	if m := s.until(protocol.TypeStream); m.Seq != at.Seq || m.Snapshot != nil || len(m.Events) != 0 {
+	if m := s.readUntil(protocol.TypeStream); m.Seq != at.Seq || m.Snapshot != nil || len(m.Events) != 0 {
 		t.Errorf("after the restart: %+v", m)
 	}
 }
 
-// TestSameClientAgain: a client that is back before its old socket was missed
-// goes on over the new one alone. [R8]
+// A client that reconnects before its old socket times out continues on the new socket only. [R8]
 func TestSameClientAgain(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
@@ -269,18 +268,18 @@ func TestSameClientAgain(t *testing.T) {
 	old := d.connectAs("tablet")
 	other := signedIn(t, r, servertest.Delegate).connectAs("phone")
 	again := d.connectAs("tablet", protocol.Position{Stream: "meeting/m1"})
-	if m := again.until(protocol.TypeStream); m.Code != "" {
+	if m := again.readUntil(protocol.TypeStream); m.Code != "" {
 		t.Errorf("%+v", m)
 	}
-	if code := old.closed(); code != protocol.CloseReplaced {
+	if code := old.waitForClose(); code != protocol.CloseReplaced {
 		t.Errorf("the old socket was closed with %d", code)
 	}
 	other.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "meeting/m1"}}})
-	other.until(protocol.TypeStream)
+	other.readUntil(protocol.TypeStream)
 }
 
-// TestSlowReader: neither the presenter nor the others wait for somebody who
-// asks much and reads nothing. That he is cut off is the socket's own test.
+// A client that sends many requests and reads nothing does not block the presenter or the others. Its disconnection is
+// tested separately.
 func TestSlowReader(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
@@ -296,10 +295,10 @@ func TestSlowReader(t *testing.T) {
 	}
 	slow.send(protocol.Message{Type: protocol.TypeHello, Version: 1, Client: "slow", Streams: []protocol.Position{{Stream: open}}})
 	quick := signedIn(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
-	quick.until(protocol.TypeStream)
+	quick.readUntil(protocol.TypeStream)
 	c := chair.connect(protocol.Position{Stream: open})
-	c.until(protocol.TypeStream)
-	// Refusals are answered to the slow one alone, and he never reads them.
+	c.readUntil(protocol.TypeStream)
+	// Errors go only to the slow client, which never reads them.
 	long, err := json.Marshal(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: open}}})
 	if err != nil {
 		t.Fatal(err)
@@ -317,9 +316,9 @@ func TestSlowReader(t *testing.T) {
 	for n := range 40 {
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
 			Body: encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
-		c.until(protocol.TypeDone)
+		c.readUntil(protocol.TypeDone)
 	}
-	for quick.until(protocol.TypeEvent).Command != "p39" { // every page reaches the wall
+	for quick.readUntil(protocol.TypeEvent).Command != "p39" { // every page turn reaches the projector
 	}
 	_ = slow.ws.NetConn().Close()
 	<-gone

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Secretaries look through what came out of their meetings, but for items that they
-// do not see; before everybody nothing shows of a restricted one.
+// Secretaries see the tasks from their meetings, except from items that they cannot see. Public views show nothing of
+// a restricted item.
 func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	p := newRoleFixture(t)
 	p.step(meeting.Published)
@@ -29,7 +29,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	for _, c := range []struct{ who, query, want string }{
 		{servertest.Delegate, "", "t-open t-closed t-own"}, {servertest.Chair, "&meeting=" + theMeeting, "t-open t-closed"}, {servertest.Secretary, "", "t-open t-closed"},
 		{clerk, "", "t-open"}, {clerk, "&meeting=other", ""}, {keeper, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
-		{servertest.Secretary, "&review&kind=other", ""}, // what a smaller circle decided is no matter of a larger one
+		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
 		status, data := p.devices[c.who].read("GET", "/v1/tasks?form=docx"+c.query, nil)
 		if status != http.StatusOK {
@@ -48,8 +48,8 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	}
 }
 
-// A calendar is read by whoever has its address, until there is another one.
-func TestTheCalendarOfTasks(t *testing.T) { // [Z9]
+// Anyone with a calendar's URL can read it, until the URL is regenerated.
+func TestTaskCalendar(t *testing.T) { // [Z9]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	d, chair, nobody := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair).connect(), signedIn(t, r, servertest.Guest)

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// taskCommand gives a command on one's own tasks and waits for its answer.
+// taskCommand sends a command on the user's task stream and waits for the response.
 func (s *socket) taskCommand(who, id string, c task.Command) protocol.Message {
 	s.t.Helper()
 	body, err := task.EncodeCommand(c)
@@ -24,22 +24,21 @@ func (s *socket) taskCommand(who, id string, c task.Command) protocol.Message {
 	}
 }
 
-// From the chair's device to the delegate's and back, over real sockets and a
-// restart.
+// Tasks sync between the chair's and the delegate's devices, over real sockets and across a restart.
 func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	r := servertest.NewDurable(t)
 	prepareMeeting(t, r)
 	mine := protocol.TasksStream(servertest.Delegate)
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	first, second := chair.connect(), delegate.connect(protocol.Position{Stream: mine})
-	at := second.until(protocol.TypeStream)
+	at := second.readUntil(protocol.TypeStream)
 	on := task.Ref{Task: "t-1"}
 	give := task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
 	done := first.taskCommand(servertest.Chair, "k1", give)
 	if done.Type != protocol.TypeDone || len(done.Positions) != 1 || done.Positions[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
 	}
-	if e := second.until(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {
+	if e := second.readUntil(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {
 		t.Errorf("%+v", e)
 	}
 	if m := second.taskCommand(servertest.Chair, "k2", task.Confirm{Ref: on}); m.Code != protocol.CodeNotFound {
@@ -61,14 +60,14 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 		t.Errorf("the giver reads the report: %d", status)
 	}
 	other := signedIn(t, r, servertest.Secretary)
-	other.refused("GET", info, nil, http.StatusNotFound, protocol.CodeNotFound)
+	other.expectError("GET", info, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.Stop()
 	r.Start()
-	m := delegate.connect(protocol.Position{Stream: mine, Epoch: at.Epoch, Seq: 1}).until(protocol.TypeStream)
+	m := delegate.connect(protocol.Position{Stream: mine, Epoch: at.Epoch, Seq: 1}).readUntil(protocol.TypeStream)
 	if len(m.Events) != 2 || m.Seq != 3 {
 		t.Errorf("resumed: %+v", m)
 	}
-	if m := other.connect(protocol.Position{Stream: mine}).until(protocol.TypeStream); m.Code != protocol.CodeNotFound {
+	if m := other.connect(protocol.Position{Stream: mine}).readUntil(protocol.TypeStream); m.Code != protocol.CodeNotFound {
 		t.Errorf("another reads them: %+v", m)
 	}
 }

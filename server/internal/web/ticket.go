@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	ticketLife = 30 * time.Second
+	ticketTTL  = 30 * time.Second
 	maxTickets = 10_000
 )
 
@@ -45,7 +45,7 @@ func (t *ticketStore) issue(token string) (name string, ok bool) {
 		}
 	}
 	name = rand.Text()
-	t.all[name] = ticket{token, now.Add(ticketLife)}
+	t.all[name] = ticket{token, now.Add(ticketTTL)}
 	return name, true
 }
 
@@ -65,7 +65,7 @@ func (s *Server) socketTicket(_ http.ResponseWriter, _ *http.Request, who caller
 	name, ok := s.tickets.issue(who.token)
 	if !ok {
 		p := *errInternal
-		p.RetryAfter = wholeSeconds(ticketLife)
+		p.RetryAfter = wholeSeconds(ticketTTL)
 		return 0, nil, &p
 	}
 	return http.StatusCreated, map[string]string{"ticket": name}, nil

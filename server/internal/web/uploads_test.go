@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// uploadChunk sends a piece of a file, and returns the status, the code of a refusal and what was made of it.
+// uploadChunk uploads part of a file and returns the status, the error code and the result.
 func (d *device) uploadChunk(query string, data []byte) (int, string, protocol.UploadResponse) {
 	d.t.Helper()
 	resp := d.do("POST", "/v1/documents?name=a.pdf&"+query, bytes.NewReader(data), map[string]string{"Content-Type": "application/pdf"})
@@ -29,7 +29,7 @@ func (d *device) uploadChunk(query string, data []byte) (int, string, protocol.U
 	return resp.StatusCode, out.Code, out.UploadResponse
 }
 
-// uploadProgress asks how much of an upload is there.
+// uploadProgress returns how much of an upload the server has.
 func (d *device) uploadProgress(id string) (part protocol.UploadProgress) {
 	d.t.Helper()
 	if got := d.call("GET", "/v1/uploads/"+id, nil, &part); got != http.StatusOK {
@@ -38,8 +38,7 @@ func (d *device) uploadProgress(id string) (part protocol.UploadProgress) {
 	return part
 }
 
-// What came before a cut is there for the one who sent it, and for nobody else
-// who knows its id.
+// Only the uploader can resume an interrupted upload, even if others know its ID.
 func TestUploadResumes(t *testing.T) { // [H17a]
 	r := servertest.New(t)
 	d := signedIn(t, r, servertest.Secretary)
@@ -96,16 +95,16 @@ func TestUploadsAreBounded(t *testing.T) {
 	if status, code, _ := d.uploadChunk("upload=u1&from=0&size=9000000000000000000", []byte("%PDF-")); status != http.StatusRequestEntityTooLarge || code != "upload_too_large" {
 		t.Errorf("beyond what a document may have: %d %s", status, code)
 	}
-	d.refused("GET", "/v1/uploads/..%2Fu1", nil, http.StatusNotFound, protocol.CodeNotFound)
+	d.expectError("GET", "/v1/uploads/..%2Fu1", nil, http.StatusNotFound, protocol.CodeNotFound)
 	chair := signedIn(t, r, servertest.Chair)
-	chair.refused("GET", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
-	chair.refused("DELETE", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError("GET", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError("DELETE", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	if status, code, _ := chair.uploadChunk("upload=u1&from=0", []byte("%PDF-")); status != http.StatusForbidden || code != protocol.CodeNotAllowed {
 		t.Errorf("who may not upload: %d %s", status, code)
 	}
 }
 
-// A document is turned by those who upload and may read it; it is another file.
+// Users who may upload and read a document can rotate it. The result is a new file.
 func TestRotatePages(t *testing.T) { // [H17b]
 	r := servertest.New(t)
 	d, open, closed := prepareMeeting(t, r)
@@ -116,13 +115,13 @@ func TestRotatePages(t *testing.T) { // [H17b]
 		t.Errorf("turned: %d %+v", got, made)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
-		d.refused("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
+		d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
 	}
-	d.refused("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
-	signedIn(t, r, servertest.Chair).refused("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
+	d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
+	signedIn(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/turned", turn, http.StatusForbidden, protocol.CodeNotAllowed)
 	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
 	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := signedIn(t, r, servertest.Delegate)
-	other.refused("POST", items+"closed/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
-	other.refused("POST", items+"open/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
+	other.expectError("POST", items+"closed/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
+	other.expectError("POST", items+"open/documents/"+closed+"/turned", turn, http.StatusNotFound, protocol.CodeNotFound)
 }

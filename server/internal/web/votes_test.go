@@ -59,7 +59,7 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	return h
 }
 
-// device is signedIn without its request, which is slowed down after many.
+// device returns a signed-in device without using the rate-limited sign-in request.
 func (h *voteFixture) device(person string) *device {
 	d := signedIn(h.t, h.room, "")
 	d.token = h.room.SignIn(person)
@@ -81,7 +81,7 @@ func (h *voteFixture) close(id meeting.VoteID) {
 	h.chair.command(theMeeting, meeting.CloseVote{Item: "open", Vote: id})
 }
 
-// state is the vote in the item's stream, as a member reads it.
+// state returns the vote as a member sees it in the item's stream.
 func (h *voteFixture) state(id meeting.VoteID) meeting.Voting {
 	h.t.Helper()
 	var view protocol.MeetingView
@@ -111,7 +111,7 @@ func (h *voteFixture) key(id meeting.VoteID) []byte {
 	return key
 }
 
-// request draws a ballot of a vote from a seed of one byte.
+// request creates a ballot request from a one-byte seed.
 func (h *voteFixture) request(id meeting.VoteID, key []byte, seed byte) *ballot.Request {
 	h.t.Helper()
 	r, err := ballot.NewRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, ballot.SeedSize))
@@ -142,7 +142,7 @@ func marked(b protocol.SecretBallot, marks ...int) protocol.SecretBallot {
 	return b
 }
 
-// anonymous is a connection of its own, without session.
+// anonymous returns a device with its own connection and no session.
 func (h *voteFixture) anonymous() *device { return signedIn(h.t, h.room, "") }
 
 func (h *voteFixture) cast(b protocol.SecretBallot, again bool) {
@@ -175,11 +175,11 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the same request was signed differently")
 	}
 	second := h.request("v1", key, 99)
-	h.device("voter-00").refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
+	h.device("voter-00").expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
 	h.cast(marked(first, 0), false)
 	h.cast(marked(first, 0), true)
 
-	// The server starts again between credential and ballot.
+	// The server restarts between the credential and the ballot.
 	mine := h.credential(h.members[1], "v1", key, 2)
 	r.Stop()
 	r.Start()
@@ -193,12 +193,12 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	if v := h.state("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
 		t.Errorf("the room sees %+v", v)
 	}
-	h.members[0].refused("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
+	h.members[0].expectError("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.close("v1")
 	h.tallied("v1")
 	late := h.request("v1", key, 3)
-	h.members[2].refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
-	h.cast(marked(mine, 1), true) // who lost the answer still learns that it counts
+	h.members[2].expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
+	h.cast(marked(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
 	if h.members[0].call("GET", votes+"v1", nil, &seen); seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
@@ -206,7 +206,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	if h.chair.call("GET", votes+"v1", nil, &seen); seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
 		t.Errorf("the chair sees %+v", seen)
 	}
-	h.members[0].refused("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
+	h.members[0].expectError("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	var list protocol.BallotList
 	if status := h.members[2].call("GET", votes+"v1/ballots", nil, &list); status != 200 {
@@ -226,8 +226,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	}
 }
 
-// The chair closes a secret vote while one ballot is on its way, and while the
-// answer with the signature of another one was lost.
+// The chair closes a secret vote while one ballot is in flight and the credential response for another was lost.
 func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 3)
@@ -242,7 +241,7 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.request("v1", key, 3)
-	h.members[2].refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
+	h.members[2].expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
 	h.cast(marked(h.credential(h.members[1], "v1", key, 2), 1), false)
 	h.tallied("v1")
 	if h.chair.call("GET", votes+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
@@ -281,19 +280,19 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 		t.Run(name, func(t *testing.T) {
 			d := *nobody
 			d.t = t
-			d.refused("POST", "/v1/ballots", c.b, c.status, c.code)
+			d.expectError("POST", "/v1/ballots", c.b, c.status, c.code)
 		})
 	}
-	h.members[1].refused("POST", "/v1/ballots", marked(two, 0), 400, protocol.CodeInvalid) // with his session
-	h.secretary.refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
-	h.chair.refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
-	h.chair.refused("POST", votes+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
-	h.anonymous().refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
+	h.members[1].expectError("POST", "/v1/ballots", marked(two, 0), 400, protocol.CodeInvalid) // with his session
+	h.secretary.expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
+	h.chair.expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
+	h.chair.expectError("POST", votes+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
+	h.anonymous().expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
 	outsider := h.device(servertest.Guest)
-	outsider.refused("GET", votes+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
+	outsider.expectError("GET", votes+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
 	h.chair.command(theMeeting, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
-	for range 400 { // the box is emptied behind the answer
+	for range 400 { // the ballot box is emptied asynchronously
 		if h.anonymous().call("POST", "/v1/ballots", marked(one, 0), nil) == 404 {
 			return
 		}
@@ -302,8 +301,7 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 	t.Error("a ballot of a cancelled vote is still there")
 }
 
-// An open vote with hidden choices: everybody sees who has voted, each his own
-// ballot, and nobody more until the announcement.
+// In a named vote with hidden choices, everybody sees who has voted but only their own ballot until the announcement.
 func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
@@ -319,23 +317,23 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	if v := h.state("v1"); v.Choices.Len() > 0 || v.Voted.Len() != 1 {
 		t.Errorf("%+v", v)
 	}
-	h.chair.refused("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
-	h.members[0].refused("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
+	h.chair.expectError("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
+	h.members[0].expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
 }
 
-// pageBase is what the program writes into its log.
-type pageBase struct {
+// logCapture captures the server's log output.
+type logCapture struct {
 	mu sync.Mutex
 	bytes.Buffer
 }
 
-func (s *pageBase) Write(p []byte) (int, error) {
+func (s *logCapture) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.Buffer.Write(p)
 }
 
-// files reads every byte below a folder.
+// files reads all files under a directory.
 func files(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
 	out := map[string][]byte{}
@@ -353,7 +351,7 @@ func files(t *testing.T, dir string) map[string][]byte {
 	return out
 }
 
-// forms are the ways in which bytes may stand in a file.
+// forms returns the encodings in which b might appear in a file.
 func forms(b []byte) [][]byte {
 	return [][]byte{b, []byte(hex.EncodeToString(b)), []byte(strings.ToUpper(hex.EncodeToString(b))),
 		[]byte(base64.StdEncoding.EncodeToString(b)), []byte(base64.RawURLEncoding.EncodeToString(b))}
@@ -361,8 +359,8 @@ func forms(b []byte) [][]byte {
 
 // Searches the data directory and the log during a secret vote, after it and after shutdown. Nothing may link a person
 // to a choice.
-func TestDataFolderTiesNobodyToAChoice(t *testing.T) {
-	var log pageBase
+func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
+	var log logCapture
 	old := slog.Default()
 	slog.SetDefault(slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	defer slog.SetDefault(old)
@@ -380,8 +378,8 @@ func TestDataFolderTiesNobodyToAChoice(t *testing.T) {
 		h.cast(b, false)
 	}
 
-	// While it is open, tokens are in the box only, and what the devices drew
-	// is nowhere: without that, no request can be tied to its token.
+	// While the vote is open, tokens are only in the ballot box and the clients' random values are stored nowhere, so
+	// no request can be linked to its token.
 	inBox := 0
 	for name, data := range files(t, r.Dir()) {
 		for i, b := range ballots {
@@ -423,8 +421,8 @@ func TestDataFolderTiesNobodyToAChoice(t *testing.T) {
 	}
 }
 
-// checkClosed checks what is left of a closed vote: the box knows no person,
-// and wherever tokens stand, they stand in their own order.
+// checkClosed checks the data of a closed vote: the ballot box names no person, and tokens are always stored in sorted
+// order.
 func checkClosed(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 	t.Helper()
 	var sorted []string
@@ -490,10 +488,10 @@ func TestVoteReport(t *testing.T) { // [Q13]
 	h.open("v1", poll.NamedAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
 	h.members[0].command(theMeeting, mark)
-	h.chair.refused("GET", votes+"v1/report", nil, 409, string(meeting.BadState))
+	h.chair.expectError("GET", votes+"v1/report", nil, 409, string(meeting.BadState))
 	h.close("v1")
 	h.tallied("v1")
-	h.members[0].refused("GET", votes+"v1/report", nil, 409, string(meeting.BadState))
+	h.members[0].expectError("GET", votes+"v1/report", nil, 409, string(meeting.BadState))
 	var first, later struct {
 		Result  poll.Result                      `json:"result"`
 		Choices map[meeting.PersonID]poll.Ballot `json:"choices"`
@@ -510,6 +508,6 @@ func TestVoteReport(t *testing.T) { // [Q13]
 	if _ = resp.Body.Close(); err != nil || resp.StatusCode != 200 || !bytes.HasPrefix(file, []byte("PK")) {
 		t.Errorf("for Word: %d, %v, %q", resp.StatusCode, err, file[:min(len(file), 40)])
 	}
-	h.members[1].refused("GET", votes+"v1/report?form=doc", nil, 400, protocol.CodeInvalid)
-	h.members[1].refused("GET", votes+"v9/report", nil, 404, protocol.CodeNotFound)
+	h.members[1].expectError("GET", votes+"v1/report?form=doc", nil, 400, protocol.CodeInvalid)
+	h.members[1].expectError("GET", votes+"v9/report", nil, 404, protocol.CodeNotFound)
 }

@@ -168,7 +168,7 @@ func (s *Server) Close(ctx context.Context) error {
 const (
 	bodyTimeout     = 15 * time.Second // for reading a JSON request body
 	responseTimeout = 30 * time.Second // for writing a response
-	idleWithin      = 30 * time.Second // between chunks of a long body
+	bodyIdleTimeout = 30 * time.Second // between chunks of a long body
 	maxBody         = 128 << 10        // bytes of a JSON request
 )
 
@@ -185,7 +185,7 @@ func (s *Server) routes() http.Handler {
 
 	s.open(m, "DELETE /v1/sessions/current", s.signOut)
 	s.signedIn(m, "GET /v1/me", s.me)
-	s.signedIn(m, "PUT /v1/room", s.nameRoom)
+	s.signedIn(m, "PUT /v1/room", s.setRoomName)
 	s.signedIn(m, "PUT /v1/lists/{list}", s.setList)
 	s.signedIn(m, "GET /v1/directory", s.searchDirectory)
 	s.signedIn(m, "POST /v1/people", s.addPerson)

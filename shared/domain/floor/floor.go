@@ -220,7 +220,7 @@ func (f Floor) Limit(seconds int) Floor {
 	return f
 }
 
-// End ends the speech, if there is one.
+// End ends the current speech, if any, and appends it to History.
 func (f Floor) End(at time.Time) Floor {
 	if f.Speech.Person == "" {
 		return f

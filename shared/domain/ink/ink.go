@@ -23,9 +23,9 @@ const (
 	Highlighter   Tool = "highlighter" // like Pen, but wide and translucent
 	TextHighlight Tool = "mark"        // 2 points per line of text: top left and bottom right of its box
 	Line          Tool = "line"        // 2 points
-	Arrow         Tool = "arrow"       // 2 points; the head is at the second
+	Arrow         Tool = "arrow"       // 2 points; the arrowhead is at the second
 	Rect          Tool = "rect"        // 2 points: opposite corners
-	Ellipse       Tool = "ellipse"     // 2 points: opposite corners of its box
+	Ellipse       Tool = "ellipse"     // 2 points: opposite corners of the bounding box
 	Note          Tool = "note"        // 1 point: the top left corner of its text
 )
 
@@ -35,7 +35,7 @@ const (
 	MaxHighlightLines = 200         // lines of text per TextHighlight
 	MaxText           = 1000        // runes per note
 	MaxLines          = 40          // lines per note
-	MaxMillis         = 10 * 60_000 // from a stroke's first point to its last
+	MaxMillis         = 10 * 60_000 // maximum duration of a stroke
 	// MaxPage is the highest page number.
 	MaxPage = 5000
 	// EdgeMargin is how far a stroke may extend beyond the page's edge, in points, to tolerate a slip of the hand.
@@ -215,7 +215,7 @@ const (
 // Box is a rectangle in page points, with MinX <= MaxX and MinY <= MaxY.
 type Box struct{ MinX, MinY, MaxX, MaxY float64 }
 
-// Overlaps reports whether two boxes have a point in common.
+// Overlaps reports whether b and o intersect or touch.
 func (b Box) Overlaps(o Box) bool {
 	return b.MinX <= o.MaxX && o.MinX <= b.MaxX && b.MinY <= o.MaxY && o.MinY <= b.MaxY
 }

@@ -15,7 +15,7 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-var pointOnCircle = time.Date(2026, 11, 24, 2, 0, 0, 5e6, time.UTC)
+var testTime = time.Date(2026, 11, 24, 2, 0, 0, 5e6, time.UTC)
 
 // model is a naive reference implementation of Layer.
 type model struct {
@@ -27,7 +27,7 @@ func (m model) apply(b ink.Body, by string) model {
 	m.all = slices.Clone(m.all)
 	add := func(s ink.Stroke) {
 		if !slices.ContainsFunc(m.all, func(o ink.Stroke) bool { return o.ID == s.ID }) {
-			s.Author, s.At = by, pointOnCircle.UnixMilli()
+			s.Author, s.At = by, testTime.UnixMilli()
 			m.all = append(m.all, s)
 		}
 	}
@@ -93,7 +93,7 @@ func TestLayerAgainstModel(t *testing.T) {
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
 			b, by := anyBody(t), rapid.SampledFrom([]string{"a", "b"}).Draw(t, "by")
 			history = append(history, past{l, m})
-			l, m = l.Apply(b, by, pointOnCircle), m.apply(b, by)
+			l, m = l.Apply(b, by, testTime), m.apply(b, by)
 		}
 		history = append(history, past{l, m})
 		for i, p := range history {
@@ -145,7 +145,7 @@ func TestChanges(t *testing.T) {
 		history := []ink.Layer{{}}
 		for range rapid.IntRange(1, 25).Draw(t, "events") {
 			from := history[rapid.IntRange(max(len(history)-3, 0), len(history)-1).Draw(t, "from")]
-			history = append(history, from.Apply(anyBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), pointOnCircle))
+			history = append(history, from.Apply(anyBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), testTime))
 		}
 		old := rapid.SampledFrom(history).Draw(t, "old")
 		now := rapid.SampledFrom(history).Draw(t, "now")
@@ -187,7 +187,7 @@ func TestSameStrokeTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l = l.Apply(b, "an", pointOnCircle)
+	l = l.Apply(b, "an", testTime)
 	if b, err := l.Add(ink.PageBounds{}, s, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
 	}
@@ -202,7 +202,7 @@ func TestSameStrokeTwice(t *testing.T) {
 }
 
 func TestEraseOthers(t *testing.T) {
-	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: handwrittenStroke(1, 1)}, "an", pointOnCircle)
+	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: handwrittenStroke(1, 1)}, "an", testTime)
 	if _, err := l.Remove([]string{"s1"}, "binh", false); refusalCode(err) != "not_allowed" {
 		t.Errorf("somebody else's: %v", err)
 	}
@@ -225,13 +225,13 @@ func TestEraseOthers(t *testing.T) {
 
 func TestReplace(t *testing.T) {
 	s := handwrittenStroke(1, 2)
-	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
+	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	pieces := []ink.Stroke{handwrittenStroke(10, 1), handwrittenStroke(11, 1)}
 	b, err := l.Replace(ink.PageBounds{}, []string{"s1"}, pieces, "an")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l = l.Apply(b, "an", pointOnCircle)
+	l = l.Apply(b, "an", testTime)
 	if l.Len() != 2 {
 		t.Fatalf("%d strokes", l.Len())
 	}
@@ -281,7 +281,7 @@ func TestLayerLimits(t *testing.T) {
 		n++
 		b, err := l.Add(ink.PageBounds{}, s, by)
 		if err == nil {
-			l = l.Apply(b, by, pointOnCircle)
+			l = l.Apply(b, by, testTime)
 		}
 		return err
 	}
@@ -301,7 +301,7 @@ func TestLayerLimits(t *testing.T) {
 	if err := add(3, "p1"); refusalCode(err) != "too_many" {
 		t.Errorf("one more in the layer: %v", err)
 	}
-	l = l.Apply(ink.StrokesErased{IDs: []string{"n0"}}, "p0", pointOnCircle)
+	l = l.Apply(ink.StrokesErased{IDs: []string{"n0"}}, "p0", testTime)
 	if err := add(3, "p1"); err != nil {
 		t.Errorf("after one was erased: %v", err)
 	}
@@ -314,7 +314,7 @@ func TestLayerLimits(t *testing.T) {
 		long.ID = fmt.Sprintf("long%d", n)
 		n++
 		if b, err = l.Add(ink.PageBounds{}, long, "an"); err == nil {
-			l = l.Apply(b, "an", pointOnCircle)
+			l = l.Apply(b, "an", testTime)
 		}
 	}
 	data, _ := json.Marshal(l)
@@ -328,7 +328,7 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	s := stroke("", ink.Pen, pt(1, 1), pt(2, 2))
 	for i := range ink.MaxStrokes {
 		s.ID, s.Page = fmt.Sprintf("%064d", i), 1000+i%3
-		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), pointOnCircle)
+		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), testTime)
 	}
 	data, err := json.Marshal(l)
 	if err != nil {
@@ -342,19 +342,19 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 func BenchmarkApply10000(b *testing.B) {
 	var l ink.Layer
 	for _, s := range randomStrokes(10_000, 1) {
-		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
+		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	}
 	s := handwrittenStroke(77, 2)
 	s.ID = "new"
 	for b.Loop() {
-		l.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
+		l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	}
 }
 
 func BenchmarkOpenPage10000(b *testing.B) {
 	var l ink.Layer
 	for _, s := range randomStrokes(10_000, 1) {
-		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", pointOnCircle)
+		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	}
 	data, err := json.Marshal(l)
 	if err != nil {
@@ -374,11 +374,11 @@ func BenchmarkOpenPage10000(b *testing.B) {
 func TestRelocateSharesUnchangedStrokes(t *testing.T) {
 	var l ink.Layer
 	for i := range 5 {
-		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", pointOnCircle)
+		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", testTime)
 	}
 	up := func(s ink.Stroke) (ink.Stroke, bool) { s.Version, s.Page = 2, 3; return s, s.ID != "0" }
 	was := l.Relocate(up)
-	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", pointOnCircle).Relocate(up)
+	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", testTime).Relocate(up)
 	added, removed, top := now.Changes(was, 3)
 	if len(added) != 1 || added[0].ID != "new" || len(removed) != 0 || !top || was.Count(3) != 4 || was.Len() != 4 {
 		t.Errorf("came %v, went %v, on top %t, %d strokes", added, removed, top, was.Count(3))

@@ -28,7 +28,7 @@ type (
 		Description
 		Creator Participant `json:"creator,omitzero"`
 	}
-	// Describe replaces the description.
+	// Describe replaces the meeting's description.
 	Describe struct {
 		Description
 	}
@@ -86,8 +86,8 @@ type (
 		Audience   []PersonID `json:"audience,omitempty"`
 		Wider      bool       `json:"wider,omitempty"`
 	}
-	// AttachDocument adds an uploaded document to an item. The server fills
-	// in Name, Pages and Bytes from the content with that hash.
+	// AttachDocument adds an uploaded document to an item. The server fills in Name, Pages and Bytes from the file
+	// identified by Hash.
 	AttachDocument struct {
 		Item     ItemID     `json:"item"`
 		Document DocumentID `json:"document"`

@@ -43,7 +43,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	return d.events, nil
 }
 
-// decision collects the events of one command.
+// decision collects the events that one command produces.
 type decision struct {
 	s        State
 	a        Actor

@@ -30,13 +30,13 @@ type Event struct {
 // Body is the payload of an event. Kind has the form "noun.verb", in the past tense.
 type Body interface{ Kind() string }
 
-// Events of the meeting's stream.
+// Events in the meeting stream.
 type (
 	// Created is the first event of every meeting.
 	Created struct {
 		Description
 	}
-	// Described replaces the description.
+	// Described records a new description of the meeting.
 	Described struct {
 		Description
 	}
@@ -109,7 +109,7 @@ type (
 	SittingEnded struct {
 		Undone bool `json:"undone,omitempty"`
 	}
-	// MeetingClosed ends the meeting.
+	// MeetingClosed records that the meeting was closed.
 	MeetingClosed struct{}
 	// ChairPassed changes who presides.
 	ChairPassed struct {
@@ -119,7 +119,7 @@ type (
 	ChairDisconnected struct{}
 	// ChairReconnected records that such a person is connected again.
 	ChairReconnected struct{}
-	// ActingAllowed lets a secretary give the chair's commands.
+	// ActingAllowed records that a secretary may issue the chair's commands.
 	ActingAllowed struct {
 		Person PersonID `json:"person"`
 	}

@@ -22,7 +22,7 @@ func inkSamples() []meeting.Command {
 	return []meeting.Command{
 		addStroke("alpha", "stroke"),
 		meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"of-member"}},
-		meeting.ReplaceStrokes{Item: "alpha", Document: "report", IDs: []string{"of-member"}, Strokes: []ink.Stroke{cleanLine("piece")}},
+		meeting.ReplaceStrokes{Item: "alpha", Document: "report", IDs: []string{"of-member"}, Strokes: []ink.Stroke{lineStroke("piece")}},
 		meeting.ClearLayer{Item: "alpha", Document: "report"},
 		meeting.LockLayer{Item: "alpha", Document: "report", On: true},
 		meeting.HideLayer{Item: "alpha", Document: "report", On: true},
@@ -34,7 +34,7 @@ func inkSamples() []meeting.Command {
 	}
 }
 
-func cleanLine(id string) ink.Stroke {
+func lineStroke(id string) ink.Stroke {
 	packed, err := ink.Pack([]ink.Point{{X: 10, Y: 10}, {X: 90, Y: 12.5, Millis: 40}}, false)
 	if err != nil {
 		panic(err)
@@ -43,7 +43,7 @@ func cleanLine(id string) ink.Stroke {
 }
 
 func addStroke(item meeting.ItemID, id string) meeting.AddStroke {
-	return meeting.AddStroke{Item: item, Document: "report", Stroke: cleanLine(id)}
+	return meeting.AddStroke{Item: item, Document: "report", Stroke: lineStroke(id)}
 }
 
 // countStrokes returns the number of strokes on the item's report.

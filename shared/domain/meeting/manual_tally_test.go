@@ -34,7 +34,7 @@ func TestShowOfHands(t *testing.T) {
 	if r := w.s.Sealed["alpha"].Votes[live].Result; r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.Silent != 0 {
 		t.Errorf("%+v", r)
 	}
-	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}, member); err != nil { // entered again, before the announcement
+	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}, member); err != nil { // re-entered before the result is announced
 		t.Fatal(err)
 	}
 	w.must(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: live})

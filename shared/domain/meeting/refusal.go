@@ -14,7 +14,7 @@ const (
 	TooMany         Code = "too_many"     // a count limit is reached
 	Exists          Code = "exists"       // the ID is already used for something else
 	NeedsReason     Code = "needs_reason" // a reason is required, e.g. to postpone or withdraw
-	NoChair         Code = "no_chair"     // nobody in the meeting may preside
+	NoChair         Code = "no_chair"     // no participant is allowed to preside
 	InUse           Code = "in_use"       // the target is in use, e.g. presented or presiding
 	WiderThanParent Code = "wider"        // a sub-item's audience would exceed that of its restricted parent
 	Changed         Code = "changed"      // the target changed after the actor read it

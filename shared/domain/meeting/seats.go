@@ -25,7 +25,7 @@ type (
 	}
 )
 
-// Events of the meeting's stream.
+// Seating events in the meeting stream.
 type (
 	// SeatsArranged replaces the whole seating plan.
 	SeatsArranged struct {

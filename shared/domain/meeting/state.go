@@ -55,7 +55,7 @@ const (
 	Running   ItemState = "running"
 	Suspended ItemState = "suspended"
 	Done      ItemState = "done"
-	Postponed ItemState = "postponed" // to a later meeting, with a reason
+	Postponed ItemState = "postponed" // moved to a later meeting; requires a reason
 	Withdrawn ItemState = "withdrawn" // removed from the agenda, with a reason
 )
 
@@ -74,7 +74,7 @@ const (
 // FormOfAddress is how the UI addresses participants.
 type FormOfAddress string
 
-// The forms of address: đồng chí; ông, bà; đại biểu.
+// Forms of address: "đồng chí" (comrade), "ông"/"bà" (Mr/Ms) and "đại biểu" (deputy).
 const (
 	Comrade  FormOfAddress = "comrade"
 	SirMadam FormOfAddress = "sir_madam"
@@ -109,7 +109,7 @@ type Participant struct {
 	Name     string   `json:"name"`
 	Position string   `json:"position,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
-	// Order is the order of precedence; smaller comes first.
+	// Order is the rank in the order of precedence; lower values come first.
 	Order int    `json:"order,omitempty"`
 	Roles []Role `json:"functions,omitempty"`
 	// Member is true if the person is on the committee's roll and votes.
@@ -171,7 +171,7 @@ func (i AgendaItem) Elapsed(now time.Time) time.Duration {
 type Sitting struct {
 	Started time.Time `json:"started"`
 	Ended   time.Time `json:"ended,omitzero"`
-	// Presided lists who presided, in order.
+	// Presided lists the people who chaired the sitting, in order.
 	Presided []PersonID `json:"presided"`
 	// Quorum is the member count at the start, and Rule the quorum rule that applied. Old logs have neither.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
@@ -191,7 +191,7 @@ type Version struct {
 	By     PersonID  `json:"by"`
 }
 
-// Document is a document of an item, with all its versions, oldest first.
+// Document is a file attached to an agenda item, with all its versions, oldest first.
 type Document struct {
 	ID       DocumentID `json:"id"`
 	Title    string     `json:"title"`

@@ -18,7 +18,7 @@ type VoteState string
 // The states of a vote.
 const (
 	Prepared   VoteState = "prepared"
-	Posed      VoteState = "posed"   // the question is shown to the room
+	Posed      VoteState = "posed"   // the question is displayed to the participants
 	Polling    VoteState = "polling" // ballots are accepted
 	PollClosed VoteState = "polled"  // closed, not yet tallied
 	Tallied    VoteState = "tallied" // tallied; the chair may see the result
@@ -88,7 +88,7 @@ type Voting struct {
 	Plan     VotePlan  `json:"plan"`
 	State    VoteState `json:"state"`
 	RepeatOf VoteID    `json:"repeat_of,omitempty"`
-	// Roll is frozen at the opening; only Late grows.
+	// Roll is the voter roll. It is fixed when the vote opens, except that late voters are added to Late.
 	Roll     poll.Roll  `json:"roll,omitzero"`
 	Opened   time.Time  `json:"opened,omitzero"`
 	Deadline time.Time  `json:"deadline,omitzero"`

@@ -20,7 +20,7 @@ type (
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
 	}
-	// PoseVote shows the question to the room.
+	// PoseVote displays the vote's question to the participants.
 	PoseVote struct {
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
@@ -33,8 +33,7 @@ type (
 		Absent []PersonID `json:"absent,omitempty"`
 		Key    string     `json:"key,omitempty"`
 	}
-	// CastVote casts an open ballot. A secretary may enter one for a Person
-	// who votes aloud.
+	// CastVote casts a non-secret ballot. A secretary may set Person to enter the ballot of someone who votes orally.
 	CastVote struct {
 		Item   ItemID      `json:"item"`
 		Vote   VoteID      `json:"vote"`

@@ -9,7 +9,7 @@ import (
 // Vote template names.
 const (
 	TemplateResolution = "resolution" // resolution of the People's Committee
-	TemplatePresent    = "present"    // more than half of those present
+	TemplatePresent    = "present"    // requires more than half of those present
 	TemplateTwoThirds  = "two_thirds" // two thirds of all members
 	TemplatePersonnel  = "personnel"  // the committee's rule, by secret ballot
 	TemplateConfidence = "confidence" // secret vote of confidence in several people

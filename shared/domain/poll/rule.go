@@ -157,7 +157,7 @@ func validDate(s string) bool {
 // Names of rule sets.
 const (
 	SetCommittee  = "committee"  // Ủy ban nhân dân
-	SetPresent    = "present"    // more than half of those present
+	SetPresent    = "present"    // requires more than half of those present
 	SetCouncil    = "council"    // Hội đồng nhân dân
 	SetRemoval    = "removal"    // removal of a Council deputy
 	SetConfidence = "confidence" // lấy phiếu tín nhiệm
@@ -195,9 +195,9 @@ func BuiltinRule(name string) (Rule, bool) {
 
 // Names of the standard answer sets.
 const (
-	AnswersLaw     = "law"     // tán thành / không tán thành / không biểu quyết
-	AnswersOpinion = "opinion" // đồng ý / không đồng ý / ý kiến khác, with a text
-	AnswersCouncil = "council" // đồng ý / không đồng ý / phiếu trắng
+	AnswersLaw     = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
+	AnswersOpinion = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
+	AnswersCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
 )
 
 // Answers returns the options of a standard answer set, or nil for an unknown name. If remarks is false, no option

@@ -7,7 +7,7 @@ import (
 
 // Votes holds the ballots of one vote, named or secret.
 type Votes struct {
-	// Named are the ballots of an open vote.
+	// Named holds the ballots of a non-secret vote, by voter.
 	Named map[PersonID]Ballot
 	// Secret are the ballots of a secret vote, in any order. Taken is the number of ballots issued.
 	Secret []Ballot

@@ -299,7 +299,7 @@ func TestConfidence(t *testing.T) {
 	if field != "" {
 		t.Fatal(field)
 	}
-	// 6 ballots: A is low on 3, B on 4, C on all, D on none.
+	// Of 6 ballots, A gets "low confidence" on 3, B on 4, C on all and D on none.
 	list := []poll.Ballot{{Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 1}},
 		{Marks: []int{1, 2, 2, 1}}, {Marks: []int{0, 1, 2, 1}}, {Marks: []int{0, 0, 2, 0}}}
 	r := poll.Tally(p, rollOf(7, 1), poll.Votes{Secret: list, Taken: 6})

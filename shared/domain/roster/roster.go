@@ -23,8 +23,8 @@ const (
 	MaxPeople   = 5000   // people per room
 	MaxIDs      = 50_000 // present and former people of one room
 	MaxName     = 120    // name of a person or of the room
-	MaxPosition = 200    // a position, e.g. "Phó Chủ tịch"
-	MaxUnit     = 200    // a unit, e.g. "Sở Tài chính"
+	MaxPosition = 200    // length of a job title, e.g. "Phó Chủ tịch"
+	MaxUnit     = 200    // length of a department name, e.g. "Sở Tài chính"
 	MaxOrder    = 1_000_000
 )
 
@@ -44,7 +44,7 @@ type Person struct {
 	Name     string   `json:"name"`
 	Position string   `json:"position,omitempty"`
 	Unit     string   `json:"unit,omitempty"`
-	// Order is the order of precedence; smaller comes first.
+	// Order is the rank in the order of precedence; lower values come first.
 	Order int `json:"order,omitempty"`
 	// Admin is true if the person may create meetings and edit the roster.
 	Admin bool `json:"desk,omitempty"`

@@ -23,7 +23,7 @@ func Decide(b List, a Actor, c Command, at time.Time) ([]Event, error) {
 	return d.events, nil
 }
 
-// decision collects the events of one command.
+// decision collects the events that one command produces.
 type decision struct {
 	list   List
 	a      Actor

@@ -233,7 +233,7 @@ func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 	c.IssuedAt = noon.Add(-365 * 24 * time.Hour) // beyond the maximum offline delay
 	w.wantRefusal(t, meeting.Invalid, chair, c)
-	// At six in the morning in Vietnam it is still yesterday in London.
+	// At 06:00 in Vietnam, the UTC date is still the previous day.
 	w.now = at("2026-11-24 06:00")
 	c.Due, c.IssuedAt = "2026-11-23", time.Time{}
 	w.wantRefusal(t, meeting.Invalid, chair, c)

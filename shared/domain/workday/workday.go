@@ -131,7 +131,7 @@ func (d monthDay) in(year int) time.Time {
 // September.
 var fixedHolidays = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
 
-// cultureDay is a holiday from cultureFrom on (Resolution 28/2026/QH16).
+// cultureDay is a public holiday starting with cultureFrom (Resolution 28/2026/QH16).
 var cultureDay = monthDay{time.November, 24}
 
 const cultureFrom = 2026

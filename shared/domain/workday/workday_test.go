@@ -21,16 +21,16 @@ func TestWorkingDays(t *testing.T) {
 		"2026-11-25": true, "2026-11-28": false, "2026-11-29": false,
 		"2026-01-01": false, "2026-04-30": false, "2026-05-01": false, "2026-09-01": false, "2026-09-02": false, "2026-09-03": true,
 		"2026-11-24": false, "2027-11-24": false, "2029-11-26": false,
-		// Swapped days: a Monday off, a Saturday worked instead.
+		// Swapped days: a Monday is off and a Saturday is a working day instead.
 		"2026-08-31": false, "2026-08-22": true, "2026-01-02": false, "2026-01-10": true,
 		// New Year's Day is 17 February: one day before it and four from it on are off.
 		"2026-02-13": true, "2026-02-16": false, "2026-02-17": false, "2026-02-20": false, "2026-02-23": true,
 		// The Hùng Kings' day is a Sunday, so Monday is off.
 		"2026-04-26": false, "2026-04-27": false, "2026-04-28": true,
-		// In 2027 the new year is a Saturday; off are 4 to 10 February, and 2 and 3 September.
+		// Lunar New Year 2027 is on a Saturday. The days off are 4 to 10 February and 2 and 3 September.
 		"2027-02-03": true, "2027-02-04": false, "2027-02-05": false, "2027-02-09": false, "2027-02-10": false, "2027-02-11": true, "2027-02-12": true,
 		"2027-09-01": true, "2027-09-02": false, "2027-09-03": false,
-		// The new year of 23 January 2031, and of 8 February 2035.
+		// Lunar New Year is on 23 January 2031 and on 8 February 2035.
 		"2031-01-23": false, "2031-01-24": false, "2035-02-08": false, "2035-04-17": false,
 		// 1 May 2027 is a Saturday.
 		"2027-05-03": false, "2027-05-04": true,

@@ -93,7 +93,7 @@ func cutRecordName(raw []byte, name string) ([]byte, bool) {
 // Delete removes a record.
 func (a *Area) Delete(name string) error { return a.s.remove(a.recordPath(name)) }
 
-// Records lists the names of the records that begin with the prefix.
+// Records returns the sorted names of the records that start with prefix.
 func (a *Area) Records(prefix string) []string {
 	a.s.mu.Lock()
 	var files []string

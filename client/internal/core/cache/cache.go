@@ -252,7 +252,7 @@ func (s *Store) put(name string, data []byte, durable bool) error {
 	return nil
 }
 
-// create writes a durable file unless there is one of that name.
+// create writes a durable file unless one with that name exists.
 func (s *Store) create(name string, data []byte) error {
 	raw, err := s.seal(name, data)
 	if err != nil {

@@ -62,7 +62,7 @@ type PersonRow struct {
 	Screen bool
 	// Desk is true for an administrator, who may edit the roster and create meetings.
 	Desk bool
-	// Order is the order of precedence; smaller comes first.
+	// Order is the rank in the order of precedence; lower values come first.
 	Order int
 }
 

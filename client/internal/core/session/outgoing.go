@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presenceEvery is the minimum time between two presence messages.
-const presenceEvery = 40 * time.Millisecond
+// presenceInterval is the minimum time between two presence messages.
+const presenceInterval = 40 * time.Millisecond
 
 // replyTimeout is how long to wait for any message after sending a command before probing the connection. A silent
 // network failure is thus detected within this time plus the probe timeout.
@@ -95,7 +95,7 @@ func (s *Session) writeLoop(c *conn) {
 			return
 		}
 		if presence {
-			rest = time.After(presenceEvery)
+			rest = time.After(presenceInterval)
 		}
 		if m.Type == protocol.TypeCommand {
 			c.expectAnswer()

@@ -80,7 +80,7 @@ type BallotView struct {
 	Code   string // set for BallotRefused
 	// Mine is the user's choice, or nil if this device does not know it.
 	Mine *poll.Ballot
-	// At is when the ballot was counted, by the server's clock.
+	// At is the server time at which the ballot was counted.
 	At       time.Time
 	Reminded int
 	Reason   string // why the vote was cancelled

@@ -289,7 +289,7 @@ func (c *VoteService) MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent
 	c.device.MarkChanged()
 }
 
-// PoseVote shows the question to the room.
+// PoseVote displays the vote's question to the participants.
 func (c *VoteService) PoseVote(at agenda.VoteRef) (code string) {
 	return c.device.Submit(at.Meeting, at.Item, meeting.PoseVote{Item: at.Item, Vote: at.Vote})
 }
@@ -335,7 +335,7 @@ func (c *VoteService) CloseVote(at agenda.VoteRef) (code string) {
 	return c.device.Submit(at.Meeting, at.Item, meeting.CloseVote{Item: at.Item, Vote: at.Vote})
 }
 
-// CancelVote ends a vote without a result, with a reason.
+// CancelVote ends a vote without a result and records the reason.
 func (c *VoteService) CancelVote(at agenda.VoteRef, reason string) (code string) {
 	return c.device.Submit(at.Meeting, at.Item, meeting.CancelVote{Item: at.Item, Vote: at.Vote, Reason: reason})
 }
@@ -368,7 +368,7 @@ func (c *VoteService) RepeatVote(at agenda.VoteRef, openly bool) (again agenda.V
 	return again, c.device.Submit(at.Meeting, at.Item, meeting.RepeatVote{Item: at.Item, Vote: at.Vote, NewID: again.Vote, Openly: openly})
 }
 
-// AnnounceVote shows the result to everybody.
+// AnnounceVote publishes the result to all participants.
 func (c *VoteService) AnnounceVote(at agenda.VoteRef) (code string) {
 	return c.device.Submit(at.Meeting, at.Item, meeting.AnnounceVote{Item: at.Item, Vote: at.Vote})
 }

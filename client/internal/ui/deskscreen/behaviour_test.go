@@ -446,7 +446,7 @@ func TestOnlyOwnMeetingsAreListed(t *testing.T) {
 		if !b.s.Back() {
 			t.Error("no way back to the list")
 		}
-		b.s.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/1.pdf")}) // no meeting is on the screen any more
+		b.s.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/1.pdf")}) // no meeting is open any more
 		b.wantCalls("open n", "leave n")
 	})
 }

@@ -18,7 +18,7 @@ import (
 // blobChunkSize is the number of bytes of a file read into memory at a time.
 const blobChunkSize = 1 << 20
 
-// Pick implements Files with the browser's own dialog, which takes several files at once.
+// Pick implements Files with the browser's file dialog, which allows multiple selection.
 func (d Dialogs) Pick(chosen func([]admin.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
@@ -73,7 +73,7 @@ type blobReader struct {
 	closed bool
 }
 
-var errBlobRead = errors.New("the browser could not read the file")
+var errBlobRead = errors.New("browser cannot read the file")
 
 // ReadAt implements io.ReaderAt, which archives need. It blocks like Read.
 func (r *blobReader) ReadAt(p []byte, at int64) (n int, err error) {
@@ -141,7 +141,7 @@ func (r *blobReader) Close() error {
 	return nil
 }
 
-// Browser implements Files: the browser has a dialog of its own.
+// Browser implements Files. It returns nil because web browsers have their own file dialog.
 func (Dialogs) Browser() FileBrowser { return nil }
 
 // fileSize returns -1, because the size of a URI is unknown in the browser.

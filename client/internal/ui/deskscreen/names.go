@@ -14,7 +14,7 @@ import (
 // order.
 const (
 	alphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
-	tones    = "\u0300\u0309\u0303\u0301\u0323" // huyền, hỏi, ngã, sắc, nặng
+	tones    = "\u0300\u0309\u0303\u0301\u0323" // the Vietnamese tone marks: huyền, hỏi, ngã, sắc, nặng
 )
 
 // collationKey returns the keys that sort s in Vietnamese order: first by letters, then by tone marks.

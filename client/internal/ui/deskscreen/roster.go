@@ -21,7 +21,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// openRoster lists the people of the room.
+// openRoster opens the page that lists the room's people.
 func (s *Screen) openRoster() {
 	find := widget.NewTextField("", i18n.T("desk.find_name"))
 	find.OnCancelled = func() { s.back() }

@@ -84,7 +84,7 @@ func TestRollCall(t *testing.T) {
 	if kept != "diem-danh.xlsx xlsx" {
 		t.Errorf("kept: %q", kept)
 	}
-	f.attendance.CanRecord = false // the meeting was closed meanwhile
+	f.attendance.CanRecord = false // the meeting has been closed in the meantime
 	s.Update()
 	s.tap("Trần Thị An")
 	s.expectCommands()

@@ -46,7 +46,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	s.tap("Họp giao ban tuần 48")
 	s.expectCommands()
 
-	// The other room does not answer.
+	// The other room is unreachable.
 	f.switchDone(session.CodeNetwork)
 	s.drain()
 	if !s.shows(i18n.Refusal(session.CodeNetwork)) || s.shows(i18n.T("join.connecting")) {

@@ -264,7 +264,7 @@ func (s *Shell) clear() {
 	s.stack = nil
 }
 
-// refresh draws the top screen if its model has changed.
+// refresh redraws the top screen if its model has changed.
 func (s *Shell) refresh() {
 	if len(s.stack) == 0 {
 		return

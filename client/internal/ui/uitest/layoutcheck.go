@@ -134,7 +134,7 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, at fyne.Position, box rect, i
 	case *fynewidget.Entry:
 		in.inEntry = true
 	default:
-		if strings.HasSuffix(fmt.Sprintf("%T", o), ".line") {
+		if strings.HasSuffix(fmt.Sprintf("%T", o), ".textEntry") {
 			in.inEntry = true
 		}
 	}

@@ -173,7 +173,7 @@ func (f *tallyForm) onChanged() {
 	}
 }
 
-// chairmanChoice asks how the Chairman voted.
+// chairmanChoice builds the radio group for entering how the Chairman voted.
 func (f *tallyForm) chairmanChoice() fyne.CanvasObject {
 	labels := make([]string, 0, len(f.view.Choices)+1)
 	for _, choice := range f.view.Choices {

@@ -85,7 +85,7 @@ type Item struct {
 	Number string
 	// Title is the full title. For a restricted item only its audience sees it.
 	Title string
-	// NeutralTitle is what everybody else sees; empty unless Restricted.
+	// NeutralTitle is the title shown to people outside the item's audience; empty unless Restricted.
 	NeutralTitle string
 	Kind         Kind
 	// Unit is the agency that prepares the item. Reporter is the key of its presenter.

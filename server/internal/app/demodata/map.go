@@ -21,7 +21,7 @@ const (
 	sheetW, sheetH = 1189.0, 841.0
 	mapScale       = 0.5 // millimetres on paper per metre on the ground
 	mapX, mapY     = 48.0, 190.0
-	fieldW, fieldH = 880.0, 801.0 // of the drawing inside the frame
+	fieldW, fieldH = 880.0, 801.0 // size of the drawing inside the frame
 	frameAt        = 20.0
 	panelX         = 912.0
 	panelW         = 252.0

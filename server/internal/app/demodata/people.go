@@ -50,8 +50,8 @@ var guests = []Person{
 
 var projector = Person{Key: "projector", Name: "Màn hình chung", Role: RoleProjector, PIN: "257094"}
 
-// People returns everybody of the sample in order of precedence: the 19
-// members, the secretaries, the guests and the projector.
+// People returns all demo people in order of precedence: the 19 members, the secretaries, the guests and the
+// projector.
 func People() []Person {
 	var all []Person
 	for _, p := range members {

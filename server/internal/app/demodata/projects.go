@@ -129,7 +129,7 @@ func groupRow(number, name string, lists ...[]project) typeset.Row {
 	}}
 }
 
-// projectRows writes a group and returns the number of its last project.
+// projectRows writes a group of projects and returns the number of the last one.
 func projectRows(d *typeset.Doc, s *typeset.TableWriter, mark, name string, list []project, number int) int {
 	row := groupRow(mark, name, list)
 	const minSpace = 45 // keep a group's row with its first projects

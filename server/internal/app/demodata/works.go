@@ -17,7 +17,7 @@ type workTemplate struct {
 	low, high  float64 // price in millions of đồng
 }
 
-// sector is a field of investment with its weight in the city's capital.
+// sector is an investment sector and its share of the city's capital.
 type sector struct {
 	name   string
 	weight float64
@@ -65,7 +65,7 @@ var sectors = []sector{
 	}},
 }
 
-// communeWorks are the works that wards and communes do themselves.
+// communeWorks are templates for the construction projects that wards and communes run themselves.
 var communeWorks = []workTemplate{
 	{"Bê tông hóa ngõ, đường nội bộ {o}", "Dài {m} m, rộng 3,5 m, dày 18 cm", 600, 3200},
 	{"Cải tạo rãnh thoát nước {o}", "Rãnh bê tông có nắp đậy dài {m} m", 500, 2600},

@@ -17,36 +17,35 @@ import (
 
 // Errors returned by Service. Store errors are wrapped.
 var (
-	// ErrWrong means that the PIN is wrong or the person does not exist; the two are deliberately indistinguishable
-	// (protocol.CodeWrongPIN).
-	ErrWrong = errors.New("the person and the PIN do not match")
+	// ErrInvalidCredentials means that the PIN is wrong or the person does not exist; the two are deliberately
+	// indistinguishable (protocol.CodeWrongPIN).
+	ErrInvalidCredentials = errors.New("the person and the PIN do not match")
 	// ErrNoSession means that a token has no session, or its session has ended (protocol.CodeSignIn).
 	ErrNoSession = errors.New("no session: sign in again")
-	// ErrDevice means that a client's device details are invalid. The ID must be 1 to 64 characters of [A-Za-z0-9_-],
-	// and the name one line of at most 80 runes.
-	ErrDevice = errors.New("the description of the device is not valid")
-	// ErrPerson means that a person ID is not 1 to 64 characters of [A-Za-z0-9_-].
-	ErrPerson = errors.New("the person's id is not valid")
+	// ErrInvalidDevice means that a client's device details are invalid. The ID must be 1 to 64 characters of
+	// [A-Za-z0-9_-], and the name one line of at most 80 runes.
+	ErrInvalidDevice = errors.New("invalid device details")
+	// ErrInvalidPersonID means that a person ID is not 1 to 64 characters of [A-Za-z0-9_-].
+	ErrInvalidPersonID = errors.New("the person's id is not valid")
 )
 
 // Errors returned by Store.
 var (
 	// ErrNoSecret means that a person has no secret.
 	ErrNoSecret = errors.New("the person has no secret")
-	// ErrChanged means that a compare-and-swap failed: the stored value is no longer the expected one.
-	ErrChanged = errors.New("the secret has changed meanwhile")
+	// ErrConflict means that a compare-and-swap failed: the stored value is no longer the expected one.
+	ErrConflict = errors.New("the secret was changed concurrently")
 )
 
-// SlowDownError reports that a rate limit refused the attempt
-// (protocol.CodeSlowDown).
-type SlowDownError struct {
+// RateLimitError reports that a rate limit refused the attempt (protocol.CodeSlowDown).
+type RateLimitError struct {
 	RetryAfter time.Duration // more than 0, at most a minute
 	// Blocked is set if a budget that others share is used up, so that waiting
 	// may not help. Otherwise the device is in its own backoff.
 	Blocked bool
 }
 
-func (e *SlowDownError) Error() string {
+func (e *RateLimitError) Error() string {
 	return fmt.Sprintf("too many wrong PINs: try again in %s", e.RetryAfter.Round(time.Second/10))
 }
 
@@ -114,10 +113,10 @@ type Store interface {
 	// SetSecret sets a person's secret and ends the person's sessions.
 	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []Record, err error)
 	// ChangeSecret replaces a person's secret if it still equals old, and ends all their sessions except keep.
-	// Otherwise it returns ErrChanged.
+	// Otherwise it returns ErrConflict.
 	ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep Hash) (ended []Record, err error)
 	// RehashSecret replaces a person's secret if it still equals old, without ending sessions. Otherwise it returns
-	// ErrChanged.
+	// ErrConflict.
 	RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error
 	// RemoveSecret removes a person's secret, if any, and ends the person's
 	// sessions.
@@ -125,11 +124,10 @@ type Store interface {
 
 	// Account returns a person's account. The error is ErrNoSecret.
 	Account(ctx context.Context, person roster.PersonID) (Account, error)
-	// SwapState sets Account.State if it is still old. The error is ErrChanged,
-	// also if there is no such account.
+	// SwapState sets Account.State if it is still old. The error is ErrConflict, also if there is no such account.
 	SwapState(ctx context.Context, person roster.PersonID, old, state string) error
 
-	// AddSession adds a session if the person's secret still equals secret, and returns ErrChanged otherwise. It
+	// AddSession adds a session if the person's secret still equals secret, and returns ErrConflict otherwise. It
 	// deletes all sessions that expired by r.Started without returning them; those with a pending wipe stay
 	// WipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
 	AddSession(ctx context.Context, r Record, secret string, limit int) (ended []Record, err error)

@@ -42,10 +42,9 @@ func (a *admission) take(d deviceRef, now time.Time) bool {
 	return true
 }
 
-// Admit issues a code with which one device gets 5 attempts at the person's PIN
-// within 10 minutes, even if the account or the address is blocked. The code
-// does not sign anybody in. It replaces the previous one. The errors are
-// ErrNoSecret, and *SlowDownError after three codes (then one an hour).
+// Admit issues a code with which one device gets 5 attempts at the person's PIN within 10 minutes, even if the account
+// or the address is blocked. The code does not sign anybody in. It replaces the previous one. The errors are
+// ErrNoSecret, and *RateLimitError after three codes (then one an hour).
 func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.Admission, error) {
 	n, err := rand.Int(s.rand, big.NewInt(1e9))
 	if err != nil {
@@ -55,7 +54,7 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionTTL)}
 	err = s.update(ctx, person, func(st *state) error {
 		if !st.Admissions.take(admissionRate, now) {
-			return newSlowDownError(st.Admissions.wait(admissionRate, now), false)
+			return newRateLimitError(st.Admissions.wait(admissionRate, now), false)
 		}
 		st.Admission = admission{Code: digest(out.Code), Expires: out.Expires, Attempts: admissionAttempts}
 		return nil
@@ -77,7 +76,7 @@ func (s *Service) redeem(ctx context.Context, a attempt, typed string) error {
 	err := s.update(ctx, a.person, func(st *state) error {
 		open := &st.Admission
 		if open.Code != digest(typed) || !s.now().Before(open.Expires) || open.Device.ID != "" && open.Device != a.device {
-			return ErrWrong
+			return ErrInvalidCredentials
 		}
 		open.Device = a.device
 		return nil
@@ -85,7 +84,7 @@ func (s *Service) redeem(ctx context.Context, a attempt, typed string) error {
 	switch {
 	case err == nil:
 		return ErrAdmitted
-	case errors.Is(err, ErrWrong), errors.Is(err, ErrNoSecret):
+	case errors.Is(err, ErrInvalidCredentials), errors.Is(err, ErrNoSecret):
 		return nil
 	}
 	return err

@@ -54,7 +54,7 @@ func TestCorrectPINResetsBackoff(t *testing.T) {
 	for range 8 {
 		b.guess("p1", tablet, clientAddr)
 	}
-	var slow *account.SlowDownError
+	var slow *account.RateLimitError
 	if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.As(err, &slow) {
 		t.Fatalf("the right PIN within the wait: %v", err)
 	}
@@ -137,9 +137,9 @@ func TestConcurrentGuessesGetNoExtraAttempts(t *testing.T) {
 		wg.Go(func() {
 			from := fmt.Sprintf("10.0.0.%d", i)
 			_, _, err := b.SignIn(t.Context(), "p1", fmt.Sprintf("7%05d", i*317), stranger, from)
-			var slow *account.SlowDownError
+			var slow *account.RateLimitError
 			switch {
-			case errors.Is(err, account.ErrWrong):
+			case errors.Is(err, account.ErrInvalidCredentials):
 				tried.Add(1)
 			case !errors.As(err, &slow):
 				t.Errorf("SignIn: %v", err)
@@ -229,7 +229,7 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 	wg.Wait()
 }
 
-// Two rooms of one server bound their hashes together.
+// All rooms of a server share one limit on concurrent hash computations.
 func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 	_, limit := account.HashSlotsInUse()
 	inside, goOn := make(chan struct{}, limit), make(chan struct{})
@@ -287,7 +287,7 @@ func TestSecretThatChangesDuringSignIn(t *testing.T) {
 	token, s := c.signIn("p1")
 	c.wantSignedIn(token, s)
 	store.secrets = []string{other}
-	if _, _, err := c.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrWrong) {
+	if _, _, err := c.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("with the PIN that was replaced: %v", err)
 	}
 }
@@ -300,7 +300,7 @@ func TestConcurrentSignIns(t *testing.T) {
 			person := roster.PersonID(fmt.Sprintf("p%d", i%4+1))
 			for range 10 {
 				token, s, err := b.SignIn(t.Context(), person, goodPIN, tablet, clientAddr)
-				if slow := (*account.SlowDownError)(nil); errors.As(err, &slow) {
+				if slow := (*account.RateLimitError)(nil); errors.As(err, &slow) {
 					b.advanceClock(slow.RetryAfter)
 					continue
 				}

@@ -36,7 +36,7 @@ func (b *fixture) exhaust(person roster.PersonID) {
 }
 
 func blocked(err error) bool {
-	var slow *account.SlowDownError
+	var slow *account.RateLimitError
 	return errors.As(err, &slow) && slow.Blocked
 }
 
@@ -57,7 +57,7 @@ func TestAccountBudgetHoldsAcrossEverything(t *testing.T) {
 				room.mustTry("attacker", goodPIN, numberedDevice(i), "", nil)
 				wg.Go(func() {
 					_, _, err := room.SignIn(t.Context(), "victim", wrongPIN, numberedDevice(i), fmt.Sprintf("10.0.%d.%d", i/200, i%200))
-					if errors.Is(err, account.ErrWrong) {
+					if errors.Is(err, account.ErrInvalidCredentials) {
 						checked.Add(1)
 					}
 				})
@@ -127,13 +127,13 @@ func TestKnownDeviceGetsInDuringAnAttack(t *testing.T) {
 			}
 		}
 	}
-	b.mustTry("p1", wrongPIN, tablet, tabletKey, account.ErrWrong)
+	b.mustTry("p1", wrongPIN, tablet, tabletKey, account.ErrInvalidCredentials)
 	b.mustTry("p1", goodPIN, tablet, tabletKey, nil)
 
 	checked := 0
 	for range 60 { // whoever holds the tablet has a bounded budget too
 		b.exhaust("p1")
-		if errors.Is(b.try("p1", wrongPIN, tablet, tabletKey), account.ErrWrong) {
+		if errors.Is(b.try("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
 			checked++
 		}
 		b.advanceClock(time.Minute)
@@ -179,7 +179,7 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 	}
 	wantBlocked := func(what string, person roster.PersonID, pin, key string) {
 		t.Helper()
-		var slow *account.SlowDownError
+		var slow *account.RateLimitError
 		if err := b.try(person, pin, borrowed, key); !errors.As(err, &slow) {
 			t.Fatalf("%s: %v", what, err)
 		}
@@ -194,7 +194,7 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 	wantBlocked("the code on a second device", "p1", code, "other")
 	wantBlocked("the PIN on a second device", "p1", goodPIN, "other")
 	for range 5 {
-		b.mustTry("p1", wrongPIN, borrowed, "k", account.ErrWrong)
+		b.mustTry("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
 	}
 	b.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
 	wantBlocked("a sixth attempt", "p1", goodPIN, "k")

@@ -12,7 +12,7 @@ import (
 )
 
 // errDuplicateToken means that two sessions have the same token.
-var errDuplicateToken = errors.New("there is a session with this token")
+var errDuplicateToken = errors.New("a session with this token already exists")
 
 // MemoryStore is an in-memory Store for tests.
 type MemoryStore struct {
@@ -80,7 +80,7 @@ func (m *MemoryStore) SwapState(_ context.Context, person roster.PersonID, old, 
 	defer m.mu.Unlock()
 	a, ok := m.accounts[person]
 	if !ok || a.State != old {
-		return ErrChanged
+		return ErrConflict
 	}
 	m.accounts[person] = Account{a.Generation, state}
 	return nil
@@ -91,7 +91,7 @@ func (m *MemoryStore) ChangeSecret(_ context.Context, person roster.PersonID, ol
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(person, old) {
-		return nil, ErrChanged
+		return nil, ErrConflict
 	}
 	m.replace(person, secret)
 	return m.revokeSessions(person, keep), nil
@@ -102,7 +102,7 @@ func (m *MemoryStore) RehashSecret(_ context.Context, person roster.PersonID, ol
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(person, old) {
-		return ErrChanged
+		return ErrConflict
 	}
 	m.secrets[person] = secret
 	return nil
@@ -126,7 +126,7 @@ func (m *MemoryStore) AddSession(_ context.Context, r Record, secret string, lim
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if !m.secretEquals(r.Person, secret) {
-		return nil, ErrChanged
+		return nil, ErrConflict
 	}
 	if slices.ContainsFunc(m.sessions, func(s Record) bool { return s.Hash == r.Hash }) {
 		return nil, errDuplicateToken

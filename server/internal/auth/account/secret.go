@@ -59,7 +59,7 @@ func (p HashParams) withDefaults() HashParams {
 func (p HashParams) validate() error {
 	if p.Memory > maxMemory || p.Passes < 1 || p.Passes > maxPasses || p.Threads < 1 || p.Threads > maxThreads ||
 		p.Memory < 8*uint32(p.Threads) {
-		return fmt.Errorf("argon2id cannot be run with m=%d,t=%d,p=%d", p.Memory, p.Passes, p.Threads)
+		return fmt.Errorf("invalid argon2id parameters m=%d,t=%d,p=%d", p.Memory, p.Passes, p.Threads)
 	}
 	return nil
 }
@@ -71,7 +71,7 @@ type hash struct {
 	salt, key      []byte
 }
 
-var errHash = errors.New("a stored secret is damaged: set the person's PIN again")
+var errInvalidHash = errors.New("a stored secret is damaged: set the person's PIN again")
 
 // String returns the PHC form: $argon2id$v=19$m=…,t=…,p=…$salt$key.
 func (h hash) String() string {
@@ -80,26 +80,26 @@ func (h hash) String() string {
 		argon2.Version, h.memory, h.passes, h.threads, b64(h.salt), b64(h.key))
 }
 
-// parseHash parses the output of hash.String, or returns errHash.
+// parseHash parses the output of hash.String, or returns errInvalidHash.
 func parseHash(s string) (h hash, err error) {
 	parts := strings.Split(s, "$")
 	if len(parts) != 6 || parts[0] != "" || parts[1] != "argon2id" || parts[2] != fmt.Sprintf("v=%d", argon2.Version) {
-		return hash{}, errHash
+		return hash{}, errInvalidHash
 	}
 	if n, err := fmt.Sscanf(parts[3], "m=%d,t=%d,p=%d", &h.memory, &h.passes, &h.threads); err != nil || n != 3 {
-		return hash{}, errHash
+		return hash{}, errInvalidHash
 	}
 	if (HashParams{Memory: h.memory, Passes: h.passes, Threads: h.threads}).validate() != nil {
-		return hash{}, errHash
+		return hash{}, errInvalidHash
 	}
 	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxField {
-		return hash{}, errHash
+		return hash{}, errInvalidHash
 	}
 	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxField {
-		return hash{}, errHash
+		return hash{}, errInvalidHash
 	}
 	if h.String() != s {
-		return hash{}, errHash
+		return hash{}, errInvalidHash
 	}
 	return h, nil
 }

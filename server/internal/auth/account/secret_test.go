@@ -111,7 +111,7 @@ func TestParseHashRefuses(t *testing.T) {
 	} {
 		if bad := strings.Replace(good, change[0], change[1], 1); bad == good {
 			t.Errorf("%v changes nothing", change)
-		} else if _, err := parseHash(bad); !errors.Is(err, errHash) {
+		} else if _, err := parseHash(bad); !errors.Is(err, errInvalidHash) {
 			t.Errorf("%q: %v, want errHash", bad, err)
 		}
 	}

@@ -19,10 +19,10 @@ import (
 
 // Session lifetimes and limits.
 const (
-	OwnDeviceLife    = 30 * 24 * time.Hour
-	SharedDeviceLife = 12 * time.Hour
-	MaxSessions      = 20 // per person; beyond this the oldest is ended
-	MaxDeviceName    = 80 // runes
+	OwnDeviceTTL    = 30 * 24 * time.Hour
+	SharedDeviceTTL = 12 * time.Hour
+	MaxSessions     = 20 // per person; beyond this the oldest is ended
+	MaxDeviceName   = 80 // runes
 )
 
 const (
@@ -86,10 +86,10 @@ func (s *Service) OnRevoked(f func(sessionID string)) {
 
 // SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8 characters, at most 128 bytes), whatever it
 // was. It refills the account's guess budgets. It ends the person's sessions unless the secret is unchanged, so a
-// retry does no harm. The errors are ErrPerson and *WeakSecretError.
+// retry does no harm. The errors are ErrInvalidPersonID and *WeakSecretError.
 func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin string) error {
 	if !text.ValidID(string(person)) {
-		return ErrPerson
+		return ErrInvalidPersonID
 	}
 	secret, err := normaliseAndValidate(pin)
 	if err != nil {
@@ -153,8 +153,8 @@ func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) erro
 }
 
 // ChangeSecret replaces a person's secret if old is the current one, and ends all their sessions except that of
-// keepToken, which may be "". Wrong guesses count towards the same limits as in SignIn. The errors are ErrWrong,
-// *SlowDownError and *WeakSecretError.
+// keepToken, which may be "". Wrong guesses count towards the same limits as in SignIn. The errors are
+// ErrInvalidCredentials, *RateLimitError and *WeakSecretError.
 func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old, pin, keepToken string) error {
 	secret, err := normaliseAndValidate(pin)
 	if err != nil {
@@ -173,8 +173,8 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old,
 		keep = sha256.Sum256([]byte(keepToken))
 	}
 	ended, err := s.store.ChangeSecret(ctx, person, stored, hashed, keep)
-	if errors.Is(err, ErrChanged) {
-		return ErrWrong // old is no longer the current secret
+	if errors.Is(err, ErrConflict) {
+		return ErrInvalidCredentials // old is no longer the current secret
 	}
 	if err != nil {
 		return fmt.Errorf("change a PIN: %w", err)
@@ -205,13 +205,13 @@ func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string
 	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, from)
 }
 
-// SignInWithKey starts a session. from is the client's address, with or without
-// a port. The errors are ErrWrong, *SlowDownError, ErrAdmitted and ErrDevice.
-// The token is 43 characters of base64url and is not stored.
+// SignInWithKey starts a session. from is the client's address, with or without a port. The errors are
+// ErrInvalidCredentials, *RateLimitError, ErrAdmitted and ErrInvalidDevice. The token is 43 characters of base64url
+// and is not stored.
 func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignInRequest, from string) (token string, _ Session, err error) {
 	device, err := checkDevice(in.Device)
 	if err != nil || len(in.DeviceKey) > protocol.MaxPIN {
-		return "", Session{}, ErrDevice
+		return "", Session{}, ErrInvalidDevice
 	}
 	a := attempt{validPerson(roster.PersonID(in.Person)), deviceRef{device.ID, digest(in.DeviceKey)}, cmp.Or(from, "unknown")}
 	if err := s.redeem(ctx, a, in.PIN); err != nil {
@@ -226,11 +226,11 @@ func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignInRequest, 
 			return "", Session{}, err
 		}
 		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, in.PIN, stored))
-		if !errors.Is(err, ErrChanged) {
+		if !errors.Is(err, ErrConflict) {
 			return token, session, err
 		}
 	}
-	return "", Session{}, fmt.Errorf("sign in: %w", ErrChanged)
+	return "", Session{}, fmt.Errorf("sign in: %w", ErrConflict)
 }
 
 // validPerson returns "" for an id that nobody can have.
@@ -244,7 +244,7 @@ func validPerson(person roster.PersonID) roster.PersonID {
 func checkDevice(d protocol.Device) (protocol.Device, error) {
 	name, ok := text.CleanLine(d.Name, 0, MaxDeviceName)
 	if !ok || !text.ValidID(d.ID) {
-		return protocol.Device{}, ErrDevice
+		return protocol.Device{}, ErrInvalidDevice
 	}
 	d.Name = name
 	return d, nil
@@ -293,9 +293,9 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 	}
 	token := base64.RawURLEncoding.EncodeToString(random[:tokenBytes])
 	now := s.now().UTC().Truncate(time.Millisecond)
-	ttl := OwnDeviceLife
+	ttl := OwnDeviceTTL
 	if device.Shared {
-		ttl = SharedDeviceLife
+		ttl = SharedDeviceTTL
 	}
 	r := Record{Hash: sha256.Sum256([]byte(token)), Session: Session{
 		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),

@@ -98,14 +98,14 @@ func (b *fixture) signIn(person roster.PersonID) (string, account.Session) {
 func (b *fixture) guess(person roster.PersonID, device protocol.Device, from string) time.Duration {
 	b.t.Helper()
 	_, _, err := b.SignIn(b.t.Context(), person, wrongPIN, device, from)
-	var slow *account.SlowDownError
+	var slow *account.RateLimitError
 	switch {
 	case errors.As(err, &slow):
 		if slow.RetryAfter <= 0 || slow.RetryAfter > time.Minute {
 			b.t.Fatalf("RetryAfter is %v", slow.RetryAfter)
 		}
 		return slow.RetryAfter
-	case !errors.Is(err, account.ErrWrong):
+	case !errors.Is(err, account.ErrInvalidCredentials):
 		b.t.Fatalf("SignIn with a wrong PIN: %v", err)
 	}
 	return 0
@@ -136,7 +136,7 @@ func TestSignIn(t *testing.T) {
 	if s.Person != "p1" || s.Device != tablet || s.ID == "" || strings.Contains(token, s.ID) {
 		t.Errorf("session %+v", s)
 	}
-	if s.Expires.Sub(s.Started) != account.OwnDeviceLife || s.Started != b.time().Truncate(time.Millisecond) {
+	if s.Expires.Sub(s.Started) != account.OwnDeviceTTL || s.Started != b.time().Truncate(time.Millisecond) {
 		t.Errorf("from %s to %s", s.Started, s.Expires)
 	}
 	b.wantSignedIn(token, s)
@@ -158,7 +158,7 @@ func TestSessionsSurviveRestart(t *testing.T) {
 func TestSessionsExpire(t *testing.T) {
 	for _, shared := range []bool{false, true} {
 		b := newFixture(t, "p1")
-		ttl := map[bool]time.Duration{false: account.OwnDeviceLife, true: account.SharedDeviceLife}[shared]
+		ttl := map[bool]time.Duration{false: account.OwnDeviceTTL, true: account.SharedDeviceTTL}[shared]
 		device := tablet
 		device.Shared = shared
 		token, s, err := b.SignIn(t.Context(), "p1", goodPIN, device, clientAddr)
@@ -225,7 +225,7 @@ func TestLostDevice(t *testing.T) {
 		t.Errorf("%+v, %v", all, err)
 	}
 
-	// A new PIN has the others drop what the server has, and leaves the lost one lost.
+	// A new PIN makes the other devices drop their cached data; the lost device stays marked as lost.
 	if err := b.SetSecret(t.Context(), "p1", "904417"); err != nil {
 		t.Fatal(err)
 	}
@@ -277,7 +277,7 @@ func TestSetSecretEndsSessions(t *testing.T) {
 	if b.guess("p1", tablet, clientAddr) != 0 {
 		t.Error("slowed down after one wrong PIN")
 	}
-	if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrWrong) {
+	if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("the old PIN: %v", err)
 	}
 	if _, _, err := b.SignIn(t.Context(), "p1", "860214", tablet, clientAddr); err != nil {
@@ -297,7 +297,7 @@ func TestRemoveSecret(t *testing.T) {
 	if got := b.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("told of %v", got)
 	}
-	if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrWrong) {
+	if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("without a secret: %v", err)
 	}
 }
@@ -306,7 +306,7 @@ func TestChangeSecret(t *testing.T) {
 	b := newFixture(t, "p1")
 	t1, s1 := b.signIn("p1")
 	t2, s2 := b.signIn("p1")
-	if err := b.ChangeSecret(t.Context(), "p1", wrongPIN, "860214", t2); !errors.Is(err, account.ErrWrong) {
+	if err := b.ChangeSecret(t.Context(), "p1", wrongPIN, "860214", t2); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("from a wrong PIN: %v", err)
 	}
 	var weak *account.WeakSecretError
@@ -322,13 +322,13 @@ func TestChangeSecret(t *testing.T) {
 	if _, _, err := b.SignIn(t.Context(), "p1", "860214", tablet, clientAddr); err != nil {
 		t.Errorf("the new PIN: %v", err)
 	}
-	if err := b.ChangeSecret(t.Context(), "nobody", goodPIN, "860214", ""); !errors.Is(err, account.ErrWrong) {
+	if err := b.ChangeSecret(t.Context(), "nobody", goodPIN, "860214", ""); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("of nobody: %v", err)
 	}
 	for range 5 {
 		_ = b.ChangeSecret(t.Context(), "p1", wrongPIN, "970325", t2)
 	}
-	var slow *account.SlowDownError
+	var slow *account.RateLimitError
 	if err := b.ChangeSecret(t.Context(), "p1", "860214", "970325", t2); !errors.As(err, &slow) {
 		t.Errorf("after wrong ones: %v, want a SlowDownError", err)
 	}
@@ -352,7 +352,7 @@ func TestDevicesAndPeopleAreBounded(t *testing.T) {
 	for _, d := range []protocol.Device{
 		{}, {ID: "a b"}, {ID: strings.Repeat("a", 65)}, {ID: "a", Name: strings.Repeat("ế", 81)}, {ID: "a", Name: "\xff"},
 	} {
-		if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, d, clientAddr); !errors.Is(err, account.ErrDevice) {
+		if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, d, clientAddr); !errors.Is(err, account.ErrInvalidDevice) {
 			t.Errorf("%+.50v: %v, want ErrDevice", d, err)
 		}
 	}
@@ -362,15 +362,15 @@ func TestDevicesAndPeopleAreBounded(t *testing.T) {
 	}
 	b.wantSignedIn(token, s)
 	for _, p := range []roster.PersonID{"", "a b", roster.PersonID(strings.Repeat("a", 1<<20))} {
-		if err := b.SetSecret(t.Context(), p, goodPIN); !errors.Is(err, account.ErrPerson) {
+		if err := b.SetSecret(t.Context(), p, goodPIN); !errors.Is(err, account.ErrInvalidPersonID) {
 			t.Errorf("SetSecret: %v, want ErrPerson", err)
 		}
-		if _, _, err := b.SignIn(t.Context(), p, goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrWrong) {
+		if _, _, err := b.SignIn(t.Context(), p, goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 			t.Errorf("SignIn: %v, want ErrWrong", err)
 		}
 	}
 	for _, pin := range []string{"", "\xff", strings.Repeat("1", 1<<20)} {
-		if _, _, err := b.SignIn(t.Context(), "p1", pin, protocol.Device{ID: "other"}, clientAddr); !errors.Is(err, account.ErrWrong) {
+		if _, _, err := b.SignIn(t.Context(), "p1", pin, protocol.Device{ID: "other"}, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 			t.Errorf("SignIn with %.10q: %v", pin, err)
 		}
 	}
@@ -418,7 +418,7 @@ func TestDamagedSecret(t *testing.T) {
 			t.Fatal(err)
 		}
 		for range 20 { // these are not guesses
-			if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err == nil || errors.Is(err, account.ErrWrong) || errors.As(err, new(*account.SlowDownError)) {
+			if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err == nil || errors.Is(err, account.ErrInvalidCredentials) || errors.As(err, new(*account.RateLimitError)) {
 				t.Fatalf("%q: %v", s, err)
 			}
 		}

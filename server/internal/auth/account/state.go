@@ -109,7 +109,7 @@ type charge struct {
 	alert bool // state.Failures had no token left
 }
 
-// charge counts an attempt as a failure, or returns a *SlowDownError.
+// charge counts an attempt as a failure, or returns a *RateLimitError.
 func (st *state) charge(d deviceRef, now time.Time) (charge, error) {
 	var c charge
 	switch known := st.known(d); {
@@ -119,7 +119,7 @@ func (st *state) charge(d deviceRef, now time.Time) (charge, error) {
 		c.from = knownDeviceBudget
 	case !st.Guesses.take(accountRate, now):
 		c.alert = st.Failures.wait(accountAlertRate, now) > 0
-		return c, newSlowDownError(st.Guesses.wait(accountRate, now), true)
+		return c, newRateLimitError(st.Guesses.wait(accountRate, now), true)
 	}
 	c.alert = !st.Failures.take(accountAlertRate, now)
 	return c, nil
@@ -184,7 +184,7 @@ func (s *Service) update(ctx context.Context, person roster.PersonID, change fun
 		if err != nil || string(next) == old {
 			return err
 		}
-		if err := s.store.SwapState(ctx, person, old, string(next)); !errors.Is(err, ErrChanged) {
+		if err := s.store.SwapState(ctx, person, old, string(next)); !errors.Is(err, ErrConflict) {
 			return err
 		}
 	}

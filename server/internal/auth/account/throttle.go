@@ -102,7 +102,7 @@ func newThrottle() *throttle {
 	return &throttle{backoffs: map[backoffKey]backoff{}, devices: map[deviceRef]bucket{}, networks: map[netip.Prefix]bucket{}}
 }
 
-// check returns a *SlowDownError if the attempt must wait. It charges nothing.
+// check returns a *RateLimitError if the attempt must wait. It charges nothing.
 func (t *throttle) check(a attempt, from budget, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -114,18 +114,18 @@ func (t *throttle) checkLocked(a attempt, from budget, now time.Time) error {
 		return nil
 	}
 	if wait := t.backoffs[backoffKey{a.person, a.device}].wait(now); wait > 0 {
-		return newSlowDownError(wait, false)
+		return newRateLimitError(wait, false)
 	}
 	if !a.limitedBySource(from) {
 		return nil
 	}
 	for network, r := range networksOf(a.address) {
 		if wait := t.networks[network].wait(r, now); wait > 0 {
-			return newSlowDownError(wait, true)
+			return newRateLimitError(wait, true)
 		}
 	}
 	if wait := t.devices[a.device].wait(deviceRate, now); wait > 0 {
-		return newSlowDownError(wait, true)
+		return newRateLimitError(wait, true)
 	}
 	return nil
 }
@@ -134,7 +134,7 @@ func (t *throttle) checkLocked(a attempt, from budget, now time.Time) error {
 // behind the same router cannot block them.
 func (a attempt) limitedBySource(from budget) bool { return from == accountBudget && a.address != "" }
 
-// charge counts the attempt as a failure, or returns a *SlowDownError.
+// charge counts the attempt as a failure, or returns a *RateLimitError.
 func (t *throttle) charge(a attempt, from budget, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -191,8 +191,8 @@ func (b backoff) wait(now time.Time) time.Duration {
 	return b.last.Add(delay).Sub(now)
 }
 
-func newSlowDownError(wait time.Duration, blocked bool) error {
-	return &SlowDownError{RetryAfter: min(wait, maxRetryAfter), Blocked: blocked}
+func newRateLimitError(wait time.Duration, blocked bool) error {
+	return &RateLimitError{RetryAfter: min(wait, maxRetryAfter), Blocked: blocked}
 }
 
 func takeFrom[K comparable](table map[K]bucket, key K, r rate, now time.Time) {

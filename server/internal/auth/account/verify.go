@@ -14,12 +14,11 @@ import (
 // refundTimeout bounds a refund, which is written even if the caller has gone.
 const refundTimeout = 10 * time.Second
 
-// verify checks a PIN within all limits and returns the stored hash. If the PIN
-// is right, onSuccess changes the account's state in the same write as the
-// refund. The errors are ErrWrong and *SlowDownError.
+// verify checks a PIN within all limits and returns the stored hash. If the PIN is right, onSuccess changes the
+// account's state in the same write as the refund. The errors are ErrInvalidCredentials and *RateLimitError.
 //
-// The attempt is stored as a failure before the PIN is compared, so concurrent
-// requests and crashes give no extra guesses.
+// The attempt is stored as a failure before the PIN is compared, so concurrent requests and crashes give no extra
+// guesses.
 func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess func(*state)) (stored string, err error) {
 	var c charge
 	err = s.update(ctx, a.person, func(st *state) (err error) {
@@ -38,7 +37,7 @@ func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess f
 		return "", err
 	}
 	stored, err = s.compare(ctx, a, c.from, pin)
-	if errors.Is(err, ErrWrong) {
+	if errors.Is(err, ErrInvalidCredentials) {
 		s.alerts.failed(a.person, c.alert, s.now())
 		return "", err
 	}
@@ -51,7 +50,7 @@ func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess f
 		return nil
 	})
 	if err == nil && errors.Is(refundErr, ErrNoSecret) {
-		return "", ErrWrong // removed meanwhile
+		return "", ErrInvalidCredentials // removed meanwhile
 	}
 	if err == nil {
 		err = refundErr
@@ -76,7 +75,7 @@ func (s *Service) compare(ctx context.Context, a attempt, from budget, pin strin
 	}
 	// Without a secret it takes just as long, and nothing matches.
 	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
-		return "", ErrWrong
+		return "", ErrInvalidCredentials
 	}
 	s.throttle.refund(a, from)
 	return stored, nil

@@ -13,7 +13,7 @@ const (
 	minRunes    = 8
 	maxSecret   = 128 // bytes, in NFC
 	maxRawBytes = 4 * maxSecret
-	maxPattern  = 3 // the longest group whose repetition is refused
+	maxPattern  = 3 // length of the longest repeated pattern that is rejected
 )
 
 // commonSecrets lists easily guessed secrets that the pattern rules do not catch. Most come from lists of popular
@@ -58,14 +58,14 @@ func normaliseAndValidate(secret string) (string, error) {
 		return "", &WeakSecretError{TooLong}
 	case n < minDigits || n < minRunes && !digits:
 		return "", &WeakSecretError{TooShort}
-	case commonSecrets[strings.ToLower(out)] || isRun([]rune(out), 1) || isRun([]rune(out), -1) || repeats([]rune(out)):
+	case commonSecrets[strings.ToLower(out)] || isSequence([]rune(out), 1) || isSequence([]rune(out), -1) || isRepeatedPattern([]rune(out)):
 		return "", &WeakSecretError{TooCommon}
 	}
 	return out, nil
 }
 
-// isRun reports whether each rune differs from the previous one by step. Digits wrap around between 9 and 0.
-func isRun(s []rune, step rune) bool {
+// isSequence reports whether each rune differs from the previous one by step. Digits wrap around between 9 and 0.
+func isSequence(s []rune, step rune) bool {
 	for i, r := range s[1:] {
 		last := s[i]
 		next := last + step
@@ -82,8 +82,8 @@ func isRun(s []rune, step rune) bool {
 	return true
 }
 
-// repeats reports whether s is a repeated short group, such as 111111, 121212 or 123123.
-func repeats(s []rune) bool {
+// isRepeatedPattern reports whether s is a repeated short group, such as 111111, 121212 or 123123.
+func isRepeatedPattern(s []rune) bool {
 	for size := 1; size <= maxPattern; size++ {
 		same := true
 		for i := size; i < len(s); i++ {

@@ -40,13 +40,13 @@ func readKeyPair(path string) (keyPair, error) {
 	var p keyPair
 	var ok bool
 	if p.key, ok = parsed.(*ecdsa.PrivateKey); !ok || p.key.Curve != elliptic.P256() {
-		return keyPair{}, fmt.Errorf("%w: the key is not an ECDSA P-256 one", errInvalidKeyPair)
+		return keyPair{}, fmt.Errorf("%w: not an ECDSA P-256 key", errInvalidKeyPair)
 	}
 	if p.cert, err = x509.ParseCertificate(cert.Bytes); err != nil {
 		return keyPair{}, fmt.Errorf("%w: %w", errInvalidKeyPair, err)
 	}
 	if !p.key.PublicKey.Equal(p.cert.PublicKey) {
-		return keyPair{}, fmt.Errorf("%w: the certificate belongs to another key", errInvalidKeyPair)
+		return keyPair{}, fmt.Errorf("%w: the certificate does not match the key", errInvalidKeyPair)
 	}
 	return p, nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // errOtherKey means that the new certificate's key differs from the one that devices have pinned.
-var errOtherKey = errors.New("the new certificate has another key")
+var errOtherKey = errors.New("the new certificate has a different key")
 
 // reloadInterval is how often the certificate files are checked for changes.
 const reloadInterval = 10 * time.Second

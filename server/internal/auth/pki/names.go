@@ -13,8 +13,8 @@ import (
 	"strings"
 )
 
-// ErrName is returned for an invalid host name or IP address, or for too many names.
-var ErrName = errors.New("not a host name or an IP address")
+// ErrInvalidName is returned for an invalid host name or IP address, or for too many names.
+var ErrInvalidName = errors.New("not a host name or an IP address")
 
 const (
 	maxNames    = 200
@@ -30,7 +30,7 @@ type subjectNames struct {
 // parseNames splits a list into host names and IP addresses, and adds the loopback names. It drops IPv6 zones.
 func parseNames(list []string) (subjectNames, error) {
 	if len(list) > maxNames {
-		return subjectNames{}, fmt.Errorf("%w: %d names exceed the limit of %d", ErrName, len(list), maxNames)
+		return subjectNames{}, fmt.Errorf("%w: %d names exceed the limit of %d", ErrInvalidName, len(list), maxNames)
 	}
 	n := subjectNames{
 		hosts: []string{"localhost"},
@@ -43,7 +43,7 @@ func parseNames(list []string) (subjectNames, error) {
 		}
 		host := strings.ToLower(strings.TrimSuffix(s, "."))
 		if !isValidHostName(host) {
-			return subjectNames{}, fmt.Errorf("%w: %.100q", ErrName, s)
+			return subjectNames{}, fmt.Errorf("%w: %.100q", ErrInvalidName, s)
 		}
 		n.hosts = append(n.hosts, host)
 	}

@@ -29,7 +29,7 @@ func TestParseNames(t *testing.T) {
 		"", ".", "a..b", "phòng-họp", "a b", "-a", "a-", "*.local", "a:1", "https://a", "10.0.0.0/8", "a\x00",
 		strings.Repeat("a", 64), strings.Repeat("a.", 127) + "a", strings.Repeat("é", 1_000_000),
 	} {
-		if _, err := parseNames([]string{bad}); !errors.Is(err, ErrName) {
+		if _, err := parseNames([]string{bad}); !errors.Is(err, ErrInvalidName) {
 			t.Errorf("%.40q: %v, want ErrName", bad, err)
 		} else if len(err.Error()) > 1000 {
 			t.Errorf("%.40q: the error is %d bytes long", bad, len(err.Error()))
@@ -39,7 +39,7 @@ func TestParseNames(t *testing.T) {
 	for i := range many {
 		many[i] = "h" + strconv.Itoa(i)
 	}
-	if _, err := parseNames(many); !errors.Is(err, ErrName) {
+	if _, err := parseNames(many); !errors.Is(err, ErrInvalidName) {
 		t.Errorf("%d names: %v", len(many), err)
 	}
 	if _, err := parseNames(many[1:]); err != nil {

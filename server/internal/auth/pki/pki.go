@@ -49,8 +49,8 @@ var minPlausibleTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // ErrDamaged means that the CA file is invalid. It is never replaced automatically, because every device would have to
 // join again.
-var ErrDamaged = errors.New("the room's authority is damaged: restore the file from a backup, " +
-	"or remove it to make a new authority, which every device has to join anew")
+var ErrDamaged = errors.New("the room's CA file is damaged: restore it from a backup, " +
+	"or delete it to create a new CA, after which every device must join again")
 
 // Authority is the room's private CA with its server certificate. It is safe for concurrent use.
 type Authority struct {
@@ -74,7 +74,7 @@ type keyPair struct {
 }
 
 // Open loads the CA from dir, creating both if needed. names lists the server's host names and IP addresses besides
-// localhost; see LocalNames. The error wraps ErrDamaged, ErrName or a file system error.
+// localhost; see LocalNames. The error wraps ErrDamaged, ErrInvalidName or a file system error.
 func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	wanted, err := parseNames(names)
 	if err != nil {

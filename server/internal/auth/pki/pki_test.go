@@ -288,7 +288,7 @@ func TestNamesThatChange(t *testing.T) {
 	if keypin.FingerprintOf(first) != keypin.FingerprintOf(next) {
 		t.Error("the server's key has changed")
 	}
-	if _, err := Open(dir, today, []string{"not a name"}); !errors.Is(err, ErrName) {
+	if _, err := Open(dir, today, []string{"not a name"}); !errors.Is(err, ErrInvalidName) {
 		t.Errorf("a bad name: %v", err)
 	}
 	if !servedChain(t, open(t, dir, today, "room.local", "10.0.0.2"), today)[0].Equal(next) {

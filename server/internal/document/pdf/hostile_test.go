@@ -273,8 +273,8 @@ func TestCorpus(t *testing.T) {
 	}
 }
 
-// renderOrRefuse inspects a file, draws and reads its first and last page, and returns "drawn" or the code of the
-// refusal.
+// renderOrRefuse inspects a file, renders its first and last page and extracts their text. It returns "drawn" or the
+// error code.
 func renderOrRefuse(t *testing.T, p *Pool, file string) string {
 	started := time.Now()
 	defer func() {

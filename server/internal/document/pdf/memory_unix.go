@@ -37,7 +37,7 @@ func (l *linearMemory) Free() {
 	if l.mem == nil {
 		return
 	}
-	// The only error is EINVAL for a range that is not ours.
+	// Munmap only fails with EINVAL, for a range that was not mapped here.
 	_ = syscall.Munmap(l.mem)
 	l.mem = nil
 }

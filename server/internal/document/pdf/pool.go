@@ -210,7 +210,7 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 		defer p.calls.Done() // matches the Add in acquire
 		var r result
 		r.res, r.body, r.err = p.run(s, req)
-		p.release(s) // first, so that the caller's next call finds this worker
+		p.release(s) // release before replying, so that the caller's next call can reuse this worker
 		answered <- r
 	}()
 	select {

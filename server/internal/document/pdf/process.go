@@ -100,7 +100,7 @@ func (p *process) exchange(message any, answer *response, lim limits) (body []by
 	return body, nil
 }
 
-// stop kills the process and waits for its end.
+// stop kills the process and waits for it to exit.
 func (p *process) stop() {
 	_ = p.in.Close()
 	_ = p.cmd.Process.Kill() // fails only if it has already exited

@@ -126,7 +126,7 @@ func inkBox(img image.Image) image.Rectangle {
 // checkInk checks that box encloses the rendered pixels closely.
 func checkInk(t *testing.T, box document.Box, ink image.Rectangle) {
 	t.Helper()
-	const slack = 8 // a loose box is as high as the font
+	const slack = 8 // a loose bounding box has the full height of the font
 	left, top := float64(ink.Min.X)-float64(box.X), float64(ink.Min.Y)-float64(box.Y)
 	right, bottom := float64(box.X+box.W)-float64(ink.Max.X), float64(box.Y+box.H)-float64(ink.Max.Y)
 	for _, d := range []float64{left, top, right, bottom} {

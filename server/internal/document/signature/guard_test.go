@@ -51,7 +51,7 @@ func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
 	}
 }
 
-func TestEmbeddedCertificateAloneIsNotTrusted(t *testing.T) {
+func TestUnknownSignatureFormatIsUnchecked(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA")
 	p := signaturetest.New(t, "To trinh")
 	p.Sign(root.Issue(t, "An", "", 2024, 2029), signedAt)

@@ -262,7 +262,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, name string, reducer int, all [
 	}
 	for _, s := range all {
 		if s.Seq > o.heads[s.Stream] {
-			return fmt.Errorf("save snapshots of %s: %s has %d, the snapshot %d", name, s.Stream, o.heads[s.Stream], s.Seq)
+			return fmt.Errorf("save snapshots of %s: stream %s is at seq %d, but the snapshot is at %d", name, s.Stream, o.heads[s.Stream], s.Seq)
 		}
 	}
 	for _, s := range all {

@@ -20,8 +20,8 @@ func TestLog(t *testing.T) {
 func TestFailNext(t *testing.T) {
 	l := memlog.New("epoch")
 	b := engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: 1, Body: []byte("{}")}}}
-	l.FailNext(engine.ErrFull)
-	if err := l.Append(context.Background(), b); !errors.Is(err, engine.ErrFull) {
+	l.FailNext(engine.ErrStorageFull)
+	if err := l.Append(context.Background(), b); !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatalf("the first append: %v", err)
 	}
 	if saved, _ := l.Load(context.Background(), "room", 1); len(saved.Entries) != 0 {

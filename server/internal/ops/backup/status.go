@@ -45,7 +45,7 @@ func problemOf(err error) Problem {
 		return OK
 	case errors.Is(err, errNoFolder):
 		return Missing
-	case errors.Is(err, blob.ErrNoSpace), errors.Is(err, engine.ErrFull), blob.IsDiskFull(err):
+	case errors.Is(err, blob.ErrNoSpace), errors.Is(err, engine.ErrStorageFull), blob.IsDiskFull(err):
 		return Full
 	case errors.Is(err, fs.ErrPermission), readOnly(err):
 		return Denied

@@ -168,8 +168,8 @@ func TestDataFolder(t *testing.T) {
 	if f := c.readDBState(t.Context()); f.missing || !f.postgres || f.pinged {
 		t.Errorf("a room in PostgreSQL: %+v", f)
 	}
-	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrAway }}
-	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrAway) {
+	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
+	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrUnavailable) {
 		t.Errorf("one that is away: %+v", f)
 	}
 	if k := c.readBackupState(t.Context()); !k.postgres {

@@ -28,7 +28,7 @@ func open(t testing.TB) *Store {
 	return s
 }
 
-// files returns the names of all files below the store, whole or not.
+// files returns the names of all files in the store, including partial ones.
 func files(t testing.TB, s *Store) []string {
 	t.Helper()
 	var names []string
@@ -144,7 +144,7 @@ func TestLeftoversAreCleaned(t *testing.T) {
 	}
 }
 
-// A file that was cut by a fault of the disk is replaced by its next upload.
+// A truncated file is replaced by the next upload of the same content.
 func TestDamagedIsReplaced(t *testing.T) {
 	t.Parallel()
 	s := open(t)
@@ -185,7 +185,7 @@ func TestDamagedFiles(t *testing.T) {
 		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		later := time.Now().Add(time.Hour) // however coarse the disk's clock is
+		later := time.Now().Add(time.Hour) // works with any timestamp resolution
 		if err := os.Chtimes(path, later, later); err != nil {
 			t.Fatal(err)
 		}

@@ -277,6 +277,6 @@ func (c *Cache) evict(now time.Time) {
 		}
 		total -= c.entries[hash].bytes
 		delete(c.entries, hash)
-		_ = c.local.Delete(hash) // it is listed again at the next start
+		_ = c.local.Delete(hash) // on failure, the file is found again at the next start
 	}
 }

@@ -120,7 +120,7 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 	r, w := io.Pipe()
 	first := make(chan error)
 	go func() {
-		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errUnplugged) }) // what r tells, also when it waits
+		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errUnplugged) }) // interrupts r, even during a blocked read
 		first <- err
 	}()
 	if _, err := w.Write([]byte("012")); err != nil {

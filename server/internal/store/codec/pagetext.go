@@ -129,7 +129,7 @@ func (r *textDecoder) count() int {
 		return 0
 	}
 	r.rest = r.rest[size:]
-	return int(n) //nolint:gosec // at most the length of what is left
+	return int(n) //nolint:gosec // bounded by the remaining length
 }
 
 func (r *textDecoder) words() []document.Word {

@@ -185,10 +185,10 @@ func swapState(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, stat
 	return requireAffected(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
 }
 
-// requireAffected returns account.ErrChanged if a conditional statement affected no row.
+// requireAffected returns account.ErrConflict if a conditional statement affected no row.
 func requireAffected(done pgconn.CommandTag, err error) error {
 	if err == nil && done.RowsAffected() == 0 {
-		err = account.ErrChanged
+		err = account.ErrConflict
 	}
 	return err
 }

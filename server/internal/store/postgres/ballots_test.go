@@ -95,7 +95,7 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 		}
 	}
 
-	// Then all machines lose their power, and only the second comes back.
+	// Then all nodes lose power, and only the second restarts.
 	end()
 	endOthers()
 	server.Kill()
@@ -189,13 +189,13 @@ func countEqualBytes(a, b []byte) (n int) {
 	return n
 }
 
-// Nothing of ballots, claims and keys is in what the database keeps of an open vote,
-// its journal included. Of a closed one there is the list.
+// The database and its WAL hold no plaintext ballots, claims or keys of an open vote. A closed vote has its ballot
+// list.
 func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 	server := pgtest.Start(t)
 	url := server.Database(t)
 	keys, _ := startKeyring(t, url, t.TempDir())
-	_, _ = startKeyring(t, url, t.TempDir()) // for whom the key was there as well
+	_, _ = startKeyring(t, url, t.TempDir()) // a second node that also holds the key
 	s := openInCluster(t, url, "a").BallotStore(keys)
 	storetest.CreateBox(t, s, vote, 1, 20)
 	if _, err := s.Claim(t.Context(), vote, "person-anh", []byte("blinded-by-anh")); err != nil {

@@ -14,9 +14,8 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-// BenchmarkAppend has some meetings write at once, one event in each commit, here
-// and into SQLite in turn, so that both meet the same disk. x-sqlite is how many
-// times as many events a second PostgreSQL takes.
+// BenchmarkAppend has several meetings write concurrently, one event per commit, alternating between PostgreSQL and
+// SQLite on the same disk. x-sqlite is PostgreSQL's throughput relative to SQLite's.
 func BenchmarkAppend(b *testing.B) {
 	for _, meetings := range []int{1, 20} {
 		b.Run(fmt.Sprint(meetings), func(b *testing.B) {

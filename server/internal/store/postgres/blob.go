@@ -23,7 +23,7 @@ import (
 // change: a repeated upload replaces the chunks by their offsets.
 const chunkBytes = 256 << 10
 
-var errDeletedMeanwhile = errors.New("the document was deleted during its upload; upload it again")
+var errDeletedConcurrently = errors.New("the document was deleted during its upload; upload it again")
 
 // Blobs implements blob.Remote in the room's tables. It holds one chunk in memory for
 // each transfer. Writes go through the room's writer, so they are fenced and replicated
@@ -65,14 +65,14 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	i := slices.Index(b.uploading, info.Hash)
 	b.uploading = slices.Delete(b.uploading, i, i+1)
 	b.mu.Unlock()
-	if err != nil && !errors.Is(err, ErrAway) {
+	if err != nil && !errors.Is(err, ErrUnavailable) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
 		defer cancel()
 		if err := b.db.update(ctx, b.sweep); err != nil {
 			slog.Warn("cannot remove an unfinished upload yet", "err", err)
 		}
 	}
-	if errors.Is(err, engine.ErrFull) {
+	if errors.Is(err, engine.ErrStorageFull) {
 		return fmt.Errorf("%w: %w", blob.ErrNoSpace, err)
 	}
 	return err
@@ -107,7 +107,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 		tag, err := tx.Exec(ctx, `UPDATE blob SET complete = true, bytes = $2
 			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`, info.Hash, info.Bytes)
 		if err == nil && tag.RowsAffected() == 0 {
-			return errDeletedMeanwhile
+			return errDeletedConcurrently
 		}
 		return err
 	})
@@ -162,7 +162,7 @@ func (b *Blobs) Delete(ctx context.Context, hash string) error {
 
 // Newest returns the hashes of at most limit documents, the newest first.
 func (d *Documents) Newest(ctx context.Context, limit int) ([]string, error) {
-	rows, _ := d.db.read.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // the rows have its error
+	rows, _ := d.db.read.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // a query error is reported through rows
 	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("list the newest documents: %w", d.db.mapError(err))

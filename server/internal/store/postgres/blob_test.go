@@ -97,7 +97,7 @@ func TestUploadSurvivesFailover(t *testing.T) {
 	p.primary.Kill()
 	wantContent(t, cache, hash, data) // from the cache, while there is no primary
 	p.standby.Promote(t)
-	if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+	if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("an upload without the standby: %v, want ErrAway", err)
 	}
 	wantContent(t, cachedBlobs(t, db, t.TempDir()), hash, data)
@@ -113,7 +113,7 @@ func TestBlobsWhileDatabaseIsAway(t *testing.T) {
 	cold := cachedBlobs(t, db, t.TempDir())
 	server.Kill()
 	wantContent(t, cache, hash, data)
-	if _, err := cold.Path(hash); !errors.Is(err, postgres.ErrAway) || errors.Is(err, fs.ErrNotExist) {
+	if _, err := cold.Path(hash); !errors.Is(err, postgres.ErrUnavailable) || errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a document that is not cached: %v, want ErrAway", err)
 	}
 }

@@ -33,7 +33,7 @@ func (db *DB) waitUntilReachable(ctx context.Context, config *pgx.ConnConfig) er
 		if err == nil {
 			return conn.Close(ctx)
 		}
-		if !errors.Is(db.mapError(err), ErrAway) || time.Since(began) > db.outageTimeout || ctx.Err() != nil || !db.waitRetry() {
+		if !errors.Is(db.mapError(err), ErrUnavailable) || time.Since(began) > db.outageTimeout || ctx.Err() != nil || !db.waitRetry() {
 			return err
 		}
 	}

@@ -49,15 +49,15 @@ type DB struct {
 	beginShutdown func()
 	quit          chan struct{} // closed by Close
 	closeOnce     sync.Once
-	writerDone    chan struct{} // closed when the writer has ended
+	writerDone    chan struct{} // closed when the writer has stopped
 	lost          chan error    // receives the error that stopped the writer
 }
 
 // Open connects to a database, given as postgres://user:password@host/name or as a libpq key/value string, and creates
 // or migrates its tables. This server owns the room until Close.
 //
-// The error wraps ErrLocked if another server owns the room, ErrForeign if the database has another program's tables,
-// ErrNewer if a newer version wrote it, and ErrAway if it is unreachable.
+// The error wraps ErrLocked if another server owns the room, ErrForeignDatabase if the database has another program's
+// tables, ErrNewerSchema if a newer version wrote it, and ErrUnavailable if it is unreachable.
 func Open(ctx context.Context, url string) (*DB, error) { return Room{}.Open(ctx, url) }
 
 // configureClusterNode configures the connections of a cluster node. The timeout keeps a node that is paused inside a

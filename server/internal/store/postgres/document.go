@@ -41,18 +41,18 @@ func (d *Documents) update(ctx context.Context, op string, records []codec.Scope
 	return nil
 }
 
-// requireDocument returns document.ErrUnknown if the statement affected no row.
+// requireDocument returns document.ErrNotFound if the statement affected no row.
 func requireDocument(done pgconn.CommandTag, err error) error {
 	if err == nil && done.RowsAffected() == 0 {
-		err = document.ErrUnknown
+		err = document.ErrNotFound
 	}
 	return err
 }
 
-// mapError converts sql.ErrNoRows to document.ErrUnknown.
+// mapError converts sql.ErrNoRows to document.ErrNotFound.
 func (d *Documents) mapError(err error) error {
 	if errors.Is(err, pgx.ErrNoRows) {
-		return document.ErrUnknown
+		return document.ErrNotFound
 	}
 	return d.db.mapError(err)
 }

@@ -19,13 +19,13 @@ var (
 	ErrClosed = errors.New("the database is closed")
 	// ErrLocked means that another server uses the database.
 	ErrLocked = errors.New("another server uses this database")
-	// ErrForeign means that the database belongs to another program.
-	ErrForeign = errors.New("the database has tables of another program")
-	// ErrNewer means that a newer version of the program wrote the database.
-	ErrNewer = errors.New("the database was written by a newer version of the program: install that version")
-	// ErrAway means that the database or its synchronous standby is unreachable. A write through a DB was not applied.
-	// A write through a Registry or SharedDirectory may have been applied: repeat it.
-	ErrAway = errors.New("the database is unreachable")
+	// ErrForeignDatabase means that the database belongs to another program.
+	ErrForeignDatabase = errors.New("the database has tables of another program")
+	// ErrNewerSchema means that a newer version of the program wrote the database.
+	ErrNewerSchema = errors.New("the database was written by a newer version of the program: install that version")
+	// ErrUnavailable means that the database or its synchronous standby is unreachable. A write through a DB was not
+	// applied. A write through a Registry or SharedDirectory may have been applied: repeat it.
+	ErrUnavailable = errors.New("the database is unreachable")
 	// ErrOwnershipLost means that another server has taken the room, or that the database has lost acknowledged
 	// writes. The room must be reopened.
 	ErrOwnershipLost = errors.New("lost ownership of the room's database")
@@ -78,12 +78,12 @@ func needsNoMapping(err error) bool {
 func mapPgError(err error) error {
 	c := sqlState(err)
 	switch {
-	case needsNoMapping(err), errors.Is(err, ErrAway):
+	case needsNoMapping(err), errors.Is(err, ErrUnavailable):
 		return err
 	case c == diskFull:
-		return fmt.Errorf("%w: %w", engine.ErrFull, err)
+		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
 	case c == idleInTransaction, c == readOnly, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && isConnectionError(err):
-		return fmt.Errorf("%w: %w", ErrAway, err)
+		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	return err
 }

@@ -111,7 +111,7 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 				t.Error("the local commit was loaded")
 			}
 			p.failover(t)
-			if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+			if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 				t.Fatalf("a write that the standby never had: %v, want ErrAway", err)
 			}
 			mustAppend(t, l, 2)
@@ -180,7 +180,7 @@ func TestOpenWaitsForStandby(t *testing.T) {
 	for len(done) == 0 {
 		p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
 	}
-	if err := <-done; !errors.Is(err, postgres.ErrAway) {
+	if err := <-done; !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("Open: %v, want ErrAway", err)
 	}
 }
@@ -223,7 +223,7 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 			for len(done) == 0 {
 				p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommits)
 			}
-			if err := <-done; !errors.Is(err, postgres.ErrAway) {
+			if err := <-done; !errors.Is(err, postgres.ErrUnavailable) {
 				t.Errorf("%s, attempt %d: %v, want ErrAway", c.name, attempt+1, err)
 			}
 		}
@@ -270,7 +270,7 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	p.primary.Await(t, `EXISTS (SELECT`+waitingCommits+`)`)
 	p.standby.Promote(t)
 	promoted := time.Now()
-	if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+	if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Fatalf("the hanging write: %v, want ErrAway", err)
 	}
 	mustAppend(t, l, 2)

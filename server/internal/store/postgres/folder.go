@@ -13,7 +13,7 @@ import (
 const markerFileName = "room-in-postgresql"
 
 // ErrDirMismatch means that a data directory and a database belong to different rooms.
-var ErrDirMismatch = errors.New("the room of this data folder is kept elsewhere")
+var ErrDirMismatch = errors.New("this data directory's room is stored in a different database")
 
 // ReadMarker returns the room ID recorded in a data directory, or "" if its room is not in PostgreSQL.
 func ReadMarker(dir string) (id string, err error) {

@@ -93,7 +93,7 @@ func (b *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	if err := b.ensureConnected(ctx); err != nil {
 		return nil, err
 	}
-	rows, _ := b.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // the rows have its error
+	rows, _ := b.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // a query error is reported through rows
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if c := sqlState(err); c == undefinedTable || c == undefinedSchema { // the room was deleted
 		found, err = nil, nil

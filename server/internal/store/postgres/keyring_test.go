@@ -83,7 +83,7 @@ func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 	p.interrupt(t, "pg_cancel_backend")
 	time.Sleep(rounds)
 	p.failover(t)
-	if err := result(t, done); !errors.Is(err, postgres.ErrAway) {
+	if err := result(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Fatalf("Seal without the standby: %v, want ErrAway", err)
 	}
 	if list, err := boxes.Seal(t.Context(), vote); len(list) != 1 || err != nil {
@@ -97,7 +97,7 @@ func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
 	keys, _ := startKeyring(t, p.both, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()
-	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrAlone) {
+	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrNotReplicated) {
 		t.Errorf("New: %v, want ErrAlone", err)
 	}
 	p.primary.Set(t, "synchronous_standby_names", "") // the operator accepts running on one host

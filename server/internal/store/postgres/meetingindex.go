@@ -44,7 +44,7 @@ func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
 		return tx.SendBatch(ctx, &out).Close()
 	})
 	if err != nil {
-		return fmt.Errorf("list the meetings for other rooms: %w", err)
+		return fmt.Errorf("rebuild the cross-room meeting index: %w", err)
 	}
 	return nil
 }

@@ -40,7 +40,7 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 	}
 	for _, name := range seen {
 		if !slices.Contains(files, m.dir+"/"+name) {
-			return fmt.Errorf("%w (unknown migration %s)", ErrNewer, name)
+			return fmt.Errorf("%w (unknown migration %s)", ErrNewerSchema, name)
 		}
 	}
 	for _, file := range files {
@@ -69,8 +69,8 @@ func applyMigration(ctx context.Context, conn *pgx.Conn, name, text string) erro
 	})
 }
 
-// appliedMigrations lists the migrations applied to the schema. It returns ErrForeign if the schema has another
-// program's tables.
+// appliedMigrations lists the migrations applied to the schema. It returns ErrForeignDatabase if the schema has
+// another program's tables.
 func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (seen []string, err error) {
 	var encoding string
 	var ours bool
@@ -83,10 +83,10 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (se
 	case encoding != "UTF8":
 		return nil, errors.New("the database keeps texts as " + encoding + ": create it with ENCODING 'UTF8'")
 	case ours:
-		rows, _ := conn.Query(ctx, `SELECT name FROM migration`) // the rows have its error
+		rows, _ := conn.Query(ctx, `SELECT name FROM migration`) // a query error is reported through rows
 		return pgx.CollectRows(rows, pgx.RowTo[string])
 	case tables > 0:
-		return nil, fmt.Errorf("%w: use an empty database", ErrForeign)
+		return nil, fmt.Errorf("%w: use an empty database", ErrForeignDatabase)
 	}
 	return nil, nil
 }

@@ -112,8 +112,8 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 		spoil string
 		want  error
 	}{
-		"another program's": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeign},
-		"newer":             {`INSERT INTO migration VALUES ('9999_later.sql')`, postgres.ErrNewer},
+		"another program's": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeignDatabase},
+		"newer":             {`INSERT INTO migration VALUES ('9999_later.sql')`, postgres.ErrNewerSchema},
 	} {
 		address := server.Database(t)
 		if err := openAt(t, address).Close(); err != nil {
@@ -141,7 +141,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		`UPDATE entry SET hash = '\x00' WHERE id = 4`: 4,
 	} {
 		address := server.Database(t)
-		for half := range uint64(2) { // the chain goes on after a start
+		for half := range uint64(2) { // the chain continues after a restart
 			db := openAt(t, address)
 			for seq := range uint64(3) {
 				if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3*half+seq+1)); err != nil {

@@ -64,7 +64,7 @@ func TestDatabaseKilled(t *testing.T) {
 				if err := l.Append(t.Context(), singleEntryBatch(owner, written[i]+1)); err == nil {
 					written[i]++
 					acknowledged <- struct{}{}
-				} else if refused.Add(1); !errors.Is(err, postgres.ErrAway) {
+				} else if refused.Add(1); !errors.Is(err, postgres.ErrUnavailable) {
 					t.Errorf("%s: %v", owner, err)
 					return
 				}
@@ -108,7 +108,7 @@ const (
 	cutAfter             // the commit succeeds, but its response is dropped
 )
 
-func isConnectionError(t *testing.T, address string) *faultProxy {
+func newFaultProxy(t *testing.T, address string) *faultProxy {
 	t.Helper()
 	u, err := url.Parse(address)
 	if err != nil {
@@ -116,7 +116,7 @@ func isConnectionError(t *testing.T, address string) *faultProxy {
 	}
 	q := u.Query()
 	to := filepath.Join(q.Get("host"), ".s.PGSQL.5432")
-	dir, err := os.MkdirTemp("", "cut") // the path of a socket is to be short
+	dir, err := os.MkdirTemp("", "cut") // a Unix socket path must be short
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -183,7 +183,7 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 
 // The outcome of a commit whose response was lost is looked up.
 func TestLostCommitResponse(t *testing.T) {
-	line := isConnectionError(t, pgtest.Database(t))
+	line := newFaultProxy(t, pgtest.Database(t))
 	l := openAt(t, line.url).Log()
 	next := uint64(1)
 	for range 3 {
@@ -193,7 +193,7 @@ func TestLostCommitResponse(t *testing.T) {
 		}
 		next++
 		line.fault.Store(cutBefore)
-		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); !errors.Is(err, postgres.ErrAway) {
+		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); !errors.Is(err, postgres.ErrUnavailable) {
 			t.Fatalf("a commit that never arrived: %v", err)
 		}
 		if n := countEntries(t, l, "meeting/m"); n != next-1 {
@@ -216,10 +216,10 @@ func TestWritesFailDuringOutage(t *testing.T) {
 		t.Fatal(err)
 	}
 	server.Kill()
-	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrAway) {
+	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("Append: %v", err)
 	}
-	if _, err := l.Load(t.Context(), "meeting/m", 1); !errors.Is(err, postgres.ErrAway) {
+	if _, err := l.Load(t.Context(), "meeting/m", 1); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("Load: %v", err)
 	}
 	if err := server.Run(); err != nil {

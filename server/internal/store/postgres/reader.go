@@ -11,7 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-var errUnconfirmed = fmt.Errorf("%w: the synchronous standby has not confirmed the last write", ErrAway)
+var errUnconfirmed = fmt.Errorf("%w: the synchronous standby has not confirmed the last write", ErrUnavailable)
 
 // progress is what the writer knows to be replicated.
 type progress struct {
@@ -22,9 +22,9 @@ type progress struct {
 
 // reader runs a room's read-only queries on a pool. It is safe for concurrent use.
 //
-// A commit that no standby has becomes visible when its wait is cancelled or the
-// primary restarts. So a result is returned only once the writer has confirmed every
-// write that the query could see. Otherwise the error wraps ErrAway.
+// A commit that no standby has becomes visible when its wait is cancelled or the primary restarts. So a result is
+// returned only once the writer has confirmed every write that the query could see. Otherwise the error wraps
+// ErrUnavailable.
 type reader struct {
 	db   *DB
 	pool *pgxpool.Pool

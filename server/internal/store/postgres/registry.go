@@ -23,10 +23,10 @@ type Registry struct{ pool, sharedPool *pgxpool.Pool }
 
 // Errors of Prepare, AddRoom and SetHost.
 var (
-	ErrRoomName    = errors.New("a room's short name must start with a letter and have at most 40 lower-case letters, digits and _")
-	ErrRoomAddress = errors.New("a room needs a port or a host name; a host name is a DNS name such as hailam.example.vn, without a port, and not an IP address")
-	ErrNoSuchRoom  = errors.New("no such room; use the short name that was given to add-room")
-	ErrRoomExists  = errors.New("another room has this name, port or host name")
+	ErrInvalidRoomName    = errors.New("a room's short name must start with a letter and have at most 40 lower-case letters, digits and _")
+	ErrInvalidRoomAddress = errors.New("a room needs a port or a host name; a host name is a DNS name such as hailam.example.vn, without a port, and not an IP address")
+	ErrNoSuchRoom         = errors.New("no such room; use the short name that was given to add-room")
+	ErrRoomExists         = errors.New("another room has this name, port or host name")
 )
 
 // roomName matches names that are safe in a schema name, a path and a URL.
@@ -40,8 +40,8 @@ func SchemaOf(room string) string { return "room_" + room }
 // several seconds after its call has timed out.
 const registryConns = 8
 
-// OpenRegistry opens the registry of a database, and creates or migrates it if necessary. The error wraps ErrAway if
-// the database is unreachable.
+// OpenRegistry opens the registry of a database, and creates or migrates it if necessary. The error wraps
+// ErrUnavailable if the database is unreachable.
 func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	config, err := configure(url)
 	if err != nil {
@@ -50,7 +50,7 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	configureClusterNode(config, registrySchema)
 	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
 	if err != nil {
-		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrAway, err)
+		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrUnavailable, err)
 	}
 	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // one at a time
 	if err == nil {
@@ -157,13 +157,13 @@ func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
 }
 
 // Prepare validates the Name, Port and Host of a new room and creates its schema. It is idempotent. The error wraps
-// ErrRoomName, ErrRoomAddress or ErrRoomExists if the room cannot be added.
+// ErrInvalidRoomName, ErrInvalidRoomAddress or ErrRoomExists if the room cannot be added.
 func (r *Registry) Prepare(ctx context.Context, room cluster.Room) error {
 	if !roomName.MatchString(room.Name) {
-		return fmt.Errorf("%w: %q", ErrRoomName, room.Name)
+		return fmt.Errorf("%w: %q", ErrInvalidRoomName, room.Name)
 	}
 	if room.Port == 0 && room.Host == "" || !validHost(room.Host) {
-		return fmt.Errorf("%w: %.100q", ErrRoomAddress, room.Host)
+		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, room.Host)
 	}
 	var other string
 	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).Scan(&other)
@@ -196,17 +196,17 @@ func (r *Registry) inUse(ctx context.Context, name string) error {
 }
 
 // SetHost changes a room's host name; "" removes it from a room that has a dedicated port. The error wraps
-// ErrRoomAddress, ErrRoomExists or ErrNoSuchRoom.
+// ErrInvalidRoomAddress, ErrRoomExists or ErrNoSuchRoom.
 func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 	if !validHost(host) {
-		return fmt.Errorf("%w: %.100q", ErrRoomAddress, host)
+		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, host)
 	}
 	tag, err := r.pool.Exec(ctx, `UPDATE room SET host = nullif($2, '') WHERE name = $1`, room, host)
 	switch {
 	case isDuplicateKey(err):
 		return fmt.Errorf("%w: %s", ErrRoomExists, host)
 	case sqlState(err) == checkViolation:
-		return ErrRoomAddress
+		return ErrInvalidRoomAddress
 	case err == nil && tag.RowsAffected() == 0:
 		return fmt.Errorf("%w: %q", ErrNoSuchRoom, room)
 	}

@@ -73,7 +73,7 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 		}
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("%w: %w", ErrAway, err)
+		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	return mapPgError(err)
 }

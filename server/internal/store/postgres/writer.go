@@ -176,7 +176,7 @@ func (w *writer) transact(jobs []*job, errs []error) error {
 		if errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1); errs[i] == nil {
 			good++
 		} else if w.conn.IsClosed() {
-			return fmt.Errorf("%w: %w", ErrAway, errs[i]) // the other jobs are rolled back too
+			return fmt.Errorf("%w: %w", ErrUnavailable, errs[i]) // the other jobs are rolled back too
 		}
 	}
 	if good > 0 {
@@ -243,7 +243,7 @@ func (w *writer) open() (pgx.Tx, error) {
 			slog.Warn("the database is unreachable; writes are waiting", "err", err)
 		}
 		if time.Since(w.unreachableSince) > w.db.outageTimeout || !w.db.waitRetry() {
-			return nil, fmt.Errorf("%w: %w", ErrAway, err)
+			return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
 		}
 	}
 }
@@ -308,7 +308,7 @@ func (w *writer) resolve(cause error) error {
 			return nil
 		case err == nil && writes == w.writes:
 			w.db.read.confirm(writes, true)
-			return fmt.Errorf("%w: %w", ErrAway, cause)
+			return fmt.Errorf("%w: %w", ErrUnavailable, cause)
 		case err == nil:
 			return w.diverged(writes)
 		case !w.db.waitRetry():

@@ -223,11 +223,11 @@ func (c *txn) querySessions(where string, args ...any) ([]account.Record, error)
 	return codec.SessionRecords(found), err
 }
 
-// requireAffected returns account.ErrChanged if a conditional statement affected no row.
+// requireAffected returns account.ErrConflict if a conditional statement affected no row.
 func requireAffected(res sql.Result) error {
 	n, err := res.RowsAffected()
 	if err == nil && n == 0 {
-		err = account.ErrChanged
+		err = account.ErrConflict
 	}
 	return err
 }

@@ -3,7 +3,7 @@
 //
 // It uses one write connection and a pool of read connections; readers never wait for the writer. A write is durable
 // when it returns, because the write-ahead log (WAL) is synced on every commit. If the disk is full, a write returns
-// engine.ErrFull and changes nothing.
+// engine.ErrStorageFull and changes nothing.
 package sqlite
 
 import (
@@ -55,9 +55,9 @@ type DB struct {
 // Open opens the database in a data directory, creating both if needed, then checks and migrates it. If the file is
 // not the one last used here (a copy or an older version), a new epoch starts.
 //
-// The error wraps ErrLocked if another server uses the directory, ErrForeign if the file is not a phonghop database,
-// ErrNewer if a newer version wrote it, ErrDamaged if it fails SQLite's integrity check, and engine.ErrFull if the disk
-// is full.
+// The error wraps ErrLocked if another server uses the directory, ErrForeignDatabase if the file is not a phonghop
+// database, ErrNewerSchema if a newer version wrote it, ErrDamaged if it fails SQLite's integrity check, and
+// engine.ErrStorageFull if the disk is full.
 //
 // The file last used here gets only a quick check of the tables needed at startup; Monitor checks the rest.
 func Open(ctx context.Context, dir string) (*DB, error) {

@@ -86,14 +86,14 @@ func (d *Documents) PutOriginal(ctx context.Context, hash string, o document.Ori
 	return nil
 }
 
-// requireRow returns document.ErrUnknown if the statement affected no row.
+// requireRow returns document.ErrNotFound if the statement affected no row.
 func (d *Documents) requireRow(r sql.Result, err error) error {
 	if err != nil {
 		return err
 	}
 	n, err := r.RowsAffected()
 	if err == nil && n == 0 {
-		err = document.ErrUnknown
+		err = document.ErrNotFound
 	}
 	return err
 }
@@ -200,10 +200,10 @@ func (d *Documents) ListOutdatedText(ctx context.Context, edition int) ([]docume
 	return out, nil
 }
 
-// mapError converts sql.ErrNoRows to document.ErrUnknown.
+// mapError converts sql.ErrNoRows to document.ErrNotFound.
 func (d *Documents) mapError(err error) error {
 	if errors.Is(err, sql.ErrNoRows) {
-		return document.ErrUnknown
+		return document.ErrNotFound
 	}
 	return d.db.mapError(err)
 }

@@ -111,8 +111,8 @@ func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 	t.Logf("%d rounds, %d entries kept in each of two streams", rounds, acknowledged)
 }
 
-// killRound lets a server write for a while after its first batch, kills it,
-// and returns the last number it acknowledged.
+// killRound lets a child process write for a while after its first batch, kills it, and returns the last sequence
+// number that it acknowledged.
 func killRound(t *testing.T, dir string, after time.Duration) uint64 {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])

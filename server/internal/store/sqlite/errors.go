@@ -14,10 +14,10 @@ import (
 var (
 	// ErrLocked means that another server uses the data directory.
 	ErrLocked = errors.New("the data folder is in use")
-	// ErrForeign means that the file is not a phonghop database.
-	ErrForeign = errors.New("not a phonghop database")
-	// ErrNewer means that a newer version of the program wrote the database.
-	ErrNewer = errors.New("the database was written by a newer version of the program: install that version")
+	// ErrForeignDatabase means that the file is not a phonghop database.
+	ErrForeignDatabase = errors.New("not a phonghop database")
+	// ErrNewerSchema means that a newer version of the program wrote the database.
+	ErrNewerSchema = errors.New("the database was written by a newer version of the program: install that version")
 	// ErrDamaged means that the database fails SQLite's integrity check.
 	ErrDamaged = errors.New("the database is damaged: restore a backup")
 )
@@ -31,15 +31,15 @@ func resultCode(err error) int {
 	return 0
 }
 
-// wrapDiskFull wraps a failed disk write in engine.ErrFull. SQLite reports SQLITE_FULL only for ENOSPC; an exceeded
-// quota, a file size limit or a broken disk is a generic write error. All are handled alike, and in all cases nothing
-// was saved.
+// wrapDiskFull wraps a failed disk write in engine.ErrStorageFull. SQLite reports SQLITE_FULL only for ENOSPC; an
+// exceeded quota, a file size limit or a broken disk is a generic write error. All are handled alike, and in all cases
+// nothing was saved.
 func wrapDiskFull(err error) error {
-	if err == nil || errors.Is(err, engine.ErrFull) {
+	if err == nil || errors.Is(err, engine.ErrStorageFull) {
 		return err
 	}
 	if isWriteFailure(resultCode(err)) || isDiskFull(err) {
-		return fmt.Errorf("%w: %w", engine.ErrFull, err)
+		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
 	}
 	return err
 }

@@ -55,10 +55,10 @@ func TestDiskFull(t *testing.T) {
 	}
 	check(l)
 	record := document.Record{Hash: "a", Info: document.Info{Sizes: make([]document.Size, 5_000)}}
-	if err := db.Documents().PutDocument(t.Context(), record); !errors.Is(err, engine.ErrFull) {
+	if err := db.Documents().PutDocument(t.Context(), record); !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatalf("PutDocument: %v, want ErrFull", err)
 	}
-	if _, err := db.Documents().Document(t.Context(), "a"); !errors.Is(err, document.ErrUnknown) {
+	if _, err := db.Documents().Document(t.Context(), "a"); !errors.Is(err, document.ErrNotFound) {
 		t.Fatalf("Document: %v, want ErrUnknown", err)
 	}
 	if err := os.Remove(ballast); err != nil {
@@ -85,10 +85,10 @@ func fillLog(t *testing.T, l engine.Log) uint64 {
 		if err == nil {
 			continue
 		}
-		if !errors.Is(err, engine.ErrFull) {
+		if !errors.Is(err, engine.ErrStorageFull) {
 			t.Fatalf("Append: %v, want ErrFull", err)
 		}
-		if err := l.Append(t.Context(), fillBatch(seq)); !errors.Is(err, engine.ErrFull) {
+		if err := l.Append(t.Context(), fillBatch(seq)); !errors.Is(err, engine.ErrStorageFull) {
 			t.Fatalf("Append again: %v, want ErrFull", err)
 		}
 		return seq - 1
@@ -116,7 +116,7 @@ func TestOpenOnFullDisk(t *testing.T) {
 	if err == nil {
 		_ = db.Close()
 	}
-	if !errors.Is(err, engine.ErrFull) {
+	if !errors.Is(err, engine.ErrStorageFull) {
 		t.Fatalf("Open: %v, want ErrFull", err)
 	}
 }

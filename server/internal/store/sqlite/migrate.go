@@ -47,7 +47,7 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 		(SELECT count(*) FROM sqlite_schema)`).Scan(&id, &version, &tables)
 	switch {
 	case resultCode(err)&0xff == sqlite3.SQLITE_NOTADB:
-		return fmt.Errorf("%w: %w", ErrForeign, err)
+		return fmt.Errorf("%w: %w", ErrForeignDatabase, err)
 	case resultCode(err)&0xff == sqlite3.SQLITE_CORRUPT:
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
 	case err != nil:
@@ -55,14 +55,14 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 	}
 	empty := id == 0 && version == 0 && tables == 0
 	if id != applicationID && !empty {
-		return ErrForeign
+		return ErrForeignDatabase
 	}
 	all, err := loadMigrations()
 	if err != nil {
 		return err
 	}
 	if version > len(all) {
-		return fmt.Errorf("%w (the database has version %d, this program knows %d)", ErrNewer, version, len(all))
+		return fmt.Errorf("%w (the database has version %d, this program knows %d)", ErrNewerSchema, version, len(all))
 	}
 	return nil
 }

@@ -73,7 +73,7 @@ func TestIdentity(t *testing.T) {
 	}
 }
 
-// TestFolderNames: a folder may have any name that the system allows.
+// The data directory may have any name that the OS allows.
 func TestFolderNames(t *testing.T) {
 	for _, name := range []string{"Dữ liệu phòng họp", "a b#c%20d&e=f", "new/in/new"} {
 		dir := filepath.Join(t.TempDir(), name)
@@ -116,7 +116,7 @@ func downgrade(t *testing.T, dir string, version int) {
 	alter(t, dir, fmt.Sprintf("PRAGMA user_version = %d", version))
 }
 
-// alter changes a closed database by SQL.
+// alter runs SQL on a closed database.
 func alter(t *testing.T, dir, text string) {
 	t.Helper()
 	db, err := sql.Open("sqlite", filepath.Join(dir, sqlite.FileName))
@@ -164,16 +164,16 @@ func TestOpenRejectsUnusableFiles(t *testing.T) {
 			dir := newFilledDir(t)
 			alter(t, dir, "PRAGMA user_version = 1000")
 			return dir
-		}, sqlite.ErrNewer},
+		}, sqlite.ErrNewerSchema},
 		{"another program's", func(t *testing.T) string {
 			dir := t.TempDir()
 			alter(t, dir, "CREATE TABLE recipes (name TEXT)")
 			return dir
-		}, sqlite.ErrForeign},
+		}, sqlite.ErrForeignDatabase},
 		{"no database", func(t *testing.T) string {
 			dir := t.TempDir()
 			return writeFile(t, dir, bytes.Repeat([]byte("not a database. "), 1_000))
-		}, sqlite.ErrForeign},
+		}, sqlite.ErrForeignDatabase},
 		{"overwritten in the middle", func(t *testing.T) string {
 			return patch(t, newFilledDir(t), func(b []byte) []byte {
 				copy(b[len(b)/2:], bytes.Repeat([]byte{0xa5}, 9_000))
@@ -216,8 +216,7 @@ func patch(t *testing.T, dir string, change func([]byte) []byte) string {
 	return writeFile(t, dir, change(content))
 }
 
-// TestClose closes while others write and read: each call either did its work
-// or returns ErrClosed.
+// TestClose closes the database during concurrent reads and writes. Each call either succeeds or returns ErrClosed.
 func TestClose(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)

@@ -125,11 +125,11 @@ func accountState(t *testing.T, open func() account.Store) {
 			t.Errorf("after %s: %+v, %v", after, got, err)
 		}
 	}
-	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrChanged) {
+	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrConflict) {
 		t.Errorf("SwapState without an account: %v", err)
 	}
 	setSecret(t, s, "p1", "$one")
-	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrChanged) {
+	if first, second := s.SwapState(ctx, "p1", "", "a"), s.SwapState(ctx, "p1", "", "b"); first != nil || !errors.Is(second, account.ErrConflict) {
 		t.Errorf("two swaps from the same state: %v, %v", first, second)
 	}
 	want("a swap", 0, "a")
@@ -155,10 +155,10 @@ func accountSecretChanged(t *testing.T, open func() account.Store) {
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
 	for _, person := range []roster.PersonID{"p1", "p2"} {
-		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.Hash{}); !errors.Is(err, account.ErrChanged) {
+		if _, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.Hash{}); !errors.Is(err, account.ErrConflict) {
 			t.Errorf("ChangeSecret from another one: %v, want ErrChanged", err)
 		}
-		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrChanged) {
+		if err := s.RehashSecret(t.Context(), person, "$other", "$two"); !errors.Is(err, account.ErrConflict) {
 			t.Errorf("RenewSecret from another one: %v, want ErrChanged", err)
 		}
 	}
@@ -196,7 +196,7 @@ func accountOldSecret(t *testing.T, open func() account.Store) {
 	r, kept := newSession("p1", 1, 0), newSession("p1", 2, 0)
 	refused := func(secret string) {
 		t.Helper()
-		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrChanged) {
+		if _, err := s.AddSession(t.Context(), r, secret, 1); !errors.Is(err, account.ErrConflict) {
 			t.Errorf("AddSession: %v, want ErrChanged", err)
 		}
 		wantNoSessions(t, s, r)
@@ -369,7 +369,7 @@ func accountConcurrent(t *testing.T, open func() account.Store) {
 			secret := fmt.Sprintf("$%d", i%4)
 			r := newSession("p1", byte(i+1), 0)
 			r.Device.Name = secret
-			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrChanged) {
+			if _, err := s.AddSession(t.Context(), r, secret, 100); err != nil && !errors.Is(err, account.ErrConflict) {
 				t.Errorf("AddSession: %v", err)
 			}
 		})

@@ -66,7 +66,7 @@ func putText(t *testing.T, s document.Store, hash string, page int, text documen
 
 func documentRecords(t *testing.T, open func() document.Store) {
 	s := open()
-	if _, err := s.Document(t.Context(), fakeHash("0")); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Document(t.Context(), fakeHash("0")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Document: %v, want ErrUnknown", err)
 	}
 	long := record("a", 5_000)
@@ -91,11 +91,11 @@ func documentRecords(t *testing.T, open func() document.Store) {
 
 func documentTexts(t *testing.T, open func() document.Store) {
 	s := open()
-	if err := s.PutText(t.Context(), fakeHash("a"), 1, pageText("x")); !errors.Is(err, document.ErrUnknown) {
+	if err := s.PutText(t.Context(), fakeHash("a"), 1, pageText("x")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutText without a document: %v, want ErrUnknown", err)
 	}
 	putDocument(t, s, record("a", 4))
-	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Text before it was read: %v, want ErrUnknown", err)
 	}
 	want := map[int]document.Text{
@@ -117,7 +117,7 @@ func documentTexts(t *testing.T, open func() document.Store) {
 			}
 		}
 		for _, page := range []int{0, 4, 5} {
-			if _, err := s.Text(t.Context(), fakeHash("a"), page); !errors.Is(err, document.ErrUnknown) {
+			if _, err := s.Text(t.Context(), fakeHash("a"), page); !errors.Is(err, document.ErrNotFound) {
 				t.Errorf("Text of page %d: %v, want ErrUnknown", page, err)
 			}
 		}
@@ -191,7 +191,7 @@ func documentOutdated(t *testing.T, open func() document.Store) {
 func documentOriginals(t *testing.T, open func() document.Store) {
 	s := open()
 	first, second := document.Original{Hash: fakeHash("1"), Name: "Tờ trình.docx", Bytes: 12}, document.Original{Hash: fakeHash("2"), Bytes: 5 << 30}
-	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrUnknown) {
+	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutOriginal without a document: %v, want ErrUnknown", err)
 	}
 	put := func(digit string, o document.Original) {
@@ -221,20 +221,20 @@ func documentOriginals(t *testing.T, open func() document.Store) {
 	check("a", second, "a")
 	check("b", first, "b")
 	putDocument(t, s, record("c", 1))
-	if _, err := s.Original(t.Context(), fakeHash("c")); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Original(t.Context(), fakeHash("c")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Original of what came as it is: %v, want ErrUnknown", err)
 	}
 	if err := s.DeleteDocument(t.Context(), fakeHash("b")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.ConvertedFrom(t.Context(), first.Hash); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.ConvertedFrom(t.Context(), first.Hash); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("MadeOf after the document is gone: %v, want ErrUnknown", err)
 	}
 }
 
 func documentUploaders(t *testing.T, open func() document.Store) {
 	s := open()
-	if err := s.PutUploader(t.Context(), fakeHash("a"), "p1"); !errors.Is(err, document.ErrUnknown) {
+	if err := s.PutUploader(t.Context(), fakeHash("a"), "p1"); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutUploader without a document: %v, want ErrUnknown", err)
 	}
 	putDocument(t, s, record("a", 1))
@@ -276,11 +276,11 @@ func documentDelete(t *testing.T, open func() document.Store) {
 			t.Fatalf("DeleteDocument: %v", err)
 		}
 	}
-	if _, err := s.Document(t.Context(), fakeHash("a")); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Document(t.Context(), fakeHash("a")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Document: %v, want ErrUnknown", err)
 	}
 	putDocument(t, s, record("a", 2)) // added again, without its text
-	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrUnknown) {
+	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Text: %v, want ErrUnknown", err)
 	}
 	if got, err := s.Text(t.Context(), fakeHash("b"), 1); err != nil || !reflect.DeepEqual(got, pageText("b")) {

@@ -28,8 +28,8 @@ import (
 var (
 	ErrNoVote         = errors.New("there is no such secret vote")
 	ErrSealed         = errors.New("the vote is closed")
-	ErrAlreadyClaimed = errors.New("this person was given a ballot on another device")
-	ErrInvalidBallot  = errors.New("the ballot is not one of this vote")
+	ErrAlreadyClaimed = errors.New("this person already received a ballot on another device")
+	ErrInvalidBallot  = errors.New("the ballot is not valid for this vote")
 	ErrTokenUsed      = errors.New("the token was used for another choice")
 	ErrClosed         = errors.New("the ballot box is closing")
 )

@@ -90,7 +90,7 @@ func withMarks(b ballotbox.Ballot, marks ...int) ballotbox.Ballot {
 	return b
 }
 
-func pendingBallot(t testing.TB, d *fixture, b ballotbox.Ballot, wantAgain bool, want error) {
+func castAndCheck(t testing.TB, d *fixture, b ballotbox.Ballot, wantAgain bool, want error) {
 	t.Helper()
 	again, err := d.Cast(context.Background(), b)
 	if again != wantAgain || !errors.Is(err, want) {
@@ -105,21 +105,21 @@ func TestSecretBallots(t *testing.T) {
 	an := credential(t, d, vote, "an", 1)
 	binh := credential(t, d, vote, "binh", 2)
 	other := credential(t, d, "m/i/w", "an", 3)
-	pendingBallot(t, d, withMarks(an, 0), false, nil)
-	pendingBallot(t, d, withMarks(an, 0), true, nil)
-	pendingBallot(t, d, withMarks(an, 1), false, ballotbox.ErrTokenUsed)
-	pendingBallot(t, d, withMarks(binh), false, ballotbox.ErrInvalidBallot)
-	pendingBallot(t, d, withMarks(binh, 3), false, ballotbox.ErrInvalidBallot)
-	pendingBallot(t, d, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
+	castAndCheck(t, d, withMarks(an, 0), false, nil)
+	castAndCheck(t, d, withMarks(an, 0), true, nil)
+	castAndCheck(t, d, withMarks(an, 1), false, ballotbox.ErrTokenUsed)
+	castAndCheck(t, d, withMarks(binh), false, ballotbox.ErrInvalidBallot)
+	castAndCheck(t, d, withMarks(binh, 3), false, ballotbox.ErrInvalidBallot)
+	castAndCheck(t, d, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
 	forged := binh
 	forged.Token[3] ^= 1
-	pendingBallot(t, d, withMarks(forged, 0), false, ballot.ErrForged)
+	castAndCheck(t, d, withMarks(forged, 0), false, ballot.ErrForged)
 	moved := other
 	moved.Vote = vote
-	pendingBallot(t, d, withMarks(moved, 0), false, ballot.ErrForged)
+	castAndCheck(t, d, withMarks(moved, 0), false, ballot.ErrForged)
 	nowhere := binh
 	nowhere.Vote = "m/i/none"
-	pendingBallot(t, d, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
+	castAndCheck(t, d, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
 
 	// The server restarts between issuing the token and casting.
 	d.close(t)
@@ -138,23 +138,23 @@ func TestSecretBallots(t *testing.T) {
 	if _, err := d.Sign(ctx, vote, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
-	pendingBallot(t, d, withMarks(binh, 2), false, nil)
+	castAndCheck(t, d, withMarks(binh, 2), false, nil)
 
 	list, err := d.Seal(ctx, vote)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
-	pendingBallot(t, d, withMarks(binh, 2), true, nil)
+	castAndCheck(t, d, withMarks(binh, 2), true, nil)
 	late := withMarks(credential(t, d, "m/i/w", "chi", 9), 0)
 	late.Vote = vote
-	pendingBallot(t, d, late, false, ballot.ErrForged)
+	castAndCheck(t, d, late, false, ballot.ErrForged)
 	if err := d.Claim(ctx, vote, question(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
 		t.Errorf("a claim after the close: %v", err)
 	}
 	if err := d.Discard(ctx, vote); err != nil {
 		t.Error(err)
 	}
-	pendingBallot(t, d, withMarks(binh, 2), false, ballotbox.ErrNoVote)
+	castAndCheck(t, d, withMarks(binh, 2), false, ballotbox.ErrNoVote)
 }
 
 func TestClaimsRefused(t *testing.T) {
@@ -304,7 +304,7 @@ func TestKilledWhileCasting(t *testing.T) {
 	d := openAt(t, folder)
 	defer d.close(t)
 	more := credential(t, d, vote, "an", 1)
-	pendingBallot(t, d, withMarks(more, 1), false, nil)
+	castAndCheck(t, d, withMarks(more, 1), false, nil)
 	list, err := d.Seal(context.Background(), vote)
 	if err != nil {
 		t.Fatal(err)

@@ -26,7 +26,7 @@ func TestDiskIsFull(t *testing.T) {
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, ballotbox.ErrClosed) {
 		t.Errorf("after the end: %v", err)
 	}
-	pendingBallot(t, d, b, false, nil) // a retry succeeds
+	castAndCheck(t, d, b, false, nil) // a retry succeeds
 	d.close(t)
 }
 

@@ -66,9 +66,9 @@ const (
 
 // Errors of a Ring.
 var (
-	ErrNoKey       = errors.New("the key of this secret vote is on servers that are off: start one of them, or repeat the vote")
-	ErrAlone       = errors.New("the key of the secret vote was not copied to the other nodes: check that at least two nodes are running, and try again")
-	errInvalidName = errors.New("invalid key name")
+	ErrNoKey         = errors.New("the key of this secret vote is only on nodes that are offline: start one of them, or repeat the vote")
+	ErrNotReplicated = errors.New("the key of the secret vote was not copied to the other nodes: check that at least two nodes are running, and try again")
+	errInvalidName   = errors.New("invalid key name")
 )
 
 // keyEntry is a key held by this node.
@@ -117,7 +117,7 @@ func Open(path string, board Exchange, log *slog.Logger) (*Ring, error) {
 
 // NewKey creates a key for a vote in a room's schema, and returns once every running node has it. If the database is
 // replicated, those must be at least two: ballots would otherwise survive the loss of a host, but their key would not.
-// After 15 seconds the error wraps ErrAlone. A key that no vote refers to expires after five minutes.
+// After 15 seconds the error wraps ErrNotReplicated. A key that no vote refers to expires after five minutes.
 func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err error) {
 	name = room + "." + rand.Text()
 	if roomOf(name) == "" {
@@ -134,7 +134,7 @@ func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err
 	case <-h.replicated:
 		return name, k, nil
 	case <-ctx.Done():
-		return "", Key{}, errors.Join(ErrAlone, ctx.Err(), r.Destroy(name))
+		return "", Key{}, errors.Join(ErrNotReplicated, ctx.Err(), r.Destroy(name))
 	}
 }
 

@@ -26,7 +26,7 @@ type fakeExchange struct {
 	copies  map[[2]string]keyring.KeyCopy
 	named   []string
 	away    error
-	seen    []byte // all that ever stood on it
+	seen    []byte // everything ever written to it
 	changed chan struct{}
 }
 
@@ -160,7 +160,7 @@ func newKey(t *testing.T, s *server) (string, keyring.Key) {
 	return name, k
 }
 
-const soon = 3 * time.Second // of the bubble's clock
+const soon = 3 * time.Second // on the synctest clock
 
 // Every node has the key during the vote, including nodes that join or restart, and none has it afterwards.
 func TestServersShareKeys(t *testing.T) {
@@ -182,7 +182,7 @@ func TestServersShareKeys(t *testing.T) {
 		time.Sleep(soon)
 		fourth.has(t, name, k)
 
-		for _, s := range []*server{second, third, fourth} { // a power cut of all
+		for _, s := range []*server{second, third, fourth} { // all nodes lose power
 			s.end()
 		}
 		again, new := start(t, b, third.folder), start(t, b, t.TempDir())
@@ -195,7 +195,7 @@ func TestServersShareKeys(t *testing.T) {
 			t.Error(err)
 		}
 		new.hasNone(t, name)
-		late := start(t, b, first.folder) // it was off, and still has the key
+		late := start(t, b, first.folder) // it was offline and still has the key
 		time.Sleep(soon)
 		for _, s := range []*server{again, new, late} {
 			s.hasNone(t, name)
@@ -217,7 +217,7 @@ func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 		time.Sleep(soon)
 		slow := &pausedExchange{b, make(chan struct{})}
 		late := start(t, slow, t.TempDir())
-		time.Sleep(soon) // a copy waits for him
+		time.Sleep(soon) // a key copy is waiting for this node
 		b.name()
 		time.Sleep(soon)
 		close(slow.on)
@@ -307,7 +307,7 @@ func TestExchangeUnavailable(t *testing.T) {
 		b.mu.Lock()
 		b.away = errors.New("away")
 		b.mu.Unlock()
-		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrAlone) {
+		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrNotReplicated) {
 			t.Errorf("a key that only one has: %v", err)
 		}
 		time.Sleep(time.Hour)

@@ -198,7 +198,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (put 
 			case given:
 				all = all && len(c.Ciphertext) == 0
 				continue
-			case !h.referenced && !h.createdHere: // its vote may be over, and the others have destroyed it
+			case !h.referenced && !h.createdHere: // the vote may have ended, and the other nodes may have destroyed the key
 				continue
 			}
 			all = false

@@ -1,5 +1,5 @@
-// Command empty is the least that the toolkit shows: a window with one word. The
-// client's first visit is measured beside it.
+// Command empty is a minimal Fyne program: a window with one word. It is the baseline for the client's first-visit
+// load time.
 package main
 
 import (

@@ -44,8 +44,8 @@ func TestReformattedFilesGiveTheSameTable(t *testing.T) {
 	}
 }
 
-// Both files have the same keys with the same placeholders, no text is empty, and all of it is NFC.
-func TestFilesMirrorEachOther(t *testing.T) {
+// Both translation files must have the same keys and placeholders, and all texts must be non-empty and in NFC.
+func TestTranslationFilesAreConsistent(t *testing.T) {
 	vi, en := tables[Vietnamese](), tables[English]()
 	for key, text := range vi {
 		other, ok := en[key]

@@ -45,7 +45,7 @@ var state = struct {
 	listeners []*func()
 }{language: Vietnamese}
 
-// Parse returns the language with this code or locale ("vi", "en", "en-US", "vi_VN.UTF-8"); anything else is Vietnamese.
+// Parse returns the language for a code or locale ("vi", "en", "en-US", "vi_VN.UTF-8"). The default is Vietnamese.
 func Parse(code string) Language {
 	if strings.HasPrefix(strings.ToLower(code), string(English)) {
 		return English

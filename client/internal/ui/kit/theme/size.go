@@ -10,14 +10,14 @@ const (
 	Title         = fynetheme.SizeNameHeadingText    // 28: screen title
 	Heading       = fynetheme.SizeNameSubHeadingText // 22: section heading, dialog question
 	Lead          = fyne.ThemeSizeName("lead")       // 19: card title, button of height 64 or more
-	Body          = fynetheme.SizeNameText           // 17: running text, labels, buttons
+	Body          = fynetheme.SizeNameText           // 17: body text, labels, buttons
 	SubText       = fyne.ThemeSizeName("subText")    // 16: secondary text
 	Small         = fynetheme.SizeNameCaptionText    // 14: label under an icon
 	Figure        = fyne.ThemeSizeName("figure")     // 44: number read from a distance
 	scaleSizeName = fyne.ThemeSizeName("scale")
 )
 
-// Lengths in canvas units at 100 %; pass them through Scaled before use.
+// Lengths in canvas units at 100 % scale. Pass them through Scaled before use.
 const (
 	MinTouchTarget = 48 // minimum side of anything pressable
 	FieldHeight    = 56 // height of a text field

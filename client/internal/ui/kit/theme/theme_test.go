@@ -15,7 +15,7 @@ import (
 	"phonghop/assets/icons"
 )
 
-// luminance and contrast follow WCAG 2.1, definitions of relative luminance and contrast ratio.
+// luminance and contrast implement relative luminance and contrast ratio as defined in WCAG 2.1.
 func luminance(c color.NRGBA) float64 {
 	f := func(v uint8) float64 {
 		s := float64(v) / 255

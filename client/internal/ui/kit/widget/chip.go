@@ -18,7 +18,7 @@ const (
 	ChipLive             // in session: green with a dot
 	ChipAccent           // the current item
 	ChipNotice           // restricted, secret or missing
-	ChipOffline          // no connection: grey with a cloud
+	ChipOffline          // no connection: grey, with a cloud icon
 	ChipShared           // visible to everyone
 )
 

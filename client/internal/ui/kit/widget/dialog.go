@@ -122,7 +122,7 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 	s.canvas, s.previousOnKey, s.previousOnRune = c, c.OnTypedKey(), c.OnTypedRune()
 	s.Resize(c.Size())
 	s.BaseWidget.Show()
-	if l, ok := c.Focused().(*line); ok {
+	if l, ok := c.Focused().(*textEntry); ok {
 		closeKeyboard(l) // reopened when the dialog closes
 	}
 	c.Overlays().Add(s)
@@ -177,7 +177,7 @@ func (s *Dialog) Hide() {
 	c.Overlays().Remove(s)
 	c.SetOnTypedKey(s.previousOnKey)
 	c.SetOnTypedRune(s.previousOnRune)
-	if l, ok := c.Focused().(*line); ok {
+	if l, ok := c.Focused().(*textEntry); ok {
 		openKeyboard(l)
 	}
 	s.BaseWidget.Hide()
@@ -215,11 +215,11 @@ func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 
 // CreateRenderer implements fyne.Widget.
 func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
-	scrim, colorMode := canvas.NewRectangle(nil), newRect()
+	scrim, panel := canvas.NewRectangle(nil), newRect()
 	layout := func(size fyne.Size) {
 		place(scrim, 0, 0, size.Width, size.Height)
 		x, y, w, h := s.panelBounds(size)
-		place(colorMode, x, y, w, h)
+		place(panel, x, y, w, h)
 		pad := s.pad(size)
 		_, foot := s.contentHeights(w - 2*pad)
 		place(s.content, x+pad, y+pad, w-2*pad, h-2*pad-foot)
@@ -230,11 +230,11 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.Scrim)
-		styleRect(colorMode, theme.Background, theme.Separator, 1, theme.Radius)
+		styleRect(panel, theme.Background, theme.Separator, 1, theme.Radius)
 	}
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
 	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }
-	objects := []fyne.CanvasObject{scrim, colorMode, s.content}
+	objects := []fyne.CanvasObject{scrim, panel, s.content}
 	if s.footer != nil {
 		objects = append(objects, s.footer)
 	}

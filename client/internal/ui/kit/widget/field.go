@@ -20,7 +20,7 @@ type TextField struct {
 	label, message *Text
 	hint, help     string
 	invalid        bool
-	entry          *line
+	entry          *textEntry
 	wheelCatcher   *wheelCatcher
 }
 
@@ -49,9 +49,9 @@ func (w *wheelCatcher) CreateRenderer() fyne.WidgetRenderer {
 	return newRenderer(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
 }
 
-// line is a Fyne entry that also reports the Escape key, which nothing else receives while the entry has focus. uitest
-// matches this type by name.
-type line struct {
+// textEntry is a Fyne entry that also reports the Escape key, which nothing else receives while the entry has focus.
+// uitest matches this type by name.
+type textEntry struct {
 	fynewidget.Entry
 	onEscape func()
 	onFocus  func()
@@ -60,28 +60,28 @@ type line struct {
 	stopKeyboard func() //nolint:unused // used only in browsers
 }
 
-func newLine() *line {
-	l := &line{}
+func newLine() *textEntry {
+	l := &textEntry{}
 	l.Wrapping = fyne.TextWrapOff
 	l.ExtendBaseWidget(l)
 	return l
 }
 
 // FocusGained implements fyne.Focusable.
-func (l *line) FocusGained() {
+func (l *textEntry) FocusGained() {
 	l.Entry.FocusGained()
 	callIfSet(l.onFocus)
 	openKeyboard(l)
 }
 
 // FocusLost implements fyne.Focusable.
-func (l *line) FocusLost() {
+func (l *textEntry) FocusLost() {
 	closeKeyboard(l)
 	l.Entry.FocusLost()
 }
 
 // TypedKey implements fyne.Focusable.
-func (l *line) TypedKey(e *fyne.KeyEvent) {
+func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == fyne.KeyEscape:
 		callIfSet(l.onEscape)
@@ -92,7 +92,7 @@ func (l *line) TypedKey(e *fyne.KeyEvent) {
 	}
 }
 
-func (l *line) holds(x any) bool { return l == x }
+func (l *textEntry) holds(x any) bool { return l == x }
 
 // isFunctionKey reports whether name is one of F1 to F12.
 func isFunctionKey(name fyne.KeyName) bool {
@@ -122,7 +122,7 @@ func NewPasswordField(label, hint string) *TextField {
 	return newField(l, label, hint)
 }
 
-func newField(entry *line, label, hint string) *TextField {
+func newField(entry *textEntry, label, hint string) *TextField {
 	f := &TextField{entry: entry, wheelCatcher: newWheelCatcher(), hint: hint, label: NewText(label, Style{Size: theme.SubText, Bold: true}), message: NewText("", StyleSecondary)}
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly

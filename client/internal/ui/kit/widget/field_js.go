@@ -31,7 +31,7 @@ const inputSyncIntervalMs = 80
 // htmlInput is an HTML input element and the entry it currently serves.
 type htmlInput struct {
 	element        js.Value
-	entry          *line
+	entry          *textEntry
 	timer          js.Value
 	composing      bool
 	pendingChanges int // changes not yet applied to the entry
@@ -45,7 +45,7 @@ type htmlInput struct {
 var htmlInputs = map[string]*htmlInput{}
 
 // htmlInputFor returns the HTML input for an entry, or nil if the page has none.
-func htmlInputFor(l *line) *htmlInput {
+func htmlInputFor(l *textEntry) *htmlInput {
 	id := inputElementID
 	if l.MultiLine {
 		id = textAreaElementID
@@ -107,7 +107,7 @@ func (k *htmlInput) on(name string, f func(event js.Value)) {
 }
 
 // openKeyboard places the HTML input over an entry that gained focus. It runs on the main goroutine.
-func openKeyboard(l *line) {
+func openKeyboard(l *textEntry) {
 	k := htmlInputFor(l)
 	if k == nil || l.Disabled() {
 		return
@@ -135,7 +135,7 @@ func openKeyboard(l *line) {
 }
 
 // closeKeyboard removes the HTML input from an entry that lost focus. It runs on the main goroutine.
-func closeKeyboard(l *line) {
+func closeKeyboard(l *textEntry) {
 	for _, k := range htmlInputs {
 		if k.entry == l {
 			k.stop()
@@ -204,7 +204,7 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 }
 
 // caretOf returns the number of runes before the cursor.
-func caretOf(l *line) int {
+func caretOf(l *textEntry) int {
 	for _, k := range htmlInputs {
 		if k.entry == l {
 			k.saveCaret()
@@ -219,7 +219,7 @@ func (k *htmlInput) saveCaret() {
 }
 
 // insertInto inserts text after the given number of runes.
-func insertInto(l *line, at int, text string) {
+func insertInto(l *textEntry, at int, text string) {
 	all := []rune(l.Text)
 	l.caret = at + len([]rune(text))
 	l.SetText(string(all[:at]) + text + string(all[at:]))
@@ -242,7 +242,7 @@ func (k *htmlInput) onBlur() {
 }
 
 // sync keeps the HTML input over its entry and copies programmatic text changes to it.
-func (k *htmlInput) sync(l *line) {
+func (k *htmlInput) sync(l *textEntry) {
 	if k.entry != l {
 		return
 	}
@@ -262,7 +262,7 @@ func (k *htmlInput) sync(l *line) {
 
 // detach releases an entry that disappeared without losing focus, because its screen was rebuilt or its overlay
 // closed.
-func (k *htmlInput) detach(l *line) {
+func (k *htmlInput) detach(l *textEntry) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && c.Focused() == fyne.Focusable(l) {
 		c.Unfocus()
 		return

@@ -5,14 +5,14 @@ package widget
 import "fyne.io/fyne/v2"
 
 // openKeyboard and closeKeyboard do nothing on native platforms, where Fyne handles text input.
-func openKeyboard(*line)  {}
-func closeKeyboard(*line) {}
+func openKeyboard(*textEntry)  {}
+func closeKeyboard(*textEntry) {}
 
 // caretOf returns the number of runes before the cursor.
-func caretOf(l *line) int { return l.CursorTextOffset() }
+func caretOf(l *textEntry) int { return l.CursorTextOffset() }
 
 // insertInto inserts text at the cursor and moves the cursor after it.
-func insertInto(l *line, _ int, text string) {
+func insertInto(l *textEntry, _ int, text string) {
 	l.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: fixedClipboard(text)})
 }
 

@@ -11,7 +11,7 @@ import (
 // wrapped title enlarges its row, column and scroll area in one pass.
 type Wrapping interface {
 	fyne.CanvasObject
-	// HeightFor returns the height needed at a width, without changing anything.
+	// HeightFor returns the height needed at the given width. It has no side effects.
 	HeightFor(width float32) float32
 }
 

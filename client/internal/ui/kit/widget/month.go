@@ -59,7 +59,7 @@ func (m *Month) rowHeight() float32 {
 	return max(theme.MinTouchTarget, StyleStrong.measure("28").Height+10)
 }
 
-// arrange places the parts and returns the height.
+// arrange positions the weekday names and day cells and returns the total height.
 func (m *Month) arrange(width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	columns, y, first := m.columns(width), float32(0), 0
 	// Limit the width so that the month can be read at a glance.
@@ -99,7 +99,7 @@ func (m *Month) CreateRenderer() fyne.WidgetRenderer {
 	return newRenderer(m, func(size fyne.Size) { m.arrange(size.Width, place) }, minSize, func() {}, objects...)
 }
 
-// dayCell is a day that can be pressed.
+// dayCell is a pressable day in a Month.
 type dayCell struct {
 	pressable
 	day    Day

@@ -30,11 +30,11 @@ func columnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
 func inkedColumns(img *image.RGBA, top, bottom int) []bool {
 	w := img.Bounds().Dx()
 	out := make([]bool, w)
-	colorMode := int(img.Pix[1]) // green channel of the corner pixel
+	background := int(img.Pix[1]) // green channel of the corner pixel
 	for row := top; row < bottom; row++ {
 		line := img.Pix[row*img.Stride:]
 		for x := range w {
-			if d := int(line[4*x+1]) - colorMode; d > columnInkThreshold || d < -columnInkThreshold {
+			if d := int(line[4*x+1]) - background; d > columnInkThreshold || d < -columnInkThreshold {
 				out[x] = true
 			}
 		}

@@ -43,7 +43,7 @@ func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	}
 	wide := min(byWidth, maxFitWidthRatio*g.viewH/w)
 	if g.continuous {
-		return wide // the same for pages of every shape
+		return wide // independent of the page's aspect ratio
 	}
 	return max(whole, wide)
 }

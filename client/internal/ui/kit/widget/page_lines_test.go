@@ -61,8 +61,7 @@ func TestScaleLines(t *testing.T) {
 	}
 }
 
-// White paper stays white, and black letters black.
-func TestScaleLinesKeepsPlainColours(t *testing.T) {
+func TestScaleLinesPreservesSolidColors(t *testing.T) {
 	for _, c := range []color.RGBA{{255, 255, 255, 255}, {0, 0, 0, 255}, {7, 74, 117, 255}} {
 		src := image.NewRGBA(image.Rect(0, 0, 160, 226))
 		ximage.Draw(src, src.Bounds(), image.NewUniform(c), image.Point{}, ximage.Src)

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 )
 
-// weightOne is the sum of the weights of a pixel.
+// weightOne is 1.0 in fixed point: the filter weights of a pixel add up to it.
 const weightOne = 1 << 14
 
 // axisFilter holds, for one axis, the source pixels and weights of each output pixel.

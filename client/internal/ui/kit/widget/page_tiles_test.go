@@ -145,8 +145,8 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 
 // At 600 % on a high-density screen, tiles are shown pixel for pixel. After panning, the overlap is not fetched or
 // rendered again and joins the new area seamlessly.
-func TestLargeDrawingIsCrispAndStaysSoWhilePanned(t *testing.T) {
-	const w, h = 800, 600 // 600 % at 2 is 12,800 wide: exactly the finer tiles
+func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
+	const w, h = 800, 600 // 12,800 pixels wide at 600 % zoom and scale 2, which matches the finer tiles exactly
 	l := newStripedSource(w, h)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)

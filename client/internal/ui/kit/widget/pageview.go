@@ -167,10 +167,10 @@ func (v *PageView) Close() {
 
 func (v *PageView) clampPage(page int) int { return min(max(page, 1), v.source.Pages()) }
 
-// Page returns the page shown, from 1.
+// Page returns the current page number, starting at 1.
 func (v *PageView) Page() int { return v.page }
 
-// Pages returns how many pages the document has, 0 without one.
+// Pages returns the document's page count, or 0 if there is no document.
 func (v *PageView) Pages() int {
 	if v.source == nil {
 		return 0

@@ -24,7 +24,7 @@ type gradientSource struct {
 	pages  int
 	w, h   float32
 	broken atomic.Bool
-	gate   chan struct{} // when not nil every fetch waits for it or its context
+	gate   chan struct{} // if not nil, each fetch blocks until it can receive or its context ends
 
 	mu       sync.Mutex
 	requests map[imageKey]int

@@ -82,7 +82,7 @@ func NewSeatMap(across, down float32, seats []Seat, onSeat func(number int, smal
 // Seats returns the seats on the map.
 func (m *SeatMap) Seats() []Seat { return m.seats }
 
-// Press presses the nth seat of the map, from 0.
+// Press simulates a press on the seat with zero-based index n.
 func (m *SeatMap) Press(n int) {
 	if m.OnSeat != nil && n >= 0 && n < len(m.seats) {
 		m.OnSeat(m.seats[n].Number, m.cells(m.Size()).small)

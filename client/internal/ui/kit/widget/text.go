@@ -13,8 +13,8 @@ import (
 
 // Style is a text style. The zero value is body text in the default colour with leading alignment.
 type Style struct {
-	Size  fyne.ThemeSizeName  // one of the theme's type sizes; empty is Body
-	Color fyne.ThemeColorName // one of the theme's text colours; empty is Ink
+	Size  fyne.ThemeSizeName  // a theme text size; defaults to Body
+	Color fyne.ThemeColorName // a theme text colour; defaults to Ink
 	Bold  bool
 	Align fyne.TextAlign
 	Scale float32 // factor applied to Size for user-enlarged text; 0 means none
@@ -38,7 +38,7 @@ func (s Style) Centered() Style {
 	return s
 }
 
-// Colored returns the style in another colour.
+// Colored returns a copy of the style with colour c.
 func (s Style) Colored(c fyne.ThemeColorName) Style {
 	s.Color = c
 	return s
@@ -144,7 +144,7 @@ func (t *Text) HeightFor(width float32) float32 {
 	return float32(len(t.wrapLines(width))) * t.style.measure("Ặg").Height
 }
 
-// NaturalWidth is the width at which no line has to wrap.
+// NaturalWidth returns the width needed to show the text without wrapping.
 func (t *Text) NaturalWidth() float32 {
 	widest := float32(0)
 	for line := range strings.SplitSeq(t.text, "\n") {

@@ -8,18 +8,18 @@ import (
 
 // Each Vietnamese letter and its legacy encodings, in code chart order.
 const (
-	letters  = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
-	inABC    = "aµ¶·¸¹¨»¼½¾Æ©ÇÈÉÊËbcd®eÌÎÏÐÑªÒÓÔÕÖghi×ØÜÝÞklmnoßáâãä«åæçèé¬êëìíîpqrstuïñòóô\u00adõö÷øùvxyúûüýþ"
-	inVNI    = "a aø aû aõ aù aï aê aè aú aü aé aë aâ aà aå aã aá aä b c d ñ e eø eû eõ eù eï eâ eà eå eã eá eä g h i ì æ ó í ò k l m n o oø oû oõ où oï oâ oà oå oã oá oä ô ôø ôû ôõ ôù ôï p q r s t u uø uû uõ uù uï ö öø öû öõ öù öï v x y yø yû yõ yù î"
-	capsOfVN = "ĂÂÊÔƠƯĐ"
-	capsABC  = "¡¢£¤¥¦§"
+	letters         = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
+	lettersTCVN3    = "aµ¶·¸¹¨»¼½¾Æ©ÇÈÉÊËbcd®eÌÎÏÐÑªÒÓÔÕÖghi×ØÜÝÞklmnoßáâãä«åæçèé¬êëìíîpqrstuïñòóô\u00adõö÷øùvxyúûüýþ"
+	lettersVNI      = "a aø aû aõ aù aï aê aè aú aü aé aë aâ aà aå aã aá aä b c d ñ e eø eû eõ eù eï eâ eà eå eã eá eä g h i ì æ ó í ò k l m n o oø oû oõ où oï oâ oà oå oã oá oä ô ôø ôû ôõ ôù ôï p q r s t u uø uû uõ uù uï ö öø öû öõ öù öï v x y yø yû yõ yù î"
+	capitalsUnicode = "ĂÂÊÔƠƯĐ"
+	capitalsTCVN3   = "¡¢£¤¥¦§"
 )
 
 func TestLegacyEncodings(t *testing.T) {
 	plain, _ := lookupLegacyFont(".VnTime")
 	capitals, _ := lookupLegacyFont(".VnArialH")
 	vni, _ := lookupLegacyFont("VNI-Times")
-	old, pairs := []rune(inABC), strings.Fields(inVNI)
+	old, pairs := []rune(lettersTCVN3), strings.Fields(lettersVNI)
 	for n, want := range []rune(letters) {
 		upper := string(unicode.ToUpper(want))
 		for _, got := range [][2]string{
@@ -34,7 +34,7 @@ func TestLegacyEncodings(t *testing.T) {
 			}
 		}
 	}
-	if got := plain.toUnicode(capsABC); got != capsOfVN {
+	if got := plain.toUnicode(capitalsTCVN3); got != capitalsUnicode {
 		t.Errorf("%q", got)
 	}
 	if got := plain.toUnicode("Uû ban nh©n d©n ph\u00adêng §¨k ¦íc"); got != "Uỷ ban nhân dân phường Đăk Ước" {

@@ -59,8 +59,8 @@ func newSandbox(dir string, log *slog.Logger) sandbox {
 			return c
 		}
 	}
-	log.Warn("LibreOffice and libheif work without a cage: they can reach the network and read what this server can. Where bubblewrap is installed and " +
-		"the system allows namespaces, they cannot")
+	log.Warn("office conversion is running without a sandbox, so it can reach the network and read this server's files; " +
+		"install bubblewrap and allow user namespaces")
 	return c
 }
 

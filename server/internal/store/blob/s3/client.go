@@ -38,17 +38,17 @@ type client struct {
 func newClient(address string, env func(string) string) (*client, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "s3" || u.Host == "" || u.User != nil {
-		return nil, ErrAddress
+		return nil, ErrInvalidAddress
 	}
 	q := u.Query()
 	at, err := url.Parse(q.Get("endpoint"))
 	switch {
 	case err != nil:
-		return nil, ErrAddress
+		return nil, ErrInvalidAddress
 	case *at == url.URL{}:
 		at = &url.URL{Scheme: "https", Host: "s3.amazonaws.com"}
 	case at.Scheme != "https" && at.Scheme != "http" || at.Host == "" || path.Clean("/"+at.Path) != "/":
-		return nil, ErrAddress
+		return nil, ErrInvalidAddress
 	}
 	creds := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
 	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
@@ -64,7 +64,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 		Creds: credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: maxTries,
 	})
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrAddress, err)
+		return nil, fmt.Errorf("%w: %w", ErrInvalidAddress, err)
 	}
 	return &client{*core, u.Host, path.Clean("/" + u.Path)[1:]}, nil
 }

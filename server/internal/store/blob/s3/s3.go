@@ -14,13 +14,13 @@ import (
 
 // Errors of Open.
 var (
-	// ErrAddress means that the address is malformed.
-	ErrAddress = errors.New("the address of the documents' store is not s3://BUCKET?endpoint=https://HOST")
+	// ErrInvalidAddress means that the address is malformed.
+	ErrInvalidAddress = errors.New("the address of the documents' store is not s3://BUCKET?endpoint=https://HOST")
 	// ErrRefused means that the store rejected the credentials or does not have the bucket.
 	ErrRefused = errors.New("the document store rejected the request")
 	// ErrOtherRoom means that the location belongs to another room. Each room needs its own bucket or folder, because
 	// it would delete files that the other uses.
-	ErrOtherRoom = errors.New("the documents of another room are there")
+	ErrOtherRoom = errors.New("the bucket holds the documents of another room")
 	// ErrNoKeys means that the environment has no credentials.
 	ErrNoKeys = errors.New("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY are not set")
 )

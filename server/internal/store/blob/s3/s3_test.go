@@ -53,8 +53,8 @@ func TestStore(t *testing.T) {
 	})
 }
 
-// storeEnv is the address of a real store, http://HOST, in which the keys of the
-// environment may make buckets.
+// storeEnv names the variable with the address (http://HOST) of a real S3 store. The credentials in the environment
+// must allow creating buckets.
 const storeEnv = "PHONGHOP_TEST_S3"
 
 func TestRealStore(t *testing.T) {
@@ -153,8 +153,8 @@ func TestRefused(t *testing.T) {
 		address, key, room string
 		want               error
 	}{
-		{"", "key", "ours", ErrAddress}, {"http://room", "key", "ours", ErrAddress}, {"s3://", "key", "ours", ErrAddress},
-		{"s3://room?endpoint=ftp://x", "key", "ours", ErrAddress}, {"s3://room?endpoint=http://x/path", "key", "ours", ErrAddress},
+		{"", "key", "ours", ErrInvalidAddress}, {"http://room", "key", "ours", ErrInvalidAddress}, {"s3://", "key", "ours", ErrInvalidAddress},
+		{"s3://room?endpoint=ftp://x", "key", "ours", ErrInvalidAddress}, {"s3://room?endpoint=http://x/path", "key", "ours", ErrInvalidAddress},
 		{address, "", "ours", ErrNoKeys}, {address, "other", "ours", ErrRefused}, {strings.Replace(address, "room", "hall", 1), "key", "ours", ErrRefused},
 		{address, "key", "theirs", ErrOtherRoom},
 	} {

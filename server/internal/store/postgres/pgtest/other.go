@@ -28,3 +28,6 @@ func (*Server) Database(testing.TB) string { return "" }
 
 // Kill is never called.
 func (*Server) Kill() {}
+
+// Run is never called.
+func (*Server) Run() error { return nil }

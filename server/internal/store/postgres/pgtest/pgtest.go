@@ -173,7 +173,7 @@ func (s *Server) runAsUser(names ...string) error {
 		s.runAs = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 		return os.Chown(s.dir, int(uid), int(gid))
 	}
-	return errors.New("there is no user under whom PostgreSQL could run")
+	return errors.New("no user account is available to run PostgreSQL")
 }
 
 func (s *Server) dataDir() string { return filepath.Join(s.dir, "data") }

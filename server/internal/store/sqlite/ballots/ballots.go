@@ -176,11 +176,11 @@ func (s *Store) update(ctx context.Context, f func(*txn) error) error {
 	return wrapDiskFull(tx.Commit())
 }
 
-// wrapDiskFull wraps a failed disk write in engine.ErrFull.
+// wrapDiskFull wraps a failed disk write in engine.ErrStorageFull.
 func wrapDiskFull(err error) error {
 	var e *sqlite.Error
 	if errors.As(err, &e) && (e.Code()&0xff == sqlite3.SQLITE_FULL || e.Code() == sqlite3.SQLITE_IOERR_WRITE) {
-		return fmt.Errorf("%w: %w", engine.ErrFull, err)
+		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
 	}
 	return err
 }

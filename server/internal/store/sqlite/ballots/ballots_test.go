@@ -65,9 +65,7 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 	}
 }
 
-// The order of casting is not in the file: two boxes with the same ballots
-// are the same bytes. Twenty people vote one after the other, in every run in
-// another order, some of them twice.
+// Twenty people vote in a different order in each run, some of them twice. The files must be byte-identical.
 func TestFileHidesCastingOrder(t *testing.T) {
 	file := func(order []int) []byte {
 		dir := t.TempDir()
@@ -104,8 +102,7 @@ func TestFileHidesCastingOrder(t *testing.T) {
 	}
 }
 
-// Nothing of a key or a claim is left in the file once the vote is closed, and
-// nothing at all of a vote that was cancelled.
+// The file keeps no key or claim of a closed vote, and no trace of a cancelled vote.
 func TestDeletedDataIsErased(t *testing.T) {
 	dir := t.TempDir()
 	s := openAt(t, dir)

@@ -1,0 +1,210 @@
+package inkview
+
+import (
+	"cmp"
+	"fmt"
+	"image"
+	"math"
+	"runtime"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/ink"
+)
+
+// Parameters of a long meeting: ten people write on one page for two hours, each adding a 40-point stroke every eight
+// seconds. That makes 9,000 strokes, close to the limit per page.
+const (
+	longMinutes      = 120
+	longWriters      = 10
+	longPoints       = 40
+	strokesPerMinute = 7.5
+)
+
+// simulateDrawing simulates ten people drawing for a range of minutes: one locally, through point, and the others
+// remotely.
+func (d *fixture) simulateDrawing(from, to int, point func(minute int, feed func())) {
+	d.model.Target.Shared = true
+	d.Show(d.model)
+	for n := int(float64(from) * strokesPerMinute); n < int(float64(to)*strokesPerMinute); n++ {
+		minute := int(float64(n) / strokesPerMinute)
+		x, y := 40+float64(n*97%400), 60+float64(n*61%700)
+		for i := range longPoints {
+			phase := pointer.Move
+			switch i {
+			case 0:
+				phase = pointer.Down
+			case longPoints - 1:
+				phase = pointer.Up
+			}
+			u := float64(i)
+			point(minute, func() { d.event(pointer.KindPen, phase, x+u*1.4+2*math.Sin(u), y+6*math.Sin(u*0.9)) })
+		}
+		d.wrote, d.to, d.live = nil, nil, nil
+		for who := 1; who < longWriters; who++ {
+			d.remoteStroke(n, who)
+		}
+		d.at += 8 * time.Second
+	}
+}
+
+// remoteStroke simulates another participant's stroke, first in progress and then finished.
+func (d *fixture) remoteStroke(n, who int) {
+	s := ink.Stroke{ID: fmt.Sprintf("%d-%d", n, who), Page: 1, Version: 1, Tool: ink.Pen, Colour: who % ink.Colours, Width: 1}
+	var points []ink.Point
+	for i := range longPoints {
+		u := float64(i)
+		points = append(points, ink.Point{X: 40 + float64((n*89+who*37)%400) + u*1.4, Y: 60 + float64((n*53+who*71)%700) + 6*math.Sin(u*0.8), Millis: i * 12})
+	}
+	d.model.LiveStrokes = []session.LiveStroke{{Stroke: s, Points: points[:longPoints/2]}}
+	d.Show(d.model)
+	d.model.LiveStrokes = nil
+	var err error
+	if s.Ink, err = ink.Pack(ink.Simplify(points, ink.SimplifyTolerance), false); err != nil {
+		d.t.Fatal(err)
+	}
+	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprint(who), time.Time{})
+	d.Show(d.model)
+}
+
+func p99[T cmp.Ordered](all []T) T {
+	all = slices.Clone(all)
+	slices.Sort(all)
+	return all[(len(all)-1)*99/100]
+}
+
+// assertBounded checks that nothing but the strokes themselves grows over time.
+func (d *fixture) assertBounded(when string) {
+	d.t.Helper()
+	inView := len(tilesOver(d.View.placement.VisiblePixels().Intersect(pagePixels(d.View.placement))))
+	if n := len(d.tiles.all); n > maxOffscreenTiles+inView {
+		d.t.Errorf("%s: %d tiles, %d in view", when, n, inView)
+	}
+	if n := len(d.tileLayer.Objects); n > len(d.tiles.all) {
+		d.t.Errorf("%s: %d pictures of %d tiles", when, n, len(d.tiles.all))
+	}
+	if len(d.liveLayer.Objects)+len(d.liveStrokes)+len(d.tiles.pending) != 0 {
+		d.t.Errorf("%s: %d strokes are wet, %d known, %d drying", when, len(d.liveLayer.Objects), len(d.liveStrokes), len(d.tiles.pending))
+	}
+	strokes := d.model.Shared.Count(1)
+	if len(d.tiles.strokes) != strokes || len(d.tiles.rasterizer.boxes) > strokes {
+		d.t.Errorf("%s: %d strokes and %d boxes of %d", when, len(d.tiles.strokes), len(d.tiles.rasterizer.boxes), strokes)
+	}
+}
+
+// A point costs the same after two hours as in the first minute, and memory holds only the strokes. Cost is measured
+// in allocated bytes, which does not depend on a clock.
+func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	if testing.Short() {
+		t.Skip("two hours of writing take a while")
+	}
+	d := newFixture(t, fyne.NewSize(700, 560))
+	var first, last []uint64
+	var before, after runtime.MemStats
+	var orders []int
+	d.simulateDrawing(0, longMinutes, func(minute int, feed func()) {
+		if minute != 0 && minute != longMinutes-1 {
+			if feed(); minute == longMinutes/2 && len(orders) == 0 {
+				d.settle()
+				orders = append(orders, d.tiles.generation)
+			}
+			return
+		}
+		runtime.ReadMemStats(&before)
+		feed()
+		runtime.ReadMemStats(&after)
+		if minute == 0 {
+			first = append(first, after.TotalAlloc-before.TotalAlloc)
+		} else {
+			last = append(last, after.TotalAlloc-before.TotalAlloc)
+		}
+	})
+	d.settle()
+	d.assertBounded("after two hours")
+	if n := d.model.Shared.Count(1); n != longMinutes*strokesPerMinute*longWriters {
+		t.Fatalf("%d strokes", n)
+	}
+	a, b := p99(first), p99(last)
+	const slack = 8 << 10 // allowance for unrelated allocations
+	if b > a*3/2+slack {
+		t.Errorf("one point in a hundred takes more than %d bytes in the first minute and than %d in the last", a, b)
+	}
+	t.Logf("99 of 100 points allocate at most %d bytes in the first minute, %d in the last", a, b)
+	if d.tiles.generation != orders[0] {
+		t.Errorf("tiles were drawn anew %d times while strokes came on top", d.tiles.generation-orders[0])
+	}
+}
+
+func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
+	d.page.SetFit(widget.FitWidth)
+	d.settle()
+	for _, s := range randomStrokes(t, 300) {
+		d.model.Private = d.model.Private.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
+	}
+	d.model.Target.Page = 2
+	d.page.SetPage(2)
+	d.Show(d.model)
+	d.model.Target.Page = 1
+	d.page.SetPage(1)
+	d.Show(d.model)
+	d.runUntil("the first tile", func() bool { return len(d.tileLayer.Objects) > 0 })
+	if !d.tiles.busy || len(d.tileLayer.Objects) != 1 {
+		t.Errorf("%d tiles were seen at once, busy %t", len(d.tileLayer.Objects), d.tiles.busy)
+	}
+	d.runUntil("all of them", func() bool { return !d.tiles.busy })
+	if n := len(d.tileLayer.Objects); n < 4 {
+		t.Errorf("%d tiles in the end", n)
+	}
+}
+
+// At high zoom only the tiles near the view are cached, and evicted ones are redrawn when needed.
+func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
+	d := newFixture(t, fyne.NewSize(700, 560))
+	for _, s := range randomStrokes(t, 300) {
+		d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: s}, "a", time.Time{})
+	}
+	d.Show(d.model)
+	page, area := image.Rect(0, 0, 6000, 8000), image.Rect(0, 0, 1500, 1000)
+	view := func(at image.Point) {
+		for range 2 { // once to draw them, once to find them cached
+			d.tiles.request(10, page, area.Add(at))
+			d.runUntil("tiles in view", func() bool { return !d.tiles.busy })
+		}
+		inView := tilesOver(area.Add(at).Intersect(page))
+		if n := len(d.tiles.all); n > maxOffscreenTiles+len(inView) {
+			t.Fatalf("%d tiles at %v", n, at)
+		}
+		shown := 0
+		for _, tl := range d.tiles.all {
+			if tl.picture != nil {
+				shown++
+			}
+		}
+		if len(d.tileLayer.Objects) != shown {
+			t.Errorf("%d pictures of %d tiles at %v", len(d.tileLayer.Objects), shown, at)
+		}
+		for _, p := range inView {
+			if d.tiles.all[p] == nil {
+				t.Errorf("tile %v is missing at %v", p, at)
+			}
+		}
+	}
+	for y := 0; y < 8000; y += 1000 {
+		for x := 0; x < 6000; x += 1500 {
+			view(image.Pt(x, y))
+		}
+	}
+	if d.tiles.all[image.Pt(0, 0)] != nil {
+		t.Error("the first corner is still kept")
+	}
+	view(image.Pt(0, 0))
+}

@@ -1,0 +1,235 @@
+package votescreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+func (o *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
+	return o.figures, o.figures.Present > 0
+}
+
+func (o *fakeDeskActions) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string {
+	return o.record("figures %s %v of %d, chairman %d", at.Vote, countsOrGrades(f), f.Cast, f.Chairman)
+}
+
+func (o *fakeDeskActions) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string {
+	return o.record("correct %s %v of %d: %s", at.Vote, countsOrGrades(f), f.Cast, reason)
+}
+
+func (o *fakeDeskActions) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) string {
+	return o.record("for %s on %s %v %q", who, at.Vote, b.Marks, b.Remark)
+}
+
+func countsOrGrades(f poll.ManualTally) any {
+	if len(f.Grades) > 0 {
+		return f.Grades
+	}
+	return f.Counts
+}
+
+// showOfHandsTally returns the form for a show of hands by 17 people.
+func showOfHandsTally() votes.ManualTallyView {
+	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: question, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), Present: 17, MaxMarks: 1, AsksChairman: true}
+}
+
+// paperElectionTally returns the form for an election with paper ballots.
+func paperElectionTally() votes.ManualTallyView {
+	f := showOfHandsTally()
+	f.Method, f.Mode, f.Choices, f.MaxMarks, f.AsksChairman = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
+	return f
+}
+
+// paperConfidenceTally returns the form for a vote of confidence with paper ballots.
+func paperConfidenceTally() votes.ManualTallyView {
+	f := paperElectionTally()
+	f.Method, f.Choices, f.Grades, f.MaxMarks = poll.Grade, f.Choices[:3], confidenceBallot().Grades, 1
+	return f
+}
+
+// paperSecretTally returns the form for one question with secret paper ballots.
+func paperSecretTally() votes.ManualTallyView {
+	f := showOfHandsTally()
+	f.Mode, f.AsksChairman = poll.Secret, false
+	return f
+}
+
+func manualTallyRow() votes.VoteRow {
+	r := preparedRow()
+	r.CanEnter = true
+	return r
+}
+
+func correctedTallyRow() votes.VoteRow {
+	r := announcedRow()
+	r.Cause, r.CanCorrect, r.Corrections = meeting.ClosedByManualTally, true, 1
+	return r
+}
+
+// fillFields sets the form's fields in order.
+func fillFields(c fyne.Canvas, texts ...string) {
+	for i, text := range texts {
+		findAll[*widget.TextField](c)[i].SetText(text)
+	}
+}
+
+func TestManualTallyValidation(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		view  votes.ManualTallyView
+		texts []string
+		want  string // the error message or the recorded call
+	}{
+		{"fit", showOfHandsTally(), []string{"12", "3", " 2 "}, "figures v1 [12 3 2] of 17, chairman -1"},
+		{"fewer than are there", showOfHandsTally(), []string{"9", "0", "0"}, "figures v1 [9 0 0] of 9, chairman -1"},
+		{"one is empty", showOfHandsTally(), []string{"12", "", "2"}, i18n.T("vote.figures.range", 17)},
+		{"no number", showOfHandsTally(), []string{"mười hai", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"below nothing", showOfHandsTally(), []string{"-1", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"a sign", showOfHandsTally(), []string{"+1", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"beyond all numbers", showOfHandsTally(), []string{"99999999999999999999", "3", "2"}, i18n.T("vote.figures.range", 17)},
+		{"more than are there", showOfHandsTally(), []string{"12", "3", "3"}, i18n.T("vote.figures.more_than_there", 18, 17)},
+		{"paper", paperElectionTally(), []string{"15", "10", "9", "4", "0", "16"}, "figures v1 [15 10 9 4 0] of 16, chairman -1"},
+		{"more for one than ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "14"}, i18n.T("vote.figures.more_than_cast", 14)},
+		{"more choices than ballots have", paperElectionTally(), []string{"15", "15", "15", "15", "0", "15"}, i18n.T("vote.figures.too_many_marks", 60, 45)},
+		{"confidence", paperConfidenceTally(), []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, "figures v1 [[10 5 1] [0 0 16] [9 4 2]] of 16, chairman -1"},
+		{"more grades than ballots", paperConfidenceTally(), []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.too_many_marks", 17, 16)},
+		{"a grade beyond the ballots", paperConfidenceTally(), []string{"16", "17", "0", "0", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{"a grade is empty", paperConfidenceTally(), []string{"16", "10", "", "1", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{"paper of one question", paperSecretTally(), []string{"10", "3", "2", "16"}, "figures v1 [10 3 2] of 16, chairman -1"},
+		{"more answers than paper", paperSecretTally(), []string{"10", "3", "2", "14"}, i18n.T("vote.figures.too_many_marks", 15, 14)},
+		{"more ballots than people", paperElectionTally(), []string{"1", "1", "1", "1", "0", "18"}, i18n.T("vote.figures.range", 17)},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: c.view}
+			chair, canvas := showChair(t, o, light, tablet, nil)
+			chair.openVotePage(manualTallyRow().VoteRef)
+			tap(t, canvas, "vote.figures.enter")
+			fillFields(canvas, c.texts...)
+			tap(t, canvas, "common.save")
+			if len(o.calls) == 1 && o.calls[0] == c.want {
+				return
+			}
+			if len(o.calls) > 0 || !showsText(canvas, c.want) {
+				t.Errorf("wished %q, and %q is not said", o.calls, c.want)
+			}
+		})
+	}
+}
+
+func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally()}
+	chair, canvas := showChair(t, o, light, tablet, nil)
+	chair.openVotePage(manualTallyRow().VoteRef)
+	tap(t, canvas, "vote.figures.enter")
+	fillFields(canvas, "9", "8", "0")
+	if showsText(canvas, i18n.T("vote.figures.chairman")) {
+		t.Error("it asks for what decides nothing")
+	}
+	fillFields(canvas, "8", "8", "1")
+	tap(t, canvas, "vote.option.disapprove")
+	tap(t, canvas, "common.save")
+	wantCalls(t, o.calls, "figures v1 [8 8 1] of 17, chairman 1")
+}
+
+func TestManualTallyOmitsChairmanWithoutTie(t *testing.T) {
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally()}
+	chair, canvas := showChair(t, o, light, tablet, nil)
+	chair.openTallyForm(manualTallyRow().VoteRef)
+	fillFields(canvas, "8", "8", "1")
+	tap(t, canvas, "vote.option.approve")
+	fillFields(canvas, "9", "7")
+	tap(t, canvas, "common.save")
+	wantCalls(t, o.calls, "figures v1 [9 7 1] of 17, chairman -1")
+}
+
+func TestManualTallyRemembersChairmanVote(t *testing.T) {
+	view := showOfHandsTally()
+	view.Current = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: view}
+	chair, canvas := showChair(t, o, light, tablet, nil)
+	chair.openTallyForm(manualTallyRow().VoteRef)
+	fillFields(canvas, "9", "7", "1")
+	fillFields(canvas, "7", "7", "3")
+	tap(t, canvas, "common.save")
+	wantCalls(t, o.calls, "figures v1 [7 7 3] of 17, chairman 1")
+}
+
+func TestCorrectionNeedsAReason(t *testing.T) {
+	view := showOfHandsTally()
+	view.Correcting, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	o := &fakeDeskActions{view: votesView(correctedTallyRow()), figures: view}
+	chair, canvas := showChair(t, o, light, tablet, nil)
+	chair.openVotePage(correctedTallyRow().VoteRef)
+	if chips := findAll[*widget.Chip](canvas); len(chips) != 3 {
+		t.Errorf("%d chips: nothing says that it was corrected", len(chips))
+	}
+	tap(t, canvas, "vote.figures.correct")
+	fillFields(canvas, "11", "4")
+	tap(t, canvas, "vote.figures.correct")
+	wantCalls(t, o.calls)
+	findAll[*widget.TextField](canvas)[3].SetText(" Đếm lại ")
+	tap(t, canvas, "vote.figures.correct")
+	wantCalls(t, o.calls, "correct v1 [11 4 2] of 17: Đếm lại")
+}
+
+func TestRefusedTallyKeepsInput(t *testing.T) {
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally(), code: "in_use"}
+	chair, canvas := showChair(t, o, light, tablet, nil)
+	chair.openTallyForm(manualTallyRow().VoteRef)
+	fillFields(canvas, "12", "3", "2")
+	tap(t, canvas, "common.save")
+	if findAll[*widget.TextField](canvas)[0].Text() != "12" {
+		t.Error("what was filled in is gone")
+	}
+	o.figures = votes.ManualTallyView{} // the vote has been opened in the meantime
+	chair.openTallyForm(manualTallyRow().VoteRef)
+	if chair.refusalCode == "" {
+		t.Error("nothing says why there is no form")
+	}
+}
+
+func TestManualTallyScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	again := showOfHandsTally()
+	again.Correcting, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	for _, p := range []struct {
+		name     string
+		view     votes.ManualTallyView
+		size     fyne.Size
+		language i18n.Language
+		options  theme.Options
+		texts    []string
+		then     string
+	}{
+		{"figures", showOfHandsTally(), tablet, i18n.Vietnamese, light, []string{"12", "3", "2"}, ""},
+		{"figures-wrong", showOfHandsTally(), tablet, i18n.Vietnamese, light, []string{"12", "3", "5"}, "common.save"},
+		{"figures-equal-upright", showOfHandsTally(), portrait, i18n.Vietnamese, light, []string{"8", "8", "1"}, ""},
+		{"figures-paper-en-dark", paperElectionTally(), tablet, i18n.English, dark, []string{"15", "10", "9", "4", "0", "16"}, ""},
+		{"figures-confidence", paperConfidenceTally(), tablet, i18n.Vietnamese, light, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
+		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, light, []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
+		{"figures-confidence-200-en-dark", paperConfidenceTally(), tablet, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
+		{"figures-correct", again, tablet, i18n.Vietnamese, light, nil, "vote.figures.correct"},
+		{"figures-phone", showOfHandsTally(), phone, i18n.Vietnamese, light, []string{"12", "3", "2"}, ""},
+		{"figures-phone-200-en", showOfHandsTally(), phone, i18n.English, large, nil, ""},
+	} {
+		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+			chair, canvas := showChair(t, &fakeDeskActions{view: votesView(manualTallyRow()), figures: p.view}, o, size, nil)
+			chair.openTallyForm(manualTallyRow().VoteRef)
+			fillFields(canvas, p.texts...)
+			if p.then != "" {
+				tap(t, canvas, p.then)
+			}
+			return canvas
+		})
+	}
+}

@@ -1,0 +1,198 @@
+package engine_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+)
+
+func TestIdleMeetingIsEvicted(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
+		time.Sleep(10 * engine.IdleCheckInterval)
+		if got := p.registry.Running(); !slices.Equal(got, []string{"m1"}) {
+			t.Fatalf("running: %q, and somebody follows m1", got)
+		}
+		p.registry.UnsubscribeAll(r)
+		key := p.key("head")
+		first := <-p.send(key, "m1", show(3))
+		before, list := p.view("desk", "m1"), p.registry.Meetings("desk")
+		time.Sleep(3 * engine.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) > 0 {
+			t.Fatalf("still in memory: %q", got)
+		}
+		assertEqual(t, "the list", p.registry.Meetings("desk"), list)
+		assertEqual(t, "what is in it", p.view("desk", "m1"), before)
+		assertEqual(t, "the same command again", <-p.send(key, "m1", show(3)), first)
+		assertEqual(t, "and what is in it then", p.view("desk", "m1"), before)
+		r = p.join("member", "item/m1/i1")
+		r.take(t)
+		p.mustDo("head", "m1", show(4))
+		expect(t, "the next page", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+	})
+}
+
+// Clients disconnect all the time in a busy room. A disconnect delays the eviction of that client's meetings only.
+func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
+		time.Sleep(3*engine.IdleCheckInterval - time.Second)
+		p.registry.UnsubscribeAll(r)
+		time.Sleep(time.Minute)
+		assertEqual(t, "he may be back at once", p.registry.Running(), []string{"m1"})
+		for range 10 {
+			p.registry.UnsubscribeAll(&fakeSubscriber{who: "head"})
+			time.Sleep(engine.IdleCheckInterval / 4)
+		}
+		if got := p.registry.Running(); len(got) > 0 {
+			t.Errorf("still in memory: %q", got)
+		}
+	})
+}
+
+func TestEvictionIsFasterAboveLimit(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		r := p.join("member", "item/m1/i1")
+		const many = 10 * engine.MaxResidentMeetings
+		for i := range many {
+			p.mustDo("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
+			synctest.Wait()
+			if got := p.registry.Running(); len(got) > 3*engine.MaxResidentMeetings || !slices.Contains(got, "m1") {
+				t.Fatalf("after %d: %q", i, got)
+			}
+		}
+		for i := range many {
+			if v := p.view("desk", fmt.Sprint("old", i)); len(v) == 0 {
+				t.Fatalf("nothing is left of meeting %d", i)
+			}
+		}
+		r.take(t)
+		p.mustDo("head", "m1", show(4))
+		expect(t, "who follows", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+	})
+}
+
+func TestTimedVotePreventsEviction(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		long := plan(true, false)
+		long.Seconds = int((4 * engine.IdleCheckInterval).Seconds())
+		p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: long})
+		p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+		time.Sleep(3 * engine.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) != 1 {
+			t.Fatalf("running: %q", got)
+		}
+		time.Sleep(4 * engine.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) > 0 {
+			t.Errorf("after the vote still in memory: %q", got)
+		}
+		if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
+			t.Errorf("the vote is %s", s.Voting.State)
+		}
+	})
+}
+
+func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		start := p.view("head", "m1")["item/m1/i1"].Seq
+		const rounds, at = 50, 3
+		for i := range rounds {
+			p.registry.EvictIdle()
+			p.view("head", "m1") // loads the actor; the second idle check is the first to find it idle
+			r := &fakeSubscriber{who: "member"}
+			done := make(chan engine.Result, at)
+			for n := range at {
+				go func() {
+					time.Sleep(2 * engine.IdleCheckInterval)
+					if n == 0 {
+						if err := p.registry.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}); err != nil {
+							t.Error(err)
+						}
+					}
+					err := p.registry.Submit(context.Background(), "m1", engine.Command{
+						Key: engine.CommandKey{Person: "head", Client: "c", Command: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
+						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r engine.Result) { done <- r },
+					})
+					if err != nil {
+						t.Error(err)
+					}
+				}()
+			}
+			for range at {
+				if a := <-done; a.Code != "" {
+					t.Fatalf("%+v", a)
+				}
+			}
+			now := p.view("head", "m1")["item/m1/i1"].Seq
+			if want := start + uint64((i+1)*at); now != want {
+				t.Fatalf("the stream is at %d, want %d", now, want)
+			}
+			all := withoutPresence(r.take(t))
+			if len(all) == 0 || all[0].Type != protocol.TypeStream || all[0].Seq+uint64(len(all)-1) != now {
+				t.Fatalf("the reader has %q up to %d, want all to %d", describe(all), all[0].Seq, now)
+			}
+			p.registry.UnsubscribeAll(r)
+		}
+	})
+}
+
+// evictingFiles evicts meetings during a file lookup.
+type evictingFiles struct {
+	fakeFiles
+	evict func()
+}
+
+func (a evictingFiles) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
+	a.evict()
+	return a.fakeFiles.File(ctx, hash)
+}
+
+func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.registry.Close()
+		times := 0
+		var err error
+		p.registry, err = engine.Open(context.Background(), engine.Options{Log: p.log, Now: time.Now, Files: evictingFiles{p.files, func() {
+			if times++; times == 1 {
+				p.registry.EvictIdle()
+				if got := p.registry.Running(); len(got) > 0 {
+					t.Errorf("running: %q", got)
+				}
+			}
+		}}})
+		must(t, err)
+		before := p.view("desk", "m1")["item/m1/i1"].Seq
+		p.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b"), Name: "b.pdf"})
+		if now := p.view("desk", "m1")["item/m1/i1"].Seq; now != before+1 || times < 2 {
+			t.Errorf("the stream went from %d to %d, and the file was looked at %d times", before, now, times)
+		}
+	})
+}
+
+func TestCancelledVoteAllowsEviction(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.openVote(poll.Secret, nil)
+		p.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		p.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		p.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Mở nhầm"})
+		time.Sleep(4 * engine.IdleCheckInterval)
+		if got := p.registry.Running(); len(got) > 0 {
+			t.Errorf("still in memory: %q", got)
+		}
+	})
+}

@@ -1,0 +1,139 @@
+package engine_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// addAccount adds an account of the given kind that is not in any meeting.
+func (p *fixture) addAccount(who string, kind roster.Kind) {
+	p.t.Helper()
+	person := roster.Person{ID: roster.PersonID(who), Kind: kind, Name: "Màn hình " + who}
+	if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: person}); err != nil {
+		p.t.Fatal(err)
+	}
+}
+
+// listedMeetings returns the IDs in a person's meeting list.
+func (p *fixture) listedMeetings(who string) (ids []string) {
+	for _, m := range p.registry.Meetings(who) {
+		ids = append(ids, m.ID)
+	}
+	return ids
+}
+
+func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.addAccount("left", roster.KindProjector)
+		p.addAccount("right", roster.KindProjector)
+		p.createDraft()
+		for _, screen := range []string{"left", "right"} {
+			assertEqual(t, "drafts on "+screen, p.listedMeetings(screen), []string(nil))
+			assertEqual(t, "a draft's streams for "+screen, len(p.view(screen, "m1")), 0)
+		}
+		p.mustDo("desk", "m1", meeting.Publish{})
+		assertEqual(t, "published", p.listedMeetings("left"), []string{"m1"})
+		assertEqual(t, "streams before the sitting", len(p.view("left", "m1")), 1)
+		p.mustDo("head", "m1", meeting.OpenSitting{})
+		p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+		both := []*fakeSubscriber{p.join("left", "meeting/m1", "item/m1/i1"), p.join("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
+		for _, r := range both {
+			r.take(t)
+		}
+		p.mustDo("head", "m1", show(2))
+		for _, r := range both {
+			expect(t, r.who, withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+		}
+		if _, ok, err := p.registry.MayRead(context.Background(), "left", "m1", "i1", hash("a")); !ok || err != nil {
+			t.Errorf("the presented document: %v, %v", ok, err)
+		}
+		p.mustDo("head", "m1", meeting.EndSitting{})
+		assertEqual(t, "streams after the sitting", len(p.view("left", "m1")), 1)
+		p.mustDo("head", "m1", meeting.Close{})
+		assertEqual(t, "just closed", p.listedMeetings("left"), []string{"m1"})
+		time.Sleep(24 * time.Hour)
+		assertEqual(t, "the day after", p.listedMeetings("left"), []string(nil))
+		assertEqual(t, "the member's", p.listedMeetings("member"), []string{"m1"})
+	})
+}
+
+func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.addAccount("left", roster.KindProjector)
+		p.openSitting()
+		r := p.join("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
+		all := r.take(t)
+		p.mustDo("desk", "m1", meeting.PassChair{To: "deputy"})
+		p.mustDo("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
+		p.mustDo("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
+		all = append(all, r.take(t)...)
+		for _, m := range all {
+			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
+				t.Errorf("of the restricted item: %+v", m)
+			}
+			if text := string(m.Snapshot) + string(m.Body); strings.Contains(text, "Kín") || strings.Contains(text, "kin.pdf") || strings.Contains(text, hash("b")) {
+				t.Errorf("it says: %s", text)
+			}
+		}
+		if _, ok, err := p.registry.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
+			t.Errorf("the restricted document: %v, %v", ok, err)
+		}
+		// An item becomes restricted while it is on the projector.
+		p.mustDo("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
+		r.take(t)
+		p.mustDo("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
+		p.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
+		got := withoutPresence(r.take(t))
+		expect(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
+		for _, m := range got {
+			if strings.Contains(string(m.Body), "Kín") {
+				t.Errorf("it says: %s", m.Body)
+			}
+		}
+	})
+}
+
+func TestFormerProjectorIsUnsubscribed(t *testing.T) {
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.openSitting()
+		p.addAccount("left", roster.KindPerson)
+		r := p.join("left", "meeting/m1")
+		expect(t, "a person", r.take(t), "stream meeting/m1 "+protocol.CodeNotFound)
+		p.addAccount("left", roster.KindProjector)
+		synctest.Wait()
+		r = p.join("left", "meeting/m1", "item/m1/i1")
+		r.take(t)
+		p.addAccount("left", roster.KindPerson)
+		synctest.Wait()
+		assertEqual(t, "dropped", len(withoutPresence(r.take(t))), 2)
+		p.mustDo("head", "m1", show(2))
+		expect(t, "afterwards", withoutPresence(r.take(t)))
+		assertEqual(t, "the list", p.listedMeetings("left"), []string(nil))
+	})
+}
+
+func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
+	withFixture(t, func(t *testing.T, p *fixture) {
+		p.addAccount("left", roster.KindProjector)
+		p.openSitting()
+		head := p.join("head", "item/m1/i1")
+		for _, who := range []string{"left", "wall", "member"} {
+			p.sendPresence(p.join(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
+		}
+		time.Sleep(time.Second)
+		var last string
+		for _, m := range head.take(t) {
+			if m.Type == protocol.TypePresence {
+				last = string(m.Body)
+			}
+		}
+		assertEqual(t, "followers", last, `{"kind":"followers","follow":1}`)
+	})
+}

@@ -1,0 +1,48 @@
+package engine
+
+import (
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// A vote may become secret while its open command is in flight, after the key lookup. It must not open without a key.
+func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
+	for _, c := range []struct {
+		mode    poll.Mode
+		state   meeting.VoteState
+		wish    meeting.Command
+		refused bool
+	}{
+		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, true},
+		{poll.Secret, meeting.Posed, meeting.OpenVote{Item: "i", Vote: "v"}, true},
+		{poll.Secret, meeting.Polling, meeting.OpenVote{Item: "i", Vote: "v"}, false}, // it has one: nothing to do
+		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v", Key: "key"}, false},
+		{poll.NamedAfterResult, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, false},
+		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "none"}, false}, // for Decide to refuse
+		{poll.Secret, meeting.Prepared, meeting.PoseVote{Item: "i", Vote: "v"}, false},
+	} {
+		l := &MeetingActor{}
+		v := meeting.Voting{ID: "v", State: c.state, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: c.mode}}}
+		l.batch.state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{v}}}
+		if got := l.checkVoteKey(c.wish); (got != nil) != c.refused {
+			t.Errorf("%s of a vote that is %s and %s: %v", c.wish.Kind(), c.mode, c.state, got)
+		}
+	}
+}
+
+// A vote's key comes from the ballot box. A client-supplied key is dropped even for a non-secret vote, which may
+// become secret before the command is decided.
+func TestClientVoteKeyIsIgnored(t *testing.T) {
+	v := meeting.Voting{ID: "v", State: meeting.Prepared, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: poll.NamedAfterResult}}}
+	l := &MeetingActor{id: "m", inbox: make(chan request)}
+	l.state.Items = map[meeting.ItemID]meeting.AgendaItem{"i": {ID: "i"}}
+	l.state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{v}}}
+	go func() { (<-l.inbox).handle(l) }()
+	h := &Registry{}
+	got, err := h.withVoteKey(t.Context(), l, meeting.OpenVote{Item: "i", Vote: "v", Key: "forged"}, "head")
+	if err != nil || got.Key != "" || got.Vote != "v" {
+		t.Errorf("%+v, %v", got, err)
+	}
+}

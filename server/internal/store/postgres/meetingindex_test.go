@@ -1,0 +1,34 @@
+package postgres_test
+
+import (
+	"testing"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// A meeting is listed for people who belong to both rooms, until it ends.
+func TestCrossRoomMeetingIndex(t *testing.T) {
+	i := newTestCluster(t, "a", "b")
+	a, b := i.register.SharedDirectory("a"), i.register.SharedDirectory("b")
+	dbA, dbB := i.openRoom("a"), i.openRoom("b")
+	i.must(i.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
+	i.must(i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: dung}))
+	_, _, err := b.AdmitGuest(t.Context(), lam.ID)
+	i.must(err)
+	i.must(i.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
+	i.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
+	for phase, want := range map[string]int{"published": 1, "closed": 0} {
+		body := `{"id":"m","title":"Họp","phase":"` + phase + `","items":0,"people":{"lam":[],"dung":["chair"]}}`
+		i.must(dbB.Log().Append(t.Context(), engine.Batch{Owner: "meeting/m", Summary: &engine.Summary{Meeting: "m", Body: []byte(body)}}))
+		found, err := a.RemoteMeetings(t.Context())
+		if err != nil || len(found) != want {
+			t.Errorf("%s: %+v, %v", phase, found, err)
+			continue
+		}
+		if want > 0 && (found[0].Room != protocol.OtherRoom{ID: "room-b", Name: "Phòng b", Port: 9102, Fingerprint: "key"} || len(found[0].People) != 1 || found[0].People[0] != "lam") {
+			t.Errorf("%+v", found[0])
+		}
+	}
+}

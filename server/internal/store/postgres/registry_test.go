@@ -1,0 +1,247 @@
+package postgres_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/store/postgres"
+	"phonghop/server/internal/store/postgres/pgtest"
+)
+
+// openRegistry opens a registry with one room.
+func openRegistry(t *testing.T, url string) *postgres.Registry {
+	t.Helper()
+	r, err := postgres.OpenRegistry(t.Context(), url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(r.Close)
+	if err := errors.Join(r.Prepare(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101})); err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func member(n int) cluster.Member {
+	return cluster.Member{Address: fmt.Sprintf("10.0.0.%d:7", n), Run: "run", Lease: time.Duration(n) * 1500 * time.Millisecond}
+}
+
+// heartbeat retries, because a crash leaves dead connections in the pool.
+func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster.View) {
+	t.Helper()
+	var err error
+	for range 10 {
+		m.Heartbeats++
+		if v, err = r.Heartbeat(t.Context(), *m); err == nil {
+			return v
+		}
+	}
+	t.Fatal(err)
+	return v
+}
+
+func acquire(t *testing.T, r *postgres.Registry, lastSeen cluster.Member, owner *cluster.Member) bool {
+	t.Helper()
+	ok, err := r.Acquire(t.Context(), heartbeat(t, r, owner).Rooms[0], lastSeen, *owner)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return ok
+}
+
+func TestOneNodeAcquiresARoom(t *testing.T) {
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	room := heartbeat(t, r, &a).Rooms[0]
+	for term := range int64(5) {
+		room.Term = term
+		var winners atomic.Int32
+		var all sync.WaitGroup
+		for i := range 8 {
+			all.Go(func() {
+				ok, err := r.Acquire(t.Context(), room, cluster.Member{}, member(i))
+				if err != nil {
+					t.Error(err)
+				}
+				if ok {
+					winners.Add(1)
+				}
+			})
+		}
+		all.Wait()
+		if n := winners.Load(); n != 1 {
+			t.Errorf("term %d has %d owners", term, n)
+		}
+	}
+}
+
+func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
+	r, a, b := openRegistry(t, pgtest.Database(t)), member(1), member(2)
+	acquire(t, r, cluster.Member{}, &a)
+	seen := a
+	heartbeat(t, r, &a)
+	if acquire(t, r, seen, &b) || !acquire(t, r, a, &b) {
+		t.Fatal("a room must be acquired only if its owner's last heartbeat was seen")
+	}
+	a.Draining = true
+	if v := heartbeat(t, r, &a); v.Rooms[0].Owner != b.ID() || v.Rooms[0].Lease != b.Lease || !slices.Equal(v.Members, []cluster.Member{a, b}) {
+		t.Errorf("%+v", v)
+	}
+	next := cluster.Member{Address: a.Address, Run: "next", Heartbeats: 7, Joining: true}
+	heartbeat(t, r, &next)
+	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrReplaced) {
+		t.Errorf("a replaced node gets %v", err)
+	}
+	if err := r.Deregister(t.Context(), next); err != nil {
+		t.Error(err)
+	}
+	if v := heartbeat(t, r, &b); len(v.Members) != 1 {
+		t.Errorf("members: %+v", v.Members)
+	}
+}
+
+// The owner has no row yet, so a row lock would not stop the acquisition.
+func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	seen := a
+	a.Heartbeats++
+	commit, err := r.BeginHeartbeat(t.Context(), a)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
+	defer cancel()
+	if ok, _ := r.Acquire(ctx, cluster.Room{Name: "xa_1"}, seen, member(2)); ok {
+		t.Error("acquired during the owner's heartbeat")
+	}
+	_ = commit() // the database may have timed the transaction out
+}
+
+// A release that timed out may still arrive after the node has acquired the room again.
+func TestLateReleaseIsIgnored(t *testing.T) {
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	acquire(t, r, cluster.Member{}, &a)
+	first := heartbeat(t, r, &a).Rooms[0]
+	acquire(t, r, cluster.Member{}, &a)
+	if err := r.Release(t.Context(), first); err != nil || heartbeat(t, r, &a).Rooms[0].Owner != a.ID() {
+		t.Errorf("an earlier term released the room: %v", err)
+	}
+	if err := r.Release(t.Context(), heartbeat(t, r, &a).Rooms[0]); err != nil || heartbeat(t, r, &a).Rooms[0].Owner != "" {
+		t.Errorf("the room was not released: %v", err)
+	}
+}
+
+// A deposed primary still accepts statements, but has no synchronous standby.
+func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
+	server := pgtest.Start(t)
+	r, a := openRegistry(t, server.Database(t)), member(1)
+	heartbeat(t, r, &a)
+	server.Exec(t, "postgres", `ALTER SYSTEM SET synchronous_standby_names = 'gone'`)
+	server.Kill()
+	if err := server.Run(); err != nil {
+		t.Fatal(err)
+	}
+	for timeouts := 0; timeouts < 2; {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		a.Heartbeats++
+		if _, err := r.Heartbeat(ctx, a); err == nil {
+			t.Fatal("a heartbeat succeeded that no standby has")
+		}
+		if ctx.Err() != nil {
+			timeouts++
+		}
+		cancel()
+	}
+}
+
+// Recovery empties unlogged tables, as a failover does.
+func TestHeartbeatsSurviveACrash(t *testing.T) {
+	server := pgtest.Start(t)
+	r, a, b := openRegistry(t, server.Database(t)), member(1), member(2)
+	acquire(t, r, cluster.Member{}, &a)
+	seen := a
+	heartbeat(t, r, &a)
+	server.Kill()
+	if _, err := r.Heartbeat(t.Context(), a); err == nil || errors.Is(err, cluster.ErrReplaced) {
+		t.Errorf("a heartbeat without a database: %v", err)
+	}
+	if err := server.Run(); err != nil {
+		t.Fatal(err)
+	}
+	if acquire(t, r, seen, &b) {
+		t.Error("the owner's last heartbeat was forgotten")
+	}
+}
+
+func TestRoomHostNames(t *testing.T) {
+	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	add := func(room cluster.Room) error {
+		if err := r.Prepare(t.Context(), room); err != nil {
+			return err
+		}
+		return r.AddRoom(t.Context(), room)
+	}
+	for i, c := range []struct{ got, want error }{
+		{add(cluster.Room{Name: "xa_2", Host: "b.example"}), nil},
+		{add(cluster.Room{Name: "xa_3", Host: "c.example"}), nil},
+		{add(cluster.Room{Name: "xa_4", Host: "c.example"}), postgres.ErrRoomExists},
+		{add(cluster.Room{Name: "xa_4"}), postgres.ErrInvalidRoomAddress},
+		{add(cluster.Room{Name: "xa_4", Host: "10.0.0.1"}), postgres.ErrInvalidRoomAddress},
+		{r.SetHost(t.Context(), "xa_1", "d.example:443"), postgres.ErrInvalidRoomAddress},
+		{r.SetHost(t.Context(), "xa_1", "b.example"), postgres.ErrRoomExists},
+		{r.SetHost(t.Context(), "xa_2", ""), postgres.ErrInvalidRoomAddress},
+		{r.SetHost(t.Context(), "xa_9", "d.example"), postgres.ErrNoSuchRoom},
+		{r.SetHost(t.Context(), "xa_1", ""), nil},
+		{r.SetHost(t.Context(), "xa_1", "a.example"), nil},
+	} {
+		if !errors.Is(c.got, c.want) {
+			t.Errorf("case %d: %v, want %v", i, c.got, c.want)
+		}
+	}
+	if rooms := heartbeat(t, r, &a).Rooms; len(rooms) != 3 || rooms[0].Host != "a.example" || rooms[0].Port != 9101 || rooms[1].Port != 0 {
+		t.Errorf("%+v", rooms)
+	}
+}
+
+// A node is paused during a write while another takes its room. When it resumes, its write is rejected.
+func TestTakeoverFencesPausedWriter(t *testing.T) {
+	url := pgtest.Database(t)
+	openRegistry(t, url)
+	open := func() *postgres.DB {
+		db, err := postgres.Room{Schema: postgres.SchemaOf("xa_1"), Claim: pgtest.AcquireRoom(t, url, "xa_1")}.Open(t.Context(), url)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = db.Close() })
+		return db
+	}
+	first := open()
+	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
+		t.Fatal(err)
+	}
+	still, wake, woken := make(chan struct{}), make(chan struct{}), make(chan error)
+	go func() {
+		woken <- first.Write(t.Context(), func() { close(still); <-wake })
+	}()
+	<-still
+	second := open()
+	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
+		t.Fatal(err)
+	}
+	close(wake)
+	if err := <-woken; !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("the write under way: %v", err)
+	}
+	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); !errors.Is(err, postgres.ErrOwnershipLost) {
+		t.Errorf("a write afterwards: %v", err)
+	}
+	if n := countEntries(t, second.Log(), "meeting/m"); n != 2 {
+		t.Errorf("%d are kept", n)
+	}
+}

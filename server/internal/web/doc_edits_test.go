@@ -1,0 +1,94 @@
+package web_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+)
+
+func newEditor(d *device, paper string) *editor {
+	e := &editor{device: d, path: "/v1/meetings/" + theMeeting + "/papers/" + paper + "/text"}
+	e.load()
+	return e
+}
+
+func (e *editor) must(id, text string) {
+	e.t.Helper()
+	if status := e.write(id, text); status != http.StatusOK {
+		e.t.Fatalf("%s: %d", id, status)
+	}
+}
+
+// Manual edits of an item are hidden from public documents and other users while the item is restricted, and reappear
+// when it is public again.
+func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
+	r := servertest.New(t)
+	d, other := setUpInvitations(t, r), signedIn(t, r, servertest.Delegate)
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.command(theMeeting, meeting.Publish{})
+	invitation := newEditor(d, "invitation")
+	invitation.must("programme/item a/text.0", "1. Xem xét việc của ông Y.")
+	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
+	minutes := newEditor(d, "minutes")
+	minutes.must("item a/subheading.0", "Nội dung 1. Việc của ông Y")
+	minutes.must("item a/concluded/blank.0", "Đồng ý với ông Y.")
+
+	d.command(theMeeting, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
+	for name, e := range map[string]*editor{"invitation": invitation, "minutes": minutes} {
+		if strings.Contains(e.printed(), "ông Y") {
+			t.Errorf("the %s for all has it", name)
+		}
+	}
+	his := newEditor(other, "minutes")
+	for _, p := range append(his.now.Passages, his.now.Orphaned...) {
+		if strings.Contains(p.Text, "ông Y") {
+			t.Errorf("a secretary who may not see the item reads %s: %q", p.ID, p.Text)
+		}
+	}
+	his.must("kind", "BIÊN BẢN PHIÊN HỌP")
+	d.command(theMeeting, meeting.SetAudience{ID: "a"})
+	if text := minutes.printed(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
+		t.Error("it is lost")
+	}
+}
+
+func TestEditFollowsMovedParagraph(t *testing.T) {
+	r := servertest.New(t)
+	d := setUpInvitations(t, r)
+	d.command(theMeeting, meeting.Publish{})
+	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
+	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
+	newEditor(d, "notice").must("item a/text.1", "Giao Sở Xây dựng chủ trì.")
+	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
+	e := newEditor(d, "notice")
+	if got := e.at("item a/text.1").Text + e.at("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
+		t.Errorf("it says %q", got)
+	}
+	e.must("item a/text.2", "Giao Sở Xây dựng.")
+	if len(e.now.Orphaned) > 0 {
+		t.Errorf("what was taken back is there: %v", e.now.Orphaned)
+	}
+}
+
+func TestChairCannotReadEditedNotes(t *testing.T) {
+	r := servertest.New(t)
+	d, chair := setUpInvitations(t, r), signedIn(t, r, servertest.Chair)
+	d.command(theMeeting, meeting.Publish{})
+	chair.command(theMeeting, meeting.OpenSitting{})
+	d.command(theMeeting, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
+	e := newEditor(d, "minutes")
+	for _, p := range e.now.Passages {
+		if strings.Contains(p.Text, "kinh phí") {
+			e.must(p.ID, "Hỏi về kinh phí năm 2027.")
+		}
+	}
+	if !strings.Contains(e.printed(), "2027") {
+		t.Fatal("it was not changed")
+	}
+	if his := newEditor(chair, "minutes"); len(his.now.Orphaned) > 0 || strings.Contains(his.printed(), "2027") {
+		t.Errorf("he reads them: %v", his.now.Orphaned)
+	}
+}

@@ -1,0 +1,126 @@
+package web_test
+
+import (
+	"archive/zip"
+	"io/fs"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// editor is a secretary who is editing a meeting's minutes.
+type editor struct {
+	*device
+	path string
+	now  protocol.ReportText
+}
+
+func (e *editor) load() {
+	e.t.Helper()
+	e.now = protocol.ReportText{}
+	if status := e.call("GET", e.path, nil, &e.now); status != http.StatusOK {
+		e.t.Fatalf("the text: %d", status)
+	}
+}
+
+func (e *editor) at(id string) protocol.Passage {
+	at := slices.IndexFunc(e.now.Passages, func(p protocol.Passage) bool { return p.ID == id })
+	if at < 0 {
+		return protocol.Passage{}
+	}
+	return e.now.Passages[at]
+}
+
+func (e *editor) write(id, text string) int {
+	e.t.Helper()
+	var next protocol.ReportText
+	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.at(id).ETag, Text: text}, &next)
+	if status == http.StatusOK {
+		e.now = next
+	}
+	return status
+}
+
+// printed returns the document XML of the DOCX export.
+func (e *editor) printed() string {
+	e.t.Helper()
+	_, data := e.read("GET", strings.Replace(e.path, "/text", ".docx", 1), nil)
+	z, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
+	if err != nil {
+		e.t.Fatal(err)
+	}
+	text, err := fs.ReadFile(z, "word/document.xml")
+	if err != nil {
+		e.t.Fatal(err)
+	}
+	return string(text)
+}
+
+// Secretaries edit a generated document in turn, and later changes to the meeting still appear. [H36]
+func TestEditGeneratedDocument(t *testing.T) {
+	r := servertest.New(t)
+	d, other, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
+	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.command(theMeeting, meeting.Publish{})
+	chair.command(theMeeting, meeting.OpenSitting{})
+	const place, heading, room, own = "dia diem.0", "item a/subheading.0", "item a/concluded/blank.0", "item a/subheading.0+"
+	first := &editor{device: d, path: "/v1/meetings/" + theMeeting + "/papers/minutes/text"}
+	second := &editor{device: other, path: first.path}
+	first.load()
+	second.load()
+	if !first.now.MayChange || first.at(place).Text != "Địa điểm: Phòng số 1." || first.at(heading).Text != "Nội dung 1. Báo cáo" {
+		t.Fatalf("the text: %+v", first.now)
+	}
+	// An edit is idempotent; an edit based on stale text is rejected.
+	for range 2 {
+		if status := first.write(place, "Địa điểm: Phòng khánh tiết."); status != http.StatusOK {
+			t.Fatalf("written: %d", status)
+		}
+	}
+	if status := second.write(place, "Địa điểm: Hội trường."); status != http.StatusConflict {
+		t.Errorf("over another's words: %d", status)
+	}
+	second.load()
+	if p := second.at(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.SourceChanged {
+		t.Errorf("the other secretary has %+v", p)
+	}
+	if a, b := second.write(room, "Thống nhất."), second.write(protocol.AppendedPassageID(heading), "Đoạn thêm."); a != http.StatusOK || b != http.StatusOK {
+		t.Errorf("written and added: %d, %d", a, b)
+	}
+	if status := second.write("item a/nothing.0", "x"); status != http.StatusNotFound {
+		t.Errorf("where nothing is: %d", status)
+	}
+	if text := first.printed(); !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
+		t.Error("the file has other words")
+	}
+	// When the meeting changes, unedited passages are updated and edited ones are flagged.
+	d.command(theMeeting, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
+	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
+	d.command(theMeeting, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
+	first.load()
+	if p := first.at(place); !p.SourceChanged || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
+		t.Errorf("the changed place: %+v", p)
+	}
+	if first.at(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.at(own).Text != "Đoạn thêm." || len(first.now.Orphaned) != 1 || first.now.Orphaned[0].Text != "Thống nhất." {
+		t.Errorf("after the meeting went on: %+v", first.now)
+	}
+	var next protocol.ReportText
+	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.at(place).ETag, Undo: true}, &next); status != http.StatusOK {
+		t.Errorf("the meeting's words again: %d", status)
+	}
+	next = protocol.ReportText{}
+	d.call("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
+	if first.now = next; first.at(place).Text != "Địa điểm: Phòng số 2." || len(next.Orphaned) > 0 {
+		t.Errorf("taken back: %+v", next)
+	}
+	chair.expectError("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.at(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)
+	d.expectError("GET", strings.Replace(first.path, "minutes", "x", 1), nil, http.StatusNotFound, protocol.CodeNotFound)
+}

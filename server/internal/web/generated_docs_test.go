@@ -1,0 +1,111 @@
+package web_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"io"
+	"io/fs"
+	"net/http"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Before a sitting only the invitation is available; afterwards every document is, and the output is deterministic.
+func TestMeetingDocuments(t *testing.T) { // [H31]
+	r := servertest.New(t)
+	d := signedIn(t, r, servertest.Secretary)
+	d.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.command(theMeeting, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	d.command(theMeeting, meeting.Publish{})
+	path := "/v1/meetings/" + theMeeting + "/papers/"
+	get := func(name string) []byte {
+		t.Helper()
+		resp := d.do("GET", path+name, nil, nil)
+		defer func() { _ = resp.Body.Close() }()
+		data, err := io.ReadAll(resp.Body)
+		if err != nil || resp.StatusCode != http.StatusOK {
+			t.Fatalf("%s: %d, %v, %s", name, resp.StatusCode, err, data)
+		}
+		return data
+	}
+	if data := get(protocol.ReportInvitation + ".pdf"); !bytes.HasPrefix(data, []byte("%PDF-")) {
+		t.Errorf("the invitation begins with %q", data[:min(8, len(data))])
+	}
+	d.expectError("GET", path+"minutes.pdf", nil, http.StatusConflict, string(meeting.BadState))
+	chair := signedIn(t, r, servertest.Chair)
+	chair.command(theMeeting, meeting.RecordPresence{As: "present"})
+	chair.command(theMeeting, meeting.OpenSitting{})
+	for _, name := range protocol.ReportKinds() {
+		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
+			t.Errorf("%s begins with %q, or is another one the second time", name, data[:min(8, len(data))])
+		}
+	}
+	if bytes.Equal(get("minutes.docx?item=a"), get("minutes.docx")) {
+		t.Error("the minutes of one item are those of the meeting")
+	}
+	checkCustomTemplate(t, d, path)
+	for _, name := range []string{"minutes", "minutes.doc", "x.pdf", ".pdf", "minutes.pdf?item=x", "notice.pdf?item=a"} {
+		d.expectError("GET", path+name, nil, http.StatusNotFound, protocol.CodeNotFound)
+	}
+}
+
+// checkCustomTemplate checks that a custom template is stored once for all users and replaces the previous one. [H32]
+func checkCustomTemplate(t *testing.T, d *device, path string) {
+	t.Helper()
+	keep := func(said string) (int, string) {
+		var file bytes.Buffer
+		z := zip.NewWriter(&file)
+		f, err := z.Create("word/document.xml")
+		if err == nil {
+			_, err = io.WriteString(f, "<w:p><w:r><w:t>"+said+"</w:t></w:r></w:p>")
+		}
+		if err := errors.Join(err, z.Close()); err != nil {
+			t.Fatal(err)
+		}
+		return d.read("PUT", "/v1/forms/minutes?name=M%E1%BA%ABu.docx", &file)
+	}
+	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
+	for _, said := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
+		if status, text := keep(said); status != http.StatusNoContent {
+			t.Fatalf("the own form: %d, %s", status, text)
+		}
+	}
+	if status, text := keep("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
+		t.Errorf("a file without fields: %d, %s", status, text)
+	}
+	var all protocol.ReportTemplates
+	if d.call("GET", strings.TrimSuffix(path, "/"), nil, &all); len(all.Templates) != 1 || all.Templates[0].Report != protocol.ReportMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].By == "" {
+		t.Errorf("the forms: %+v", all)
+	}
+	status, data := d.read("GET", path+"minutes.docx?own", nil)
+	back, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
+	if err != nil {
+		t.Fatal(status, err)
+	}
+	if text, err := fs.ReadFile(back, "word/document.xml"); err != nil || !strings.Contains(string(text), "Về Phiên họp thường kỳ") {
+		t.Errorf("filled in: %s, %v", text, err)
+	}
+	d.expectError("GET", path+"minutes.pdf?own", nil, http.StatusNotFound, protocol.CodeNotFound)
+	if status, text := d.read("DELETE", "/v1/forms/minutes", nil); status != http.StatusNoContent {
+		t.Errorf("taken away: %d, %s", status, text)
+	}
+	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
+}
+
+// read sends a raw body and returns the status and the raw response.
+func (d *device) read(method, path string, body io.Reader) (int, string) {
+	d.t.Helper()
+	resp := d.do(method, path, body, nil)
+	defer func() { _ = resp.Body.Close() }()
+	data, err := io.ReadAll(resp.Body)
+	if err != nil {
+		d.t.Fatal(err)
+	}
+	return resp.StatusCode, string(data)
+}

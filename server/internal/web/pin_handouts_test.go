@@ -1,0 +1,34 @@
+package web_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
+)
+
+// Only room administrators can create PIN handouts, for existing people and up to the limit.
+func TestPINHandouts(t *testing.T) { // [H26]
+	r := servertest.New(t)
+	one := protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}}
+	signedIn(t, r, servertest.Chair).expectError("POST", "/v1/slips", one, http.StatusForbidden, protocol.CodeNotAllowed)
+	d := signedIn(t, r, servertest.Secretary)
+	if got := d.call("POST", "/v1/slips", one, nil); got != http.StatusOK {
+		t.Errorf("a paper of one: %d", got)
+	}
+	many := one
+	many.Handouts = make([]protocol.PINHandout, protocol.MaxPINHandouts+1)
+	d.expectError("POST", "/v1/slips", many, http.StatusUnprocessableEntity, protocol.CodeTooMany)
+	d.expectError("POST", "/v1/slips", protocol.PINHandoutRequest{}, http.StatusUnprocessableEntity, protocol.CodeTooMany)
+	d.expectError("POST", "/v1/slips", protocol.PINHandoutRequest{Handouts: []protocol.PINHandout{{Person: "nobody", PIN: "480217"}}}, http.StatusNotFound, protocol.CodeNotFound)
+	for _, address := range []string{"a b", "host/path", `"><script>`, strings.Repeat("a", 300)} {
+		odd := one
+		odd.Address = address
+		d.expectError("POST", "/v1/slips", odd, http.StatusBadRequest, protocol.CodeInvalid)
+	}
+	long := one
+	long.Handouts = []protocol.PINHandout{{Person: servertest.Chair, PIN: strings.Repeat("1", protocol.MaxPIN+1)}}
+	d.expectError("POST", "/v1/slips", long, http.StatusBadRequest, protocol.CodeInvalid)
+}

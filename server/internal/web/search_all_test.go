@@ -1,0 +1,225 @@
+package web_test
+
+import (
+	"database/sql" //nolint:depguard // what is measured beside us is the bare store
+	"fmt"
+	"net/url"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"golang.org/x/text/unicode/norm"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+func (d *device) find(asked string) (found protocol.MeetingSearchResponse) {
+	d.t.Helper()
+	if status := d.call("GET", "/v1/search?"+asked, nil, &found); status != 200 {
+		d.t.Fatalf("search %s: %d", asked, status)
+	}
+	return found
+}
+
+// meetingsOf formats search results as "meeting 20: item/page …".
+func meetingsOf(f protocol.MeetingSearchResponse) string {
+	var out []string
+	for _, m := range f.Meetings {
+		one := fmt.Sprintf("%s %d:", m.Meeting.ID, m.Pages)
+		for _, p := range m.Hits {
+			one += fmt.Sprintf(" %s/%s/%d", p.In, p.Item, p.Page)
+		}
+		out = append(out, one)
+	}
+	return strings.Join(out, " | ")
+}
+
+// A search across meetings returns no hits or counts from content that the user cannot read.
+func TestFindInAllMeetings(t *testing.T) { // [H24a]
+	r := servertest.New(t)
+	secretary, open, closed := prepareMeeting(t, r)
+	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
+	secretary.texts("open", open, 20)
+	secretary.texts("closed", closed, 3)
+	// The delegate is not a participant of the second meeting, which has the same file.
+	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()}})
+	secretary.command("m2", meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
+	secretary.command("m2", meeting.AttachDocument{Item: "i1", Document: "d1", Hash: open, Name: "a.pdf"})
+
+	for _, c := range []struct {
+		who         *device
+		asked, want string
+	}{
+		{delegate, "q=report", "m1 20: page/open/1 page/open/2 page/open/3"},
+		{delegate, "q=report+7", "m1 1: page/open/7"},
+		{delegate, "q=bao+cao", "m1 0: item/open/0 document/open/0"},
+		{delegate, "q=" + url.QueryEscape("báo cao"), ""},
+		{delegate, "q=personnel", ""},
+		{delegate, "q=" + url.QueryEscape("nhân sự"), ""},
+		{chair, "q=personnel", "m1 3: page/closed/1 page/closed/2 page/closed/3"},
+		{chair, "q=" + url.QueryEscape("nhân sự"), "m1 0: item/closed/0"},
+		{secretary, "q=report", "m2 20: page/i1/1 page/i1/2 page/i1/3 | m1 20: page/open/1 page/open/2 page/open/3"},
+		{secretary, "kind=" + url.QueryEscape("Họp riêng"), "m2 0:"},
+		{secretary, "before=2001-01-01T00:00:00Z", "m1 0:"}, // without a time
+		{delegate, "after=2001-01-01T00:00:00%2B07:00&q=report", ""},
+	} {
+		if got := meetingsOf(c.who.find(c.asked)); got != c.want {
+			t.Errorf("%s: %q, want %q", c.asked, got, c.want)
+		}
+	}
+	if got := delegate.find("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.InPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
+		t.Errorf("the place: %+v", got)
+	}
+	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
+		delegate.expectError("GET", "/v1/search"+bad, nil, 400, protocol.CodeInvalid)
+	}
+	signedIn(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
+	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
+	if got := meetingsOf(delegate.find("q=report")); got != "" {
+		t.Errorf("found after the item was closed to him: %s", got)
+	}
+}
+
+// Results do not depend on how the query is typed. Restricted content affects no hit, count or next page.
+func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	delegate := signedIn(t, r, servertest.Delegate)
+	secretary.command(theMeeting, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
+	for _, typed := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
+		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
+			asked := "q=" + url.QueryEscape(form.String(typed))
+			if got := meetingsOf(secretary.find(asked)); got != "m1 0: item/closed/0" {
+				t.Errorf("%q in form %d: %q", typed, form, got)
+			}
+			if got := delegate.find(asked); len(got.Meetings) > 0 || got.Next != 0 {
+				t.Errorf("%q: found by who may not know it: %+v", typed, got)
+			}
+		}
+	}
+	if got := delegate.find("unit=" + url.QueryEscape("Sở Nội vụ")); len(got.Meetings) > 0 || got.Next != 0 {
+		t.Errorf("the unit of a closed item is known: %+v", got)
+	}
+	delegate.expectError("GET", "/v1/search?q="+strings.Repeat("a", 10_000), nil, 400, protocol.CodeInvalid)
+}
+
+// Each meeting appears exactly once across the result pages.
+func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
+	r := servertest.New(t)
+	s := signedIn(t, r, servertest.Secretary)
+	const all = 2*protocol.MaxFoundMeetings + 3
+	for i := range all {
+		s.command(fmt.Sprintf("m%02d", i), meeting.Create{Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)}})
+	}
+	var got []string
+	from := 0
+	for range 4 {
+		found := s.find(fmt.Sprintf("q=hop+tuan&from=%d", from))
+		for _, m := range found.Meetings {
+			got = append(got, m.Meeting.ID)
+		}
+		if from = found.Next; from == 0 {
+			break
+		}
+	}
+	for i, id := range got {
+		if id != fmt.Sprintf("m%02d", i) {
+			t.Fatalf("found %v", got)
+		}
+	}
+	if len(got) != all {
+		t.Errorf("%d meetings, want %d", len(got), all)
+	}
+}
+
+// BenchmarkFind searches 25 meetings with 10,000 pages through the server, alternating with a raw query for the same
+// phrase. x-raw is the ratio of the two times. The target is 100 ms per response.
+func BenchmarkFind(b *testing.B) {
+	r := servertest.NewDurable(b)
+	s := signedIn(b, r, servertest.Secretary)
+	records := r.DocumentStore()
+	for doc := range 50 {
+		hash := fmt.Sprintf("%064x", doc)
+		if err := records.PutDocument(b.Context(), document.Record{Hash: hash, Bytes: 1, Info: document.Info{Sizes: make([]document.Size, 200)}}); err != nil {
+			b.Fatal(err)
+		}
+		if err := records.PutUploader(b.Context(), hash, servertest.Secretary); err != nil {
+			b.Fatal(err)
+		}
+		var wait sync.WaitGroup
+		for page := range 200 { // concurrently, so that the writes share disk syncs
+			wait.Go(func() {
+				if err := records.PutText(b.Context(), hash, page+1, benchPage(doc*200+page)); err != nil {
+					b.Error(err)
+				}
+			})
+		}
+		wait.Wait()
+		id := fmt.Sprint("m", doc/2)
+		if doc%2 == 0 {
+			s.command(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
+			s.command(id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}})
+		}
+		s.command(id, meeting.AttachDocument{Item: "i1", Document: meeting.DocumentID(fmt.Sprint("d", doc)), Hash: hash, Name: "a.pdf"})
+	}
+	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(r.Dir(), sqlite.FileName))+"?_query_only=1")
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { _ = raw.Close() })
+	for _, c := range []struct {
+		name, typed string
+		pages       int
+	}{{"everywhere", "uy ban", 10_000}, {"often", "đầu tư", 2_000}, {"never", "đầu tư 2027", 0}} {
+		b.Run(c.name, func(b *testing.B) {
+			column := "exact"
+			if c.name == "everywhere" {
+				column = "folded"
+			}
+			var ours, plain, slowest time.Duration
+			for b.Loop() {
+				start := time.Now()
+				found := s.find("q=" + url.QueryEscape(c.typed))
+				took := time.Since(start)
+				ours, slowest = ours+took, max(slowest, took)
+				if len(found.Meetings) != min(c.pages, protocol.MaxFoundMeetings) {
+					b.Fatal(meetingsOf(found))
+				}
+				start = time.Now()
+				hits := 0
+				if err := raw.QueryRow(`SELECT count(*) FROM page_text WHERE page_text MATCH ?`, column+` : "`+c.typed+`"`).Scan(&hits); err != nil || hits != c.pages {
+					b.Fatal(hits, err)
+				}
+				plain += time.Since(start)
+			}
+			b.ReportMetric(float64(ours.Microseconds())/1000/float64(b.N), "ms/search")
+			b.ReportMetric(float64(slowest.Microseconds())/1000, "ms/slowest")
+			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
+		})
+	}
+}
+
+// benchPage is a page of 45 lines of 12 words; each fifth is about investment.
+func benchPage(page int) (text document.Text) {
+	for y := range 45 {
+		var line document.Line
+		for x := range 12 {
+			word := fmt.Sprintf("từ%d", (page*31+y*17+x*x)%5_000)
+			switch {
+			case y == 3 && x < 2:
+				word = []string{"Ủy", "ban"}[x]
+			case y == 20 && x < 2 && page%5 == 0:
+				word = []string{"đầu", "tư"}[x]
+			}
+			line.Words = append(line.Words, document.Word{Text: word, Box: document.Box{X: float32(x) * 41.37, Y: float32(y)*16.1 + 50, W: 30, H: 12.6}})
+		}
+		text.Lines = append(text.Lines, line)
+	}
+	return text
+}
