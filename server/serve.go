@@ -256,51 +256,42 @@ func printJoinInfo(out io.Writer, name string, s *app.Server) error {
 
 // errorWithHint returns the error message, followed by advice for the administrator if the error is a known one.
 func errorWithHint(err error) string {
-	var weak *account.WeakSecretError
-	hint := ""
-	switch {
-	case errors.Is(err, sqlite.ErrLocked):
-		hint = "another server uses this data folder: stop it, or give another folder"
-	case errors.Is(err, sqlite.ErrForeignDatabase):
-		hint = "the folder has a phonghop.db that is not ours: give another folder"
-	case errors.Is(err, sqlite.ErrNewerSchema):
-		hint = "a newer server has used this folder: update this program"
-	case errors.Is(err, sqlite.ErrDamaged):
-		hint = "the database is damaged: move the data folder away, and restore the last backup with phonghop-server restore"
-	case errors.Is(err, postgres.ErrLocked):
-		hint = "another server is serving this room: stop it, or use another database"
-	case errors.Is(err, postgres.ErrUnavailable):
-		hint = "check that PostgreSQL is running, and check the host, name, user and password in --database"
-	case errors.Is(err, cluster.ErrReplaced):
-		hint = "each server needs an address of its own for --cluster"
-	case errors.Is(err, postgres.ErrRoomExists):
-		hint = "choose a name, a port and a host name that no other room has"
-	case errors.Is(err, postgres.ErrForeignDatabase):
-		hint = "create an empty database for the room, and give it with --database"
-	case errors.Is(err, postgres.ErrOwnershipLost):
-		hint = "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"
-	case errors.Is(err, postgres.ErrDirMismatch), errors.Is(err, app.ErrDocumentStoreMismatch):
-		hint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
-	case errors.Is(err, s3.ErrRefused):
-		hint = "check that the bucket exists, and that the credentials may read, write, delete and list in it"
-	case errors.Is(err, app.ErrNoDatabase):
-		hint = "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder away, " +
-			"and restore the last backup with phonghop-server restore. For a new room, use an empty folder"
-	case errors.Is(err, backup.ErrKeyRequired):
-		hint = "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"
-	case errors.Is(err, backup.ErrDocumentDamaged):
-		hint = "to restore everything else, add --skip-damaged"
-	case errors.Is(err, backup.ErrDamaged):
-		hint = "try an earlier backup: name its .json file"
-	case errors.Is(err, engine.ErrStorageFull):
-		hint = "the disk is full: free some space"
-	case errors.As(err, &weak):
-		hint = "choose another PIN: at least 6 digits that are not a sequence or a repetition, or at least 8 characters"
-	case errors.Is(err, os.ErrPermission):
-		hint = "this user may not do that: check who owns the folder, and use a port above 1023"
+	if _, weak := errors.AsType[*account.WeakSecretError](err); weak {
+		return err.Error() + "\n  choose another PIN: at least 6 digits that are not a sequence or a repetition, or at least 8 characters"
 	}
-	if hint == "" {
-		return err.Error()
+	for _, h := range hints {
+		if errors.Is(err, h.err) {
+			return err.Error() + "\n  " + h.text
+		}
 	}
-	return err.Error() + "\n  " + hint
+	return err.Error()
+}
+
+const sameStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
+
+// hints lists what to do about each error. The first match is used.
+var hints = []struct {
+	err  error
+	text string
+}{
+	{sqlite.ErrLocked, "another server uses this data folder: stop it, or give another folder"},
+	{sqlite.ErrForeignDatabase, "the folder has a phonghop.db that is not ours: give another folder"},
+	{sqlite.ErrNewerSchema, "a newer server has used this folder: update this program"},
+	{sqlite.ErrDamaged, "the database is damaged: move the data folder away, and restore the last backup with phonghop-server restore"},
+	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
+	{postgres.ErrUnavailable, "check that PostgreSQL is running, and check the host, name, user and password in --database"},
+	{cluster.ErrReplaced, "each server needs an address of its own for --cluster"},
+	{postgres.ErrRoomExists, "choose a name, a port and a host name that no other room has"},
+	{postgres.ErrForeignDatabase, "create an empty database for the room, and give it with --database"},
+	{postgres.ErrOwnershipLost, "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"},
+	{postgres.ErrDirMismatch, sameStoresHint},
+	{app.ErrDocumentStoreMismatch, sameStoresHint},
+	{s3.ErrRefused, "check that the bucket exists, and that the credentials may read, write, delete and list in it"},
+	{app.ErrNoDatabase, "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder away, " +
+		"and restore the last backup with phonghop-server restore. For a new room, use an empty folder"},
+	{backup.ErrKeyRequired, "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"},
+	{backup.ErrDocumentDamaged, "to restore everything else, add --skip-damaged"},
+	{backup.ErrDamaged, "try an earlier backup: name its .json file"},
+	{engine.ErrStorageFull, "the disk is full: free some space"},
+	{os.ErrPermission, "this user may not do that: check who owns the folder, and use a port above 1023"},
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"database/sql"
 	"errors"
 	"fmt"
 	"os"
@@ -134,10 +133,7 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	})
 	t.Run("ballots", func(t *testing.T) {
 		dir := copyFolder(t, honest)
-		db, err := sql.Open("sqlite", filepath.Join(dir, ballots.FileName))
-		noError(t, err)
-		_, err = db.ExecContext(t.Context(), "UPDATE slot SET ballots = zeroblob(length(ballots))")
-		noError(t, errors.Join(err, db.Close()))
+		sqlitetest.AlterFile(t, filepath.Join(dir, ballots.FileName), "UPDATE slot SET ballots = zeroblob(length(ballots))")
 		wantMismatch(t, `ballots of "m/i/secret"`, "--data", dir)
 	})
 	t.Run("files", func(t *testing.T) {

@@ -39,7 +39,7 @@ func main() {
 		fmt.Fprintf(os.Stderr, "seed %d: %v\n", p.seed, err)
 	}
 	if err != nil || !passed {
-		fmt.Printf("play it again: make faults FAULTS='-seed %d -for %s -clients %d -servers %d'\n", p.seed, p.duration, p.clients, p.servers)
+		fmt.Printf("to repeat this run: make chaos CHAOS='-seed %d -for %s -clients %d -servers %d'\n", p.seed, p.duration, p.clients, p.servers)
 		os.Exit(1)
 	}
 }

@@ -29,7 +29,7 @@ type server struct {
 
 const (
 	roomName      = "Phòng họp thử"
-	secretaryName = "Thư Ký"
+	secretaryName = "Thư Ký" //nolint:gosec // a person's name, not a secret
 	testPIN       = "205814"
 )
 

@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"crypto/sha256"
-	"database/sql"
 	"errors"
 	"fmt"
 	"os"
@@ -17,6 +16,7 @@ import (
 
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/discovery"
 )
@@ -78,10 +78,8 @@ func TestBackupReportsDocumentsThatItLacks(t *testing.T) {
 
 func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 	r := newRoom(t)
-	db := must(sql.Open("sqlite", filepath.Join(r.data, sqlite.FileName)))
-	must(db.ExecContext(t.Context(), `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
-		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`))
-	noErr(t, db.Close())
+	sqlitetest.Alter(t, r.data, `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
+		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`)
 	file, _ := r.writeFile()
 	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].Wipe != "all" {
 		t.Errorf("sessions after the restore: %+v", left)

@@ -13,7 +13,13 @@ import (
 // Alter runs a statement on the database of a data folder that no server uses.
 func Alter(t testing.TB, folder, statement string) {
 	t.Helper()
-	db, err := sql.Open("sqlite", filepath.Join(folder, sqlite.FileName)) // package sqlite registers the driver
+	AlterFile(t, filepath.Join(folder, sqlite.FileName), statement)
+}
+
+// AlterFile runs a statement on the SQLite database at path.
+func AlterFile(t testing.TB, path, statement string) {
+	t.Helper()
+	db, err := sql.Open("sqlite", path) // package sqlite registers the driver
 	if err != nil {
 		t.Fatal(err)
 	}
