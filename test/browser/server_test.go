@@ -124,7 +124,7 @@ func startServerWith(t testing.TB, papers fixtures.DocumentSet, more []string) *
 
 var (
 	listenPattern    = regexp.MustCompile(`address=\S*:(\d+)`)
-	plainHTTPPattern = regexp.MustCompile(`without encryption.* at=(\S+)`)
+	plainHTTPPattern = regexp.MustCompile(`also serving plain HTTP.* at=(\S+)`)
 )
 
 // serve runs the server until stop is called or the test ends.
