@@ -51,7 +51,7 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	case len(found.Problems) > 0:
 		return errDataChanged
 	}
-	p.line("\nWhoever can write to the server's disk can write a whole chain anew: note the heads elsewhere, and ask for them with --seen.\n")
+	p.line("\nAnyone who can write to the server's disk can rewrite a whole chain. Record the heads elsewhere, and check them later with --seen.\n")
 	return p.err
 }
 
