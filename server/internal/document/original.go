@@ -14,32 +14,38 @@ import (
 // convertUpload converts a stored non-PDF file and keeps both: the PDF for reading and the original for download. A
 // file is converted only once.
 func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info) (Record, error) {
-	record, err := runJob(ctx, s.conversions, file.Hash, false, func(ctx context.Context) (Record, error) {
-		from, err := s.blobPath(file.Hash)
+	return runJob(ctx, s.conversions, file.Hash, false, func(ctx context.Context) (Record, error) {
+		record, err := s.findOrConvert(ctx, file.Hash)
 		if err != nil {
 			return Record{}, err
 		}
-		if made, err := s.config.Store.ConvertedFrom(ctx, file.Hash); err == nil {
-			if _, err := s.blobPath(made); err == nil {
-				return s.record(ctx, made)
-			}
-		} else if !errors.Is(err, ErrNotFound) {
-			return Record{}, err
+		// Saved inside the job, so that another upload either joins the job or finds this record.
+		if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), Bytes: file.Bytes}); err != nil {
+			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
-		var record Record
-		err = s.config.Converter.Convert(ctx, from, func(pdf string, replaced []string) (err error) {
-			record, err = s.storeConverted(ctx, pdf, replaced)
-			return err
-		})
-		return record, err
+		return record, nil
 	})
+}
+
+// findOrConvert returns the PDF of an earlier conversion of the file with that hash, or converts it.
+func (s *Service) findOrConvert(ctx context.Context, hash string) (Record, error) {
+	from, err := s.blobPath(hash)
 	if err != nil {
 		return Record{}, err
 	}
-	if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), Bytes: file.Bytes}); err != nil {
-		return Record{}, fmt.Errorf("cannot save original file record: %w", err)
+	if made, err := s.config.Store.ConvertedFrom(ctx, hash); err == nil {
+		if _, err := s.blobPath(made); err == nil {
+			return s.record(ctx, made)
+		}
+	} else if !errors.Is(err, ErrNotFound) {
+		return Record{}, err
 	}
-	return record, nil
+	var record Record
+	err = s.config.Converter.Convert(ctx, from, func(pdf string, replaced []string) (err error) {
+		record, err = s.storeConverted(ctx, pdf, replaced)
+		return err
+	})
+	return record, err
 }
 
 // storeConverted stores and inspects a PDF produced by the Converter.

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 )
 
 // fakeConverter converts "office N pages" to a fake PDF of N pages and counts its calls.
@@ -82,5 +83,36 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	}
 	if _, err := s.config.Blobs.Path(hashOf(came)); err == nil {
 		t.Error("the original stays without its document")
+	}
+}
+
+// slowOriginals signals when an original is about to be recorded, and delays the write.
+type slowOriginals struct {
+	Store
+	saving chan struct{}
+}
+
+func (s slowOriginals) PutOriginal(ctx context.Context, hash string, o Original) error {
+	s.saving <- struct{}{}
+	time.Sleep(100 * time.Millisecond)
+	return s.Store.PutOriginal(ctx, hash, o)
+}
+
+func TestUploadWhileOriginalIsBeingRecordedIsNotConvertedAgain(t *testing.T) {
+	t.Parallel()
+	converter, saving := &fakeConverter{dir: t.TempDir()}, make(chan struct{}, 2)
+	s := newService(t, func(c *Config) { c.Converter, c.Store = converter, slowOriginals{c.Store, saving} })
+	upload := func() {
+		if _, err := s.Upload(t.Context(), "a.docx", strings.NewReader("office 3 pages")); err != nil {
+			t.Error(err)
+		}
+	}
+	var first sync.WaitGroup
+	first.Go(upload)
+	<-saving
+	upload()
+	first.Wait()
+	if n := converter.runs.Load(); n != 1 {
+		t.Errorf("converted %d times", n)
 	}
 }
