@@ -44,6 +44,8 @@ func (o *fixture) start() {
 	ended := make(chan struct{})
 	go func() { o.Run(ctx); close(ended) }()
 	o.stop = func() { cancel(); <-ended }
+	// Without this, the first round could see a mailing before its wake-up signal, which would then start a second round.
+	synctest.Wait()
 }
 
 func address(n int) string { return "p" + strconv.Itoa(n) + "@hailam.gov.vn" }
