@@ -98,14 +98,23 @@ build-packages:
 # The end-to-end tests need browsers and an X server, and take 20 minutes.
 SLOW   := -e /test/browser -e /test/window
 TESTED  = $$($(GO) list ./... | grep -v $(SLOW))
-SKIPPED = @echo 'Skipped because they are slow: browsers, real windows, chaos, failover, packaging and fuzzing. make test-all runs them.'; \
-	for tool in soffice psql nginx age pdftotext; do PATH="$$PATH:/usr/sbin" command -v $$tool >/dev/null || echo "Skipped: the tests that need $$tool, which is not installed."; done; \
-	[ "$$(id -u)" -eq 0 ] || echo 'Skipped: the tests that need root (network namespaces, small file systems).'
+
+# The tier quick skips the tests that need root or an outside server; all fails if one is missing. See test/prereq.
+TIER ?= quick
+
+# Many tests wait for a process or a disk, so one package more than there are cores runs at a time. Lint includes go vet.
+TEST_JOBS ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 
 .PHONY: test
-test: build-packages ## run the unit and integration tests
-	$(GO) test -timeout 30m $(TESTFLAGS) $(TESTED)
-	$(SKIPPED)
+test: build-packages ## run the tests of every package, except those that need root or outside servers
+	PHONGHOP_TEST_TIER=$(TIER) $(GO) test -vet=off -p $(TEST_JOBS) -timeout 30m $(TESTFLAGS) $(TESTED)
+ifeq ($(TIER),quick)
+	@echo 'Skipped, and run by make test-all:'
+	@echo '  - tests that need an outside server: PostgreSQL, nginx, LibreOffice'
+	@echo '  - tests that need root: network namespaces, full disks, failover'
+	@echo '  - end-to-end tests that need browsers, an X server or package tools; chaos tests and fuzzing'
+	@for tool in age bwrap heif-convert pdftotext; do command -v $$tool >/dev/null || echo "  - tests that need $$tool, which is not installed"; done
+endif
 
 .PHONY: test-all
 test-all: ## run every check (about an hour on two cores; needs root)
@@ -118,7 +127,7 @@ WAZEVO    := github.com/tetratelabs/wazero/internal/engine/wazevo
 NO_RACE := $(WAZEVO)/backend/... $(WAZEVO)/frontend $(WAZEVO)/ssa modernc.org/sqlite/lib golang.org/x/image/... \
 	github.com/go-text/typesetting/... github.com/srwiley/... compress/... image/... codeberg.org/go-pdf/fpdf golang.org/x/crypto/argon2
 
-RACE_TEST = $(GO) test -race $(NO_RACE:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS)
+RACE_TEST = PHONGHOP_TEST_TIER=$(TIER) $(GO) test -race $(NO_RACE:%='-gcflags=%=-race=false') -gcflags=modernc.org/libc=-d=checkptr=0 -timeout 30m $(TESTFLAGS)
 
 .PHONY: race
 race: build-packages ## run the race detector on every package that uses goroutines

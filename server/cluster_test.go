@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"os"
 	"runtime"
 	"strconv"
 	"strings"
@@ -16,16 +17,21 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// freePortOnBothIPs returns a port that is free on both 127.0.0.1 and 127.0.0.2.
+// lastPort is the port that freePortOnBothIPs tried last. It stays below the ephemeral range, so that no other test's
+// listener or connection takes a port before the server has bound it.
+var lastPort = 20_000 + os.Getpid()%100*100
+
+// freePortOnBothIPs returns a new port that is free on both 127.0.0.1 and 127.0.0.2.
 func freePortOnBothIPs(t *testing.T) string {
 	t.Helper()
 	var lc net.ListenConfig
-	for {
-		a, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
+	for range 100 {
+		lastPort++
+		port := strconv.Itoa(lastPort)
+		a, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:"+port)
 		if err != nil {
-			t.Fatal(err)
+			continue
 		}
-		port := strconv.Itoa(a.Addr().(*net.TCPAddr).Port) //nolint:forcetypeassert // of TCP
 		b, err := lc.Listen(t.Context(), "tcp", "127.0.0.2:"+port)
 		_ = a.Close()
 		if err == nil {
@@ -33,6 +39,8 @@ func freePortOnBothIPs(t *testing.T) string {
 			return port
 		}
 	}
+	t.Fatal("no free port")
+	return ""
 }
 
 // The node that owns a room is killed while commands run. The client continues on the other node with the same session

@@ -27,6 +27,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/test/prereq"
 )
 
 const (
@@ -47,9 +48,11 @@ type nginx struct {
 }
 
 func newNginx(t *testing.T) *nginx {
-	if _, err := os.Stat(nginxPath); err != nil || runtime.GOOS != "linux" {
-		t.Skip("nginx is not installed: run packaging/debian-packages.sh proxy")
+	if runtime.GOOS != "linux" {
+		t.Skip("needs several loopback addresses")
 	}
+	prereq.FullTier(t, "nginx")
+	prereq.Programs(t, nginxPath)
 	n := &nginx{t: t, dir: t.TempDir(), port: freePortOnBothIPs(t)}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	n.must(err)

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"phonghop/shared/keypin"
+	"phonghop/test/prereq"
 )
 
 const wireName = "Phòng họp số 3. Ủy ban"
@@ -95,12 +96,8 @@ func leakedGoroutines(limit time.Duration) string {
 // namespaces creates two connected network namespaces and removes them after the test.
 func namespaces(t *testing.T) (a, b string) {
 	t.Helper()
-	if testing.Short() || os.Getuid() != 0 {
-		t.Skip("network namespaces need root")
-	}
-	if _, err := exec.LookPath("ip"); err != nil {
-		t.Skip("network namespaces need iproute2")
-	}
+	prereq.FullTier(t, "root")
+	prereq.Programs(t, "ip")
 	suffix := time.Now().Format("150405.000")[4:]
 	a, b = "phA"+suffix, "phB"+suffix
 	run := func(args ...string) error {
@@ -118,9 +115,7 @@ func namespaces(t *testing.T) (a, b string) {
 		{"-n", a, "addr", "add", "fd77::1/64", "dev", "ph0", "nodad"}, {"-n", b, "addr", "add", "fd77::2/64", "dev", "ph0", "nodad"},
 		{"-n", a, "link", "set", "ph0", "up"}, {"-n", b, "link", "set", "ph0", "up"},
 	} {
-		if err := run(args...); err != nil {
-			t.Skip("network namespaces cannot be made here")
-		}
+		prereq.Check(t, run(args...)) // fails without root
 	}
 	return a, b
 }

@@ -8,14 +8,12 @@ import (
 	"testing"
 
 	"phonghop/server/internal/app/demodata"
+	"phonghop/test/prereq"
 )
 
 // TestTextIsExtractable checks with pdftotext that the documents' text comes out unchanged.
 func TestTextIsExtractable(t *testing.T) {
-	tool, err := exec.LookPath("pdftotext")
-	if err != nil {
-		t.Skip("pdftotext is not installed; it only confirms what the writer wrote")
-	}
+	prereq.Programs(t, "pdftotext")
 	files, err := generatedDocuments()
 	if err != nil {
 		t.Fatal(err)
@@ -37,7 +35,7 @@ func TestTextIsExtractable(t *testing.T) {
 		if err := os.WriteFile(path, files[key], 0o600); err != nil {
 			t.Fatal(err)
 		}
-		out, err := exec.Command(tool, "-enc", "UTF-8", path, "-").Output()
+		out, err := exec.Command("pdftotext", "-enc", "UTF-8", path, "-").Output()
 		if err != nil {
 			t.Fatalf("%s: %v", key, err)
 		}

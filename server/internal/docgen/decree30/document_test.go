@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"phonghop/shared/typeset"
+	"phonghop/test/prereq"
 )
 
 // sampleDocument uses every element of the format and has several pages.
@@ -154,9 +155,7 @@ func TestMottoUnderlineMatchesTextWidth(t *testing.T) {
 
 // The PDF respects the margins, and has page numbers at the top centre from page 2.
 func TestPrintedPages(t *testing.T) {
-	if _, err := exec.LookPath("pdftotext"); err != nil {
-		t.Skip("pdftotext is not installed")
-	}
+	prereq.Programs(t, "pdftotext")
 	file := filepath.Join(t.TempDir(), "a.pdf")
 	var out bytes.Buffer
 	if err := errors.Join(sampleDocument().PDF(&out), os.WriteFile(file, out.Bytes(), 0o600)); err != nil {

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/document/convert/office"
+	"phonghop/test/prereq"
 )
 
 // pdfText extracts the text of a PDF with pdftotext.
@@ -72,11 +73,8 @@ func assertSameLayout(t *testing.T, one, other []placedWord) {
 
 // LibreOffice renders the DOCX with the same words at the same positions as the PDF.
 func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
-	for _, program := range []string{"soffice", "pdftotext"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed: packaging/debian-packages.sh office", program)
-		}
-	}
+	prereq.FullTier(t, "LibreOffice")
+	prereq.Programs(t, "soffice", "pdftotext")
 	dir := t.TempDir()
 	if looks := os.Getenv("PHONGHOP_PAPERS"); looks != "" {
 		dir = looks

@@ -22,6 +22,7 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/document/annotate"
 	"phonghop/shared/domain/ink"
+	"phonghop/test/prereq"
 )
 
 // emptyPagePDF creates a PDF with one empty page that has the given dictionary entries.
@@ -205,12 +206,9 @@ func byPdfium(t testing.TB, p *Pool, path string, w float64) image.Image {
 
 func byPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
-	tool, err := exec.LookPath("pdftoppm")
-	if err != nil {
-		t.Skip("no pdftoppm")
-	}
+	prereq.Programs(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
-	if out, err := exec.CommandContext(t.Context(), tool, "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*scale), path, to).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*scale), path, to).CombinedOutput(); err != nil {
 		t.Fatalf("pdftoppm: %v\n%s", err, out)
 	}
 	f, err := os.Open(to + ".png")
@@ -319,11 +317,8 @@ func TestExportedNoteIsText(t *testing.T) {
 	if err != nil || info.Size() > 40_000 {
 		t.Errorf("%d bytes, %v: the font is not cut down", info.Size(), err)
 	}
-	tool, err := exec.LookPath("pdftotext")
-	if err != nil {
-		t.Skip("no pdftotext")
-	}
-	got, err := exec.CommandContext(t.Context(), tool, out, "-").Output()
+	prereq.Programs(t, "pdftotext")
+	got, err := exec.CommandContext(t.Context(), "pdftotext", out, "-").Output()
 	if err != nil || !strings.Contains(string(got), "Đề nghị làm rõ số liệu") {
 		t.Errorf("pdftotext: %q, %v", got, err)
 	}

@@ -19,6 +19,7 @@ import (
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/shared/discovery"
+	"phonghop/test/prereq"
 )
 
 func TestRestoreBringsTheRoomBack(t *testing.T) {
@@ -112,11 +113,7 @@ func TestBackupsRevealNothing(t *testing.T) {
 
 // The commands are taken from the manual, so that they are known to work.
 func TestRecoveryByHandWithAge(t *testing.T) {
-	for _, program := range []string{"age", "tar", "sha256sum", "sh"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("%s is not installed: packaging/debian-packages.sh backup", program)
-		}
-	}
+	prereq.Programs(t, "age", "tar", "sha256sum", "sh")
 	manual := must(os.ReadFile("../../../../docs/admin/backup.md"))
 	script := regexp.MustCompile("(?s)```sh\n(mkdir -m 700 .*?)```").FindSubmatch(manual)
 	if script == nil {

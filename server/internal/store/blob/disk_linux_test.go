@@ -5,13 +5,14 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"phonghop/test/prereq"
 )
 
 func TestDiskFull(t *testing.T) {
+	prereq.FullTier(t, "root")
 	dir := t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"); err != nil {
-		t.Skipf("a small disk cannot be mounted here: %v", err)
-	}
+	prereq.Check(t, syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"))
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {
 			t.Error(err)

@@ -11,18 +11,15 @@ import (
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/sqlite"
+	"phonghop/test/prereq"
 )
 
 // smallDisk mounts a tmpfs of the given size.
 func smallDisk(t *testing.T, bytes int) string {
 	t.Helper()
-	if os.Getuid() != 0 {
-		t.Skip("mounting a small file system needs root")
-	}
+	prereq.FullTier(t, "root")
 	dir := t.TempDir()
-	if err := syscall.Mount("phonghop-test", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)); err != nil {
-		t.Skipf("no small file system can be mounted here: %v", err)
-	}
+	prereq.Check(t, syscall.Mount("phonghop-test", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {
 			t.Errorf("unmount: %v", err)

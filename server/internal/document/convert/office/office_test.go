@@ -21,31 +21,20 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"phonghop/server/internal/document"
+	"phonghop/test/prereq"
 )
 
-// newTestConverter creates a Converter, or skips the test if LibreOffice is missing.
+// newTestConverter creates a Converter that runs the real LibreOffice.
 func newTestConverter(t testing.TB) *Converter {
 	t.Helper()
-	for _, program := range []string{"soffice", "pdftotext"} {
-		if _, err := exec.LookPath(program); err != nil {
-			skipMissingTool(t, program)
-		}
-	}
+	prereq.FullTier(t, "LibreOffice")
+	prereq.Programs(t, "soffice", "pdftotext")
 	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	c.prewarmer.closed = true // most tests convert one file
 	return c
-}
-
-// skipMissingTool skips the test because program is missing. In CI it fails instead.
-func skipMissingTool(t testing.TB, program string) {
-	t.Helper()
-	if os.Getenv("CI") != "" {
-		t.Fatalf("%s is not installed", program)
-	}
-	t.Skipf("%s is not installed: packaging/debian-packages.sh office", program)
 }
 
 // writeArchive writes a ZIP file with the given parts.
@@ -211,9 +200,7 @@ func TestWordFieldsKeepStoredText(t *testing.T) {
 
 func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
 	c := newTestConverter(t)
-	if c.sandbox.faketime == "" {
-		skipMissingTool(t, "faketime")
-	}
+	prereq.Programs(t, "faketime")
 	text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`)))
 	assertText(t, text, []string{"09/05/2026"}) // 18:30 UTC is the next day in Vietnam
 }

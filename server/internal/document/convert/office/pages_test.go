@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"phonghop/test/prereq"
 )
 
 // sample is an input file and its expected output.
@@ -67,9 +69,7 @@ var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 
 func TestFilesFromDifferentProducers(t *testing.T) {
 	c := newTestConverter(t)
-	if c.sandbox.faketime == "" {
-		skipMissingTool(t, "faketime")
-	}
+	prereq.Programs(t, "faketime")
 	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))

@@ -2,6 +2,7 @@ package office
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	_ "embed"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/document"
+	"phonghop/test/prereq"
 )
 
 // fakeImageConverter replaces the PDF worker pool.
@@ -58,9 +60,7 @@ func TestPhotosNeedNoOffice(t *testing.T) {
 var portraitHEIC []byte
 
 func TestHEICIsRotatedExactlyOnce(t *testing.T) {
-	if findHEICDecoder() == "" {
-		skipMissingTool(t, "heif-convert")
-	}
+	prereq.Programs(t, cmp.Or(findHEICDecoder(), "heif-convert"))
 	a := &fakeImageConverter{}
 	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -10,6 +11,8 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"phonghop/test/prereq"
 )
 
 // workbook returns a workbook written by a library, like the exports of other programs.
@@ -54,7 +57,7 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 func TestWarmProcessConvertsNextFile(t *testing.T) {
 	c := newTestConverter(t)
 	if len(c.sandbox.bwrap) == 0 {
-		t.Skip("this system allows no cage")
+		prereq.Check(t, errors.New("bubblewrap cannot create a sandbox on this system"))
 	}
 	c.prewarmer.closed = false
 	t.Cleanup(c.Close)

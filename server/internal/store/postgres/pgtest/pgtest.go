@@ -25,6 +25,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"phonghop/test/prereq"
 )
 
 // role is the unprivileged database user for tests.
@@ -55,16 +57,17 @@ func findBinDir() string {
 	return filepath.Dir(found[len(found)-1])
 }
 
-var errNotInstalled = errors.New("PostgreSQL is not installed here: packaging/debian-packages.sh database")
+func requirePostgreSQL(t testing.TB) {
+	t.Helper()
+	prereq.FullTier(t, "PostgreSQL")
+	prereq.Programs(t, filepath.Join(findBinDir(), "initdb"))
+}
 
-// Start starts a dedicated server with extra settings such as "fsync=on". It skips the test if PostgreSQL is not
-// installed.
+// Start starts a dedicated server with extra settings such as "fsync=on". It may skip the test: see package prereq.
 func Start(t testing.TB, settings ...string) *Server {
 	t.Helper()
+	requirePostgreSQL(t)
 	s, err := start(settings...)
-	if errors.Is(err, errNotInstalled) {
-		t.Skip(err)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,14 +94,12 @@ func Main(m *testing.M) (code int) {
 	return m.Run()
 }
 
-// Database creates an empty database on the package's shared server and returns its URL. It skips the test if
-// PostgreSQL is not installed.
+// Database creates an empty database on the package's shared server and returns its URL. It may skip the test: see
+// package prereq.
 func Database(t testing.TB) string {
 	t.Helper()
+	requirePostgreSQL(t)
 	s, err := shared()
-	if errors.Is(err, errNotInstalled) {
-		t.Skip(err)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,9 +111,6 @@ const noFsync = "fsync=off"
 
 func start(settings ...string) (*Server, error) {
 	s := &Server{binDir: findBinDir(), settings: append([]string{noFsync}, settings...)}
-	if s.binDir == "" {
-		return nil, errNotInstalled
-	}
 	err := s.create()
 	if err == nil {
 		err = s.Run()

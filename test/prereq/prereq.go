@@ -1,0 +1,43 @@
+// Package prereq skips or fails tests that need more than Go: root, a database server or another program.
+//
+// The environment variable PHONGHOP_TEST_TIER selects the behaviour:
+//
+//	quick   (make test)      tests that call FullTier are skipped
+//	unset   (go test)        a test is skipped only if its prerequisite is missing
+//	all     (make test-all)  a missing prerequisite fails the test
+package prereq
+
+import (
+	"os"
+	"os/exec"
+	"testing"
+)
+
+const tierEnv = "PHONGHOP_TEST_TIER"
+
+// FullTier skips the test in the quick tier. need names the reason: "root", or a server such as "PostgreSQL".
+func FullTier(t testing.TB, need string) {
+	t.Helper()
+	if os.Getenv(tierEnv) == "quick" {
+		t.Skipf("needs %s; make test-all runs it", need)
+	}
+}
+
+// Check ends the test if err reports a missing prerequisite. It fails the test in the tier "all", and skips it otherwise.
+func Check(t testing.TB, err error) {
+	t.Helper()
+	if err != nil && os.Getenv(tierEnv) == "all" {
+		t.Fatal("missing prerequisite:", err)
+	} else if err != nil {
+		t.Skip("missing prerequisite:", err)
+	}
+}
+
+// Programs calls Check for each program that is not installed. packaging/debian-packages.sh installs them.
+func Programs(t testing.TB, names ...string) {
+	t.Helper()
+	for _, name := range names {
+		_, err := exec.LookPath(name)
+		Check(t, err)
+	}
+}
