@@ -13,8 +13,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screen"
 )
 
@@ -146,18 +146,18 @@ func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
 		Language: i18n.Parse(kept.StringWithFallback(keyLanguage+kept.suffix, string(first.Language))),
 		Mode:     theme.Mode(kept.IntWithFallback(keyMode+kept.suffix, int(first.Mode))),
 		Scale:    float32(kept.FloatWithFallback(keyScale+kept.suffix, float64(first.Scale))),
-		Paper:    widget.ColorMode(kept.IntWithFallback(keyPageColour+kept.suffix, int(widget.ColorModeNormal))),
+		Paper:    pageview.ColorMode(kept.IntWithFallback(keyPageColour+kept.suffix, int(pageview.ColorModeNormal))),
 	}
-	switch l := widget.PageLayout(kept.IntWithFallback(keyLayout+kept.suffix, int(widget.OnePage))); l {
-	case widget.TwoPages, widget.Continuous:
+	switch l := pageview.PageLayout(kept.IntWithFallback(keyLayout+kept.suffix, int(pageview.OnePage))); l {
+	case pageview.TwoPages, pageview.Continuous:
 		p.Layout = l
 	}
 	p.Cover = kept.BoolWithFallback(keyCover+kept.suffix, false)
 	p.LeftHand = kept.BoolWithFallback(keyLeftHanded+kept.suffix, false)
 	p.Still = kept.BoolWithFallback(keyReduceMotion+kept.suffix, false)
 	p.Contrast = kept.BoolWithFallback(keyContrast+kept.suffix, false)
-	if p.Paper < widget.ColorModeNormal || p.Paper > widget.ColorModeNight {
-		p.Paper = widget.ColorModeNormal
+	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
+		p.Paper = pageview.ColorModeNormal
 	}
 	if s.Lang != "" {
 		p.Language = i18n.Parse(s.Lang)

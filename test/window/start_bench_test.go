@@ -113,7 +113,7 @@ func waitForFirstPage(ctx context.Context, w *harness.Window, enter string) (age
 			}
 			continue
 		}
-		page, ok := findElement(things, "widget.PageView", "")
+		page, ok := findElement(things, "pageview.PageView", "")
 		if !ok {
 			time.Sleep(5 * time.Millisecond)
 			continue

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -171,7 +172,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		}, "pass chair to tuan"},
 		{"allow", sittingView(), func(t *testing.T, c fyne.Canvas) {
 			press(t, c, i18n.T("common.more"))
-			findAll[*widget.Choice](c)[0].OnSelected(1)
+			findAll[*input.Choice](c)[0].OnSelected(1)
 		}, "allow lan true"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -195,7 +196,7 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 			t.Fatalf("withdrew without a reason: %q", r.commands)
 		}
 		r.code = "bad_state"
-		field := findAll[*widget.TextField](c)[0]
+		field := findAll[*input.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
 		press(t, c, i18n.T("chair.withdraw"))
 		if field.Text() != "cơ quan trình xin rút" || s.stack.Depth() != 2 {

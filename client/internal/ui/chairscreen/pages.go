@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -106,7 +107,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 
 // askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
 func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) string) {
-	field := widget.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
+	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.actions, "reason/"+s.id+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
@@ -180,7 +181,7 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 		widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.Acting, p.ID)
-		choice := widget.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
+		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
 			s.handleResult(s.actions.AllowActing(s.id, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -153,7 +154,7 @@ func (x *assignPage) buildHeader(uncertain int) fyne.CanvasObject {
 	}
 	if uncertain > 0 && uncertain < len(x.files) && len(x.files) > maxFilesWithoutFilter {
 		at := map[bool]int{true: 1}[x.onlyUncertain]
-		objects = append(objects, widget.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(uncertain))}, at, func(n int) {
+		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(uncertain))}, at, func(n int) {
 			x.onlyUncertain = n == 1
 			x.desk.screen.Refresh()
 		}))

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
@@ -296,7 +297,7 @@ func TestChecksOpenTheirFix(t *testing.T) {
 	})
 	withDesk(t, "m", emptyView(), func(b harness) {
 		b.tapCard(i18n.T("desk.lacking_time"))
-		if len(findAll[*widget.TextField](b.c)) != 7 {
+		if len(findAll[*input.TextField](b.c)) != 7 {
 			t.Error("the details' form is not open")
 		}
 	})

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -34,7 +34,7 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 		b.s.openRoster()
 		b.tapCard("Đỗ Văn Hưng")
 		b.press(i18n.T("common.edit"))
-		if n := len(findAll[*widget.TextField](b.c)); n != 4 {
+		if n := len(findAll[*input.TextField](b.c)); n != 4 {
 			t.Errorf("%d fields", n)
 		}
 		b.field(1).SetText("Phó Giám đốc")

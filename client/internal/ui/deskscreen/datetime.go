@@ -95,7 +95,7 @@ func (d calendarDay) at(minutes int) time.Time {
 }
 
 // makeDateInput makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
-func (s *Screen) makeDateInput(in *input) {
+func (s *Screen) makeDateInput(in *formInput) {
 	in.validate = func(text string) string {
 		if _, ok := parseDay(text, s.now()); !ok {
 			return i18n.T("desk.date_bad")

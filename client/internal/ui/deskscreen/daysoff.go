@@ -64,7 +64,7 @@ func (s *Screen) editDaysOff(y admin.YearRow) {
 			f.refresh()
 		}
 	}
-	for _, in := range []*input{off, worked} {
+	for _, in := range []*formInput{off, worked} {
 		in.field.OnChanged = tell
 		in.validate = func(text string) string {
 			if days, ok := parseDays(text, y.Year); !ok || len(days) > roster.MaxDaysOff {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/workday"
@@ -35,7 +36,7 @@ func TestEnterHolidayDecree(t *testing.T) {
 	s, c := showScreen(t, r, "", theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 	s.openRules()
 	s.editDaysOff(r.rules.Years[2])
-	fields := findAll[*widget.TextField](c)
+	fields := findAll[*input.TextField](c)
 	fields = fields[len(fields)-3:]
 	save := func() {
 		for _, b := range findAll[*widget.Button](c) {

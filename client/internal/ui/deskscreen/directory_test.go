@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -24,7 +24,7 @@ func directoryPeople() []protocol.DirectoryPerson {
 // typeNewPersonName opens the add-person form and types a name.
 func typeNewPersonName(s *Screen, name string) {
 	s.addToRoster()
-	first := findAll[*widget.TextField](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0]
+	first := findAll[*input.TextField](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0]
 	first.Focusable().FocusGained()
 	first.SetText(name)
 }

@@ -135,7 +135,7 @@ func (l *invitationEmails) openContact(p protocol.Invitee, had roster.Contact) {
 }
 
 // addContactInputs adds the e-mail and phone fields to the form.
-func (f *form) addContactInputs(c roster.Contact) (mail, phone *input) {
+func (f *form) addContactInputs(c roster.Contact) (mail, phone *formInput) {
 	mail = f.addInput(i18n.T("letters.mail"), "", c.Mail, false, roster.MaxMail)
 	phone = f.addInput(i18n.T("letters.phone"), "", c.Phone, false, 2*roster.MaxPhone)
 	check := func(bad string, of func(string) roster.Contact) func(string) string {

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -152,7 +153,7 @@ func TestAnOldAddressIsNotSavedAgain(t *testing.T) {
 		b.tapCard("Lê Thu Hà")
 		b.r.code = "network"
 		b.press(i18n.T("letters.contact"))
-		if len(findAll[*widget.TextField](b.c)) > 0 || !b.showsText(i18n.Refusal("network")) {
+		if len(findAll[*input.TextField](b.c)) > 0 || !b.showsText(i18n.Refusal("network")) {
 			t.Error("a form opens that would wipe out what is not known")
 		}
 		b.r.code = ""

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -19,7 +20,7 @@ import (
 // form is a page of input fields. It preserves the input until it is saved or deliberately discarded.
 type form struct {
 	screen  *Screen
-	inputs  []*input
+	inputs  []*formInput
 	failure *pane.Component
 	// extraState returns the values of the non-text controls, for change detection. It may be nil.
 	extraState func() any
@@ -28,9 +29,9 @@ type form struct {
 	initialState []any
 	submitButton *widget.Button
 	// pinInput is the PIN field, or nil.
-	pinInput *input
+	pinInput *formInput
 	// focused is the field that has, or last had, the focus.
-	focused *input
+	focused *formInput
 	// onModelChange is called after the models change, and onClosed after the form is closed. Both may be nil.
 	onModelChange, onClosed func()
 	// refresh lays out the page again, for example when an error appears or disappears.
@@ -54,15 +55,15 @@ type form struct {
 	draftKey string
 	draft    *pane.Draft
 	// textArea is an optional multi-line field in addition to inputs.
-	textArea *widget.TextField
+	textArea *input.TextField
 }
 
 // autosaveDelay is how long typing must pause before a form autosaves.
 const autosaveDelay = 800 * time.Millisecond
 
-// input is a single-line form field with its validation rules.
-type input struct {
-	field          *widget.TextField
+// formInput is a single-line form field with its validation rules.
+type formInput struct {
+	field          *input.TextField
 	minLen, maxLen int // in characters
 	// validate returns an error message for a non-empty text within the length limit, or "" if it is valid. It may be
 	// nil.
@@ -81,7 +82,7 @@ func newForm(s *Screen, about ...string) *form {
 
 // trackDraft stores unsaved input on the device, except for a PIN.
 func (f *form) trackDraft() {
-	var fields []*widget.TextField
+	var fields []*input.TextField
 	for _, in := range f.inputs {
 		if in != f.pinInput {
 			fields = append(fields, in.field)
@@ -96,8 +97,8 @@ func (f *form) trackDraft() {
 }
 
 // addInput adds a field of at most limit characters. A required field must not be empty.
-func (f *form) addInput(label, hint, value string, required bool, limit int) *input {
-	in := &input{field: widget.NewTextField(label, hint), maxLen: limit}
+func (f *form) addInput(label, hint, value string, required bool, limit int) *formInput {
+	in := &formInput{field: input.NewTextField(label, hint), maxLen: limit}
 	if required {
 		in.minLen = 1
 	}
@@ -111,7 +112,7 @@ func (f *form) addInput(label, hint, value string, required bool, limit int) *in
 }
 
 // valueOr returns the field's value if it is valid, and before otherwise.
-func (in *input) valueOr(before string) string {
+func (in *formInput) valueOr(before string) string {
 	if in.errorText() != "" {
 		return before
 	}
@@ -119,20 +120,20 @@ func (in *input) valueOr(before string) string {
 }
 
 // applyRemote shows another user's change to the field, unless this user has edited it.
-func (in *input) applyRemote(base, now string) {
+func (in *formInput) applyRemote(base, now string) {
 	if now != base && in.value() == base {
 		in.field.SetText(now)
 	}
 }
 
 // value returns the text without surrounding white space.
-func (in *input) value() string {
+func (in *formInput) value() string {
 	out, _ := text.CleanLine(in.field.Text(), 0, in.maxLen)
 	return out
 }
 
 // errorText returns the validation message for the text, or "" if it is valid.
-func (in *input) errorText() string {
+func (in *formInput) errorText() string {
 	out, ok := text.CleanLine(in.field.Text(), 0, in.maxLen)
 	switch {
 	case !ok && len([]rune(in.field.Text())) > in.maxLen:
@@ -160,7 +161,7 @@ func (f *form) state() []any {
 
 // validate checks all fields, shows the errors, focuses the first invalid field and reports whether all are valid.
 func (f *form) validate() bool {
-	var first *input
+	var first *formInput
 	for _, in := range f.inputs {
 		what := in.errorText()
 		in.field.SetError(what)
@@ -176,7 +177,7 @@ func (f *form) validate() bool {
 }
 
 // showFieldError shows an error under a field and focuses it.
-func (f *form) showFieldError(in *input, what string) {
+func (f *form) showFieldError(in *formInput, what string) {
 	in.field.SetError(what)
 	f.refresh()
 	pane.Focus(in.field, in.field.Focusable())
@@ -220,7 +221,7 @@ func (f *form) flush() bool {
 // clearDraftIfSaved deletes the local draft after a successful autosave, unless a field is invalid and so was not
 // saved.
 func (f *form) clearDraftIfSaved(code string) {
-	if code == "" && !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.errorText() != "" }) {
+	if code == "" && !slices.ContainsFunc(f.inputs, func(in *formInput) bool { return in.errorText() != "" }) {
 		f.draft.MarkSaved()
 	}
 }
@@ -274,7 +275,7 @@ func (f *form) whenSaved(then func(saved bool)) {
 
 // isValid reports whether all fields can be saved.
 func (f *form) isValid() bool {
-	return !slices.ContainsFunc(f.inputs, func(in *input) bool { return in.errorText() != "" }) && (f.crossCheck == nil || f.crossCheck())
+	return !slices.ContainsFunc(f.inputs, func(in *formInput) bool { return in.errorText() != "" }) && (f.crossCheck == nil || f.crossCheck())
 }
 
 // saveAndClose closes an autosaving form once everything is saved.

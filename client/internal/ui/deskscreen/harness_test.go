@@ -12,6 +12,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -128,9 +129,9 @@ func (b harness) tapIconButton(label string) {
 	b.t.Fatalf("no choice %q", label)
 }
 
-func (b harness) field(n int) *widget.TextField {
+func (b harness) field(n int) *input.TextField {
 	b.t.Helper()
-	fields := findAll[*widget.TextField](b.c)
+	fields := findAll[*input.TextField](b.c)
 	if n >= len(fields) {
 		b.t.Fatalf("%d fields", len(fields))
 	}

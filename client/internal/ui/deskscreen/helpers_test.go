@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -32,7 +33,7 @@ func showScreen(t *testing.T, r *fakeActions, id string, o theme.Options, size f
 // submitInvalidMeeting fills the open meeting form with invalid values and submits it.
 func submitInvalidMeeting(s *Screen) {
 	c := fyne.CurrentApp().Driver().CanvasForObject(s.Object())
-	fields := findAll[*widget.TextField](c)
+	fields := findAll[*input.TextField](c)
 	fields[3].SetText("31/02/2026")
 	fields[4].SetText("8 giờ")
 	fields[0].OnSubmitted("")

@@ -20,7 +20,7 @@ import (
 type itemFields struct {
 	desk                 *desk
 	form                 *form
-	title, unit, minutes *input
+	title, unit, minutes *formInput
 	kind                 *optionGroup
 	restricted           *optionGroup
 	reporter             meeting.PersonID

@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/lists"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
@@ -224,7 +225,7 @@ func TestManyFilesAtOnce(t *testing.T) {
 				t.Error("what is not taken is not told")
 			}
 			// 50 files are unmatched and 50 have duplicate names; one of those is an identical file.
-			findAll[*widget.Choice](b.c)[0].OnSelected(1)
+			findAll[*input.Choice](b.c)[0].OnSelected(1)
 			if len(list.rows) != 100 {
 				t.Errorf("%d files are doubtful", len(list.rows))
 			}
@@ -241,7 +242,7 @@ func TestManualAssignmentClearsUncertainty(t *testing.T) {
 	withDesk(t, "m", draftView(), func(b harness) {
 		b.s.desk.openAssignPage(append(manyFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
 		list := findAll[*sortableList](b.c)[0]
-		findAll[*widget.Choice](b.c)[0].OnSelected(1)
+		findAll[*input.Choice](b.c)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
 			list.onTap(list.rows[0].id)
 			b.tapCard("Công tác nhân sự")

@@ -24,9 +24,9 @@ func addressFormLabels() []string {
 // meetingFields holds the fields of the meeting form.
 type meetingFields struct {
 	form               *form
-	title, kind, place *input
-	day, from          *input
-	lastDay, to        *input
+	title, kind, place *formInput
+	day, from          *formInput
+	lastDay, to        *formInput
 	address            *optionGroup
 }
 
@@ -61,7 +61,7 @@ func (x *meetingFields) read() (admin.MeetingForm, bool) {
 	m := admin.MeetingForm{Title: x.title.value(), Kind: x.kind.value(), Place: x.place.value(), Address: addressForms[max(x.address.index(), 0)]}
 	from, to, field, what := parseTimeRange(x.form.screen.now(), x.day.value(), x.from.value(), x.lastDay.value(), x.to.value())
 	if what != "" {
-		x.form.showFieldError(map[string]*input{"day": x.day, "from": x.from, "to": x.to}[field], what)
+		x.form.showFieldError(map[string]*formInput{"day": x.day, "from": x.from, "to": x.to}[field], what)
 		return m, false
 	}
 	m.Starts, m.Ends = from, to
@@ -151,7 +151,7 @@ func (d *desk) editMeeting() {
 func (x *meetingFields) validValues(base admin.MeetingForm) admin.MeetingForm {
 	m := admin.MeetingForm{Title: x.title.valueOr(base.Title), Kind: x.kind.valueOr(base.Kind), Place: x.place.valueOr(base.Place), Address: addressForms[max(x.address.index(), 0)],
 		Starts: base.Starts, Ends: base.Ends}
-	for _, in := range []*input{x.day, x.from, x.lastDay, x.to} {
+	for _, in := range []*formInput{x.day, x.from, x.lastDay, x.to} {
 		if in.errorText() != "" {
 			return m
 		}

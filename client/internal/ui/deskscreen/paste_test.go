@@ -12,7 +12,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -175,7 +175,7 @@ func TestResetPIN(t *testing.T) {
 		b.tapCard("Lê Thu Hà")
 		b.press(i18n.T("desk.new_pin"))
 		var pin string
-		if _, err := fmt.Sscanf(b.r.calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != widget.MinPIN {
+		if _, err := fmt.Sscanf(b.r.calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPIN {
 			t.Fatalf("asked for %q", b.r.calls)
 		}
 		b.r.pending[0]("")

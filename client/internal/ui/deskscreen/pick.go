@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -30,7 +31,7 @@ type personPicker struct {
 	header fyne.CanvasObject
 
 	chosen map[meeting.PersonID]bool
-	search *widget.TextField
+	search *input.TextField
 	list   *pane.Component
 	body   fyne.CanvasObject
 }
@@ -56,7 +57,7 @@ func (p *personPicker) selectedIDs() []meeting.PersonID {
 
 // page returns the picker as a page, with footer as its button. The text empty is shown if there are no people.
 func (p *personPicker) page(title string, leave func(), footer fyne.CanvasObject, empty string) pane.Page {
-	p.search = widget.NewTextField("", i18n.T("desk.find_name"))
+	p.search = input.NewTextField("", i18n.T("desk.find_name"))
 	p.search.OnChanged = func(string) { p.refreshList(empty) }
 	p.search.OnCancelled = leave
 	objects := []fyne.CanvasObject{p.search, p.list.Object()}

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -23,11 +24,11 @@ import (
 
 // openRoster opens the page that lists the room's people.
 func (s *Screen) openRoster() {
-	find := widget.NewTextField("", i18n.T("desk.find_name"))
+	find := input.NewTextField("", i18n.T("desk.find_name"))
 	find.OnCancelled = func() { s.back() }
 	list := pane.NewComponent()
 	part := pane.NewFillComponent()
-	order := widget.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
+	order := input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
 	refresh := func() bool {
 		v := s.actions.People()
 		link := agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
@@ -145,10 +146,10 @@ func (s *Screen) openPerson(id meeting.PersonID) {
 // personFields holds the form fields of a person on the roster.
 type personFields struct {
 	form                          *form
-	name, position, unit          *input
-	order                         *input
+	name, position, unit          *formInput
+	order                         *formInput
 	kind, adminRight              *optionGroup
-	mail, phone                   *input
+	mail, phone                   *formInput
 	contactSection, rightsSection *fyne.Container
 }
 
@@ -316,11 +317,11 @@ func (s *Screen) editRoomName() {
 }
 
 // addPINInput adds a PIN field. It is not masked, because the PIN must be passed on to its owner.
-func (f *form) addPINInput(value string) *input {
-	in := f.addInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, widget.MaxPIN)
+func (f *form) addPINInput(value string) *formInput {
+	in := f.addInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, input.MaxPIN)
 	f.pinInput = in
 	in.validate = func(text string) string {
-		if len(text) < widget.MinPIN || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
+		if len(text) < input.MinPIN || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
 			return i18n.T("signin.pin_hint")
 		}
 		return ""

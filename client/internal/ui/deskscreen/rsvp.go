@@ -189,7 +189,7 @@ func (d *desk) recordAnswer(row admin.AnswerRow, a meeting.GiveRSVP) string {
 // openAnswerForm asks for the details of a reply that is recorded on behalf of a person.
 func (d *desk) openAnswerForm(row admin.AnswerRow, r meeting.RSVPReply) {
 	f := newForm(d.screen, "answer", d.id, string(row.ID), string(r))
-	var name, position *input
+	var name, position *formInput
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
 	if r == meeting.StandsIn {
 		name = f.addInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, meeting.MaxName)

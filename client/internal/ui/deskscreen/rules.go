@@ -134,7 +134,7 @@ type shareField struct {
 	label         string
 	presets       []roster.Share
 	choice        *optionGroup
-	num, den      *input
+	num, den      *formInput
 	strictness    *optionGroup
 	customSection *fyne.Container
 }
@@ -178,7 +178,7 @@ func (x *shareField) read() (s roster.Share, ok bool) {
 // ruleFields holds the fields of the rule form.
 type ruleFields struct {
 	form                *form
-	name, source, date  *input
+	name, source, date  *formInput
 	base, tie, standIns *optionGroup
 	need, quorum        *shareField
 	example             *widget.Text
@@ -233,7 +233,7 @@ func (x *ruleFields) objects() []fyne.CanvasObject {
 }
 
 // read returns the form's values, or the invalid field and its error message.
-func (x *ruleFields) read(old roster.Rule) (r roster.Rule, problem *input, what string) {
+func (x *ruleFields) read(old roster.Rule) (r roster.Rule, problem *formInput, what string) {
 	r = old
 	r.Name, r.Source, r.Date = x.name.value(), x.source.value(), ""
 	if day, ok := parseDay(x.date.value(), x.form.screen.now()); ok {

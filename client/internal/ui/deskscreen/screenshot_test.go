@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -47,8 +48,8 @@ func TestScreenshots(t *testing.T) {
 		{"suggestions", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) {
 			s.openNewMeetingForm()
 			c := fyne.CurrentApp().Driver().CanvasForObject(s.Object())
-			findAll[*widget.TextField](c)[1].Focusable().FocusGained()
-			findAll[*widget.TextField](c)[1].SetText("phien")
+			findAll[*input.TextField](c)[1].Focusable().FocusGained()
+			findAll[*input.TextField](c)[1].SetText("phien")
 		}},
 		{"other-rooms-phone", "", draftView, phone, i18n.Vietnamese, light, func(s *Screen) {
 			s.actions.(*fakeActions).directory = directoryPeople()
@@ -109,7 +110,7 @@ func TestScreenshots(t *testing.T) {
 		{"files-many", "m", hugeView, wide, i18n.Vietnamese, light, func(s *Screen) {
 			files, no := bulkFiles(200)
 			s.desk.openAssignPage(files, "i6", no)
-			findAll[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0].OnSelected(1)
+			findAll[*input.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0].OnSelected(1)
 		}},
 		{"desk-sending", "m", uploadingView, wide, i18n.Vietnamese, light, nil},
 		{"publish", "m", draftView, wide, i18n.Vietnamese, light, func(s *Screen) { s.desk.openPublish() }},
@@ -120,7 +121,7 @@ func TestScreenshots(t *testing.T) {
 		{"roster-phone-en", "", draftView, phone, i18n.English, light, (*Screen).openRoster},
 		{"roster-by-name", "", draftView, upright, i18n.Vietnamese, light, func(s *Screen) {
 			s.openRoster()
-			c := findAll[*widget.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0]
+			c := findAll[*input.Choice](fyne.CurrentApp().Driver().CanvasForObject(s.Object()))[0]
 			c.SetSelected(1)
 			c.OnSelected(1)
 		}},

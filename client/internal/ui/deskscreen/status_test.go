@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -177,7 +178,7 @@ func TestDeviceSearch(t *testing.T) {
 			t.Error("a person's devices are not found by his name")
 		}
 		b.field(0).SetText("")
-		findAll[*widget.Choice](b.c)[0].OnSelected(filterAll)
+		findAll[*input.Choice](b.c)[0].OnSelected(filterAll)
 		if !b.showsText("vp-may-03") {
 			t.Error("the others do not come back")
 		}

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -48,8 +49,8 @@ func hasProblems(server string, d protocol.DeviceState) bool {
 // devicesPage lists the devices of the room.
 type devicesPage struct {
 	status      *statusPage
-	searchField *widget.TextField
-	filter      *widget.Choice
+	searchField *input.TextField
+	filter      *input.Choice
 	rows        *sortableList
 	part        *pane.Component
 	footer      *pane.Component
@@ -69,11 +70,11 @@ const (
 func (m *statusPage) openDevices() {
 	s := m.screen
 	p := &devicesPage{status: m, limit: devicesPageSize, part: pane.NewFillComponent(), footer: pane.NewComponent(), rows: newSortableList(s.lifecycle, func() *widget.Scroll { return nil })}
-	p.searchField = widget.NewTextField("", i18n.T("machine.find"))
+	p.searchField = input.NewTextField("", i18n.T("machine.find"))
 	p.searchField.OnCancelled = s.back
 	reload := func() { p.limit = devicesPageSize; p.refresh() }
 	p.searchField.OnChanged = func(string) { reload() }
-	p.filter = widget.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
+	p.filter = input.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
 	p.rows.onTap = m.openDevice
 	p.refresh()
 	s.stack.Push(pane.Page{Object: p.part.Object(), Refresh: p.refresh})

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -20,7 +21,7 @@ func (m *statusPage) openLog() {
 	rows := newSortableList(s.lifecycle, func() *widget.Scroll { return nil })
 	part := pane.NewFillComponent()
 	copied := false
-	var only *widget.Choice
+	var only *input.Choice
 	refresh := func() bool {
 		lines := m.logLines(only.Selected() == 1)
 		cards := make([]listRow, len(lines))
@@ -38,7 +39,7 @@ func (m *statusPage) openLog() {
 				told = append(told, widget.NewBanner(widget.BannerNotice, i18n.T("machine.copied"), "", nil))
 			}
 			footer := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.Outlined, func() {
-				widget.CopyText(m.logText())
+				input.CopyText(m.logText())
 				copied = true
 				s.Refresh()
 			}).WithIcon(icons.Copy)), told...)
@@ -48,7 +49,7 @@ func (m *statusPage) openLog() {
 		}
 		return true
 	}
-	only = widget.NewChoice([]string{i18n.T("machine.log_all"), i18n.T("machine.log_errors")}, 0, func(int) { refresh() })
+	only = input.NewChoice([]string{i18n.T("machine.log_all"), i18n.T("machine.log_errors")}, 0, func(int) { refresh() })
 	refresh()
 	s.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }

@@ -62,7 +62,7 @@ func (r suggestionRenderer) Layout(size fyne.Size) {
 }
 
 // suggest makes a field offer entries of list while it has the focus. Any other text can still be typed.
-func (f *form) suggest(in *input, list []string) {
+func (f *form) suggest(in *formInput, list []string) {
 	in.suggestions = pane.NewComponent()
 	show := func() {
 		var found []string
@@ -95,7 +95,7 @@ func (f *form) suggest(in *input, list []string) {
 
 // onFocus records the focused field, which is the only one that shows suggestions. On a focus change it normalises the
 // previous field and autosaves.
-func (f *form) onFocus(in *input) {
+func (f *form) onFocus(in *formInput) {
 	before := f.focused
 	f.focused = in
 	if before != in {
@@ -104,7 +104,7 @@ func (f *form) onFocus(in *input) {
 		}
 		f.flush()
 	}
-	for _, x := range []*input{before, in} {
+	for _, x := range []*formInput{before, in} {
 		if x != nil && x.updateSuggestions != nil {
 			x.updateSuggestions()
 		}
@@ -112,7 +112,7 @@ func (f *form) onFocus(in *input) {
 }
 
 // object returns the field with its suggestions below it.
-func (in *input) object() fyne.CanvasObject {
+func (in *formInput) object() fyne.CanvasObject {
 	if in.suggestions == nil {
 		return in.field
 	}

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/lists"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -139,7 +140,7 @@ func (s *Screen) changeList(list roster.ListName, what string, there, back func(
 // single-line fields.
 func (s *Screen) addEntries(list roster.ListName) {
 	f := newForm(s, "words", string(list))
-	area := widget.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
+	area := input.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
 	area.OnSubmitted = func(string) { f.submit() }
 	area.OnCancelled = f.leave
 	f.textArea, f.extraState = area, func() any { return area.Text() }

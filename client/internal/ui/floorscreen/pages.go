@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/floor"
@@ -83,16 +84,16 @@ func (c *Section) openOptions() {
 			each[i] = i18n.T("agenda.minutes", int(l/time.Minute))
 		}
 		each[0] = i18n.T("floor.no_limit")
-		list := widget.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
+		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.Closed],
 			func(i int) { c.handleResult(c.actions.CloseFloor(c.id, i == 1)) })
 		return pane.FormLayout(i18n.T("floor.title"), c.back, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
-			widget.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult("") }),
+			input.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult("") }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
-			widget.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.id, queueOrders[i])) }),
+			input.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.id, queueOrders[i])) }),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
-			widget.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
+			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
 				func(i int) { c.handleResult(c.actions.SetQuestionsEnabled(c.id, i == 1)) }))
 	})
 }

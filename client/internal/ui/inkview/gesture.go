@@ -8,7 +8,7 @@ import (
 
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/platform/pointer"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -20,7 +20,7 @@ type gesture interface {
 	reposition() // called when the page has moved
 }
 
-// HandlePointer implements widget.Overlay.
+// HandlePointer implements pageview.Overlay.
 func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	if v.closed {
 		return nil
@@ -336,4 +336,4 @@ func NewNote(h annotations.PenSettings, to annotations.InkTarget, x, y float64, 
 	return s, err == nil
 }
 
-var _ widget.Overlay = (*View)(nil)
+var _ pageview.Overlay = (*View)(nil)

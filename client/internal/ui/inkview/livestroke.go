@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -19,7 +19,7 @@ type liveStroke struct {
 	stroke        ink.Stroke // every field except Ink is set
 	points        []ink.Point
 	holder        *fyne.Container
-	placement     widget.Placement
+	placement     pageview.Placement
 	stablePoints  int // points whose lines are final
 	stableObjects int // canvas objects of those points
 	brush         brush
@@ -27,7 +27,7 @@ type liveStroke struct {
 	repaint func()
 }
 
-func newLiveStroke(s ink.Stroke, at widget.Placement, repaint func()) *liveStroke {
+func newLiveStroke(s ink.Stroke, at pageview.Placement, repaint func()) *liveStroke {
 	return &liveStroke{stroke: s, holder: container.NewWithoutLayout(), placement: at, brush: brush{colorMode: at.ColorMode}, repaint: repaint}
 }
 
@@ -35,7 +35,7 @@ func newLiveStroke(s ink.Stroke, at widget.Placement, repaint func()) *liveStrok
 const maxLiveObjects = 400
 
 // place redraws the stroke for a new page placement.
-func (w *liveStroke) place(at widget.Placement) {
+func (w *liveStroke) place(at pageview.Placement) {
 	w.placement, w.stablePoints, w.stableObjects = at, 0, 0
 	w.brush.colorMode = at.ColorMode
 	w.holder.Objects = nil
@@ -198,7 +198,7 @@ func (w *liveStroke) addImage(points []ink.Point) {
 }
 
 // pagePixels returns the page bounds in pixels.
-func pagePixels(at widget.Placement) image.Rectangle {
+func pagePixels(at pageview.Placement) image.Rectangle {
 	s := float64(at.Zoom * at.Scale)
 	return image.Rect(0, 0, int(math.Round(float64(at.W)*s)), int(math.Round(float64(at.H)*s)))
 }

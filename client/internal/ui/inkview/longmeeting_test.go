@@ -14,7 +14,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/platform/pointer"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/ink"
 )
@@ -145,7 +145,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 
 func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.page.SetFit(widget.FitWidth)
+	d.page.SetFit(pageview.FitWidth)
 	d.settle()
 	for _, s := range randomStrokes(t, 300) {
 		d.model.Private = d.model.Private.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/image/vector"
 
 	"phonghop/assets/fonts"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -24,7 +24,7 @@ type brush struct {
 	mask   image.Alpha
 	faces  map[int]font.Face // by size in 64ths of a pixel
 	// colorMode is the page's colour mode. In night mode a highlighter lightens the page.
-	colorMode widget.ColorMode
+	colorMode pageview.ColorMode
 }
 
 // flatness is the maximum distance in pixels between a curve and its line segments.
@@ -47,7 +47,7 @@ func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *i
 	case mask == nil:
 	case !s.Tool.Multiplied():
 		blendOver(dst, mask, c)
-	case b.colorMode == widget.ColorModeNight:
+	case b.colorMode == pageview.ColorModeNight:
 		blendMultiply(dst, mask, s.RGB(), nil)
 	default:
 		blendMultiply(dst, mask, c, background)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -18,7 +18,7 @@ type rasterJob struct {
 	scale      float64
 	strokes    []ink.Stroke
 	background *image.RGBA
-	colorMode  widget.ColorMode
+	colorMode  pageview.ColorMode
 	page       image.Rectangle // drawing is clipped to the page
 	tiles      []image.Point   // columns and rows, in priority order
 }

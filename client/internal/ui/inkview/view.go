@@ -1,4 +1,4 @@
-// Package inkview draws annotations over a widget.PageView and turns pointer input into strokes, erasures and lasso
+// Package inkview draws annotations over a pageview.PageView and turns pointer input into strokes, erasures and lasso
 // selections. View reports user actions through Callbacks and knows nothing about the network or the rules of layers.
 //
 // Use it only on Fyne's main goroutine.
@@ -15,8 +15,8 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
@@ -39,16 +39,16 @@ type Callbacks struct {
 	OnSelectionChanged func()
 }
 
-// View is the annotation overlay of one widget.PageView.
+// View is the annotation overlay of one pageview.PageView.
 type View struct {
 	callbacks  Callbacks
-	pageView   *widget.PageView
+	pageView   *pageview.PageView
 	holder     *fyne.Container
 	tileLayer  *fyne.Container
 	liveLayer  *fyne.Container // strokes in progress
 	indicators [numIndicators]*fyne.Container
 	tiles      *tileCache
-	placement  widget.Placement
+	placement  pageview.Placement
 	closed     bool
 
 	state  annotations.InkView
@@ -73,7 +73,7 @@ type View struct {
 }
 
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
-func New(page *widget.PageView, w Callbacks) *View {
+func New(page *pageview.PageView, w Callbacks) *View {
 	v := &View{callbacks: w, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
 		erased: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, now: time.Now}
 	v.holder = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
@@ -122,7 +122,7 @@ func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.writer
 // StylusSeen reports whether a stylus has been used, after which fingers do not draw.
 func (v *View) StylusSeen() bool { return v.writer.PenDetected() }
 
-// Object implements widget.Overlay.
+// Object implements pageview.Overlay.
 func (v *View) Object() fyne.CanvasObject { return v.holder }
 
 // Show updates the overlay with the current annotation state.
@@ -290,8 +290,8 @@ func isPrefix(short, long []ink.Point) bool {
 	return n == 0 || short[n-1] == long[n-1] && short[0] == long[0]
 }
 
-// SetPlacement implements widget.Overlay.
-func (v *View) SetPlacement(at widget.Placement) {
+// SetPlacement implements pageview.Overlay.
+func (v *View) SetPlacement(at pageview.Placement) {
 	if v.closed {
 		return
 	}

@@ -22,8 +22,8 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -63,7 +63,7 @@ func renderLinedPage(width int, part image.Rectangle) *image.RGBA {
 type fixture struct {
 	*View
 	t     testing.TB
-	page  *widget.PageView
+	page  *pageview.PageView
 	w     fyne.Window
 	queue chan func()
 	model annotations.InkView
@@ -79,7 +79,7 @@ type fixture struct {
 func newFixture(t testing.TB, size fyne.Size) *fixture {
 	t.Helper()
 	uitest.App(theme.Options{Mode: theme.Light})
-	d := &fixture{t: t, queue: make(chan func(), 4096), page: widget.NewPageView()}
+	d := &fixture{t: t, queue: make(chan func(), 4096), page: pageview.NewPageView()}
 	restore := mainthread.Replace(func(f func()) { d.queue <- f })
 	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Sheet: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, MarkWidth: 1}}
@@ -262,7 +262,7 @@ func (d *fixture) drawWithEveryTool() {
 func TestGoldenImages(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.page.SetFit(widget.FitWidth)
+	d.page.SetFit(pageview.FitWidth)
 	d.settle()
 	d.drawWithEveryTool()
 	if len(d.wrote) != 9 {
@@ -272,7 +272,7 @@ func TestGoldenImages(t *testing.T) {
 	d.page.ZoomBy(2.2)
 	d.page.ScrollTo(90)
 	d.assertGolden(t, "everything-large")
-	d.page.SetFit(widget.FitPage)
+	d.page.SetFit(pageview.FitPage)
 	d.assertGolden(t, "everything-small")
 	d.page.SetPage(2)
 	d.model.Target.Page = 2
@@ -282,7 +282,7 @@ func TestGoldenImages(t *testing.T) {
 
 func TestLiveStrokeIsShown(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
-	d.page.SetFit(widget.FitWidth)
+	d.page.SetFit(pageview.FitWidth)
 	d.settle()
 	for i, p := range wave(90, 150, 300, 30) {
 		phase := pointer.Move

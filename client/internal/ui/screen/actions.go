@@ -14,9 +14,9 @@ import (
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
@@ -153,7 +153,7 @@ type Actions interface {
 
 // Document is the source of a page view, extended with the outline, signatures and text of the document.
 type Document interface {
-	widget.Source
+	pageview.Source
 	Hash() string
 	Outline() []protocol.OutlineEntry
 	// MayCopy reports whether the author of the document allows copying its text.
@@ -164,7 +164,7 @@ type Document interface {
 	Text(ctx context.Context, page int) (protocol.PageText, error)
 }
 
-var _ widget.HighResSource = (*reader.Document)(nil)
+var _ pageview.HighResSource = (*reader.Document)(nil)
 
 // NewActions adapts a controller to the Actions interface.
 func NewActions(c *controller.Controller) Actions { return controllerActions{c} }
@@ -194,10 +194,10 @@ type Preferences struct {
 	Language i18n.Language
 	Mode     theme.Mode
 	Scale    float32 // theme.MinScale to theme.MaxScale
-	Paper    widget.ColorMode
+	Paper    pageview.ColorMode
 	// Layout is the page layout: OnePage, TwoPages or Rolling. With Cover, the two-page layout shows the first page
 	// alone.
-	Layout widget.PageLayout
+	Layout pageview.PageLayout
 	Cover  bool
 	// LeftHand mirrors palettes, side columns and page buttons. Still disables animations.
 	LeftHand, Still bool

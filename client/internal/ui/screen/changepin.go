@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -16,7 +17,7 @@ type changePINPage struct {
 	shell             *Shell
 	me                device.PersonRow
 	scroll            *widget.Scroll
-	old, pin, confirm *widget.TextField
+	old, pin, confirm *input.TextField
 	language          i18n.Language // language in which the fields were built
 	busy              bool
 	code              string // refusal code, or ""
@@ -42,8 +43,8 @@ func (v *changePINPage) ensureFields() {
 		return
 	}
 	v.language = i18n.Current()
-	field := func(label, hint string, before *widget.TextField) *widget.TextField {
-		f := widget.NewPasswordField(label, hint)
+	field := func(label, hint string, before *input.TextField) *input.TextField {
+		f := input.NewPasswordField(label, hint)
 		if before != nil {
 			f.SetText(before.Text())
 		}
@@ -81,7 +82,7 @@ func (v *changePINPage) submit() {
 	switch {
 	case v.old.Text() == "":
 		v.old.SetError(i18n.T("desk.needed"))
-	case len(v.pin.Text()) < widget.MinPIN:
+	case len(v.pin.Text()) < input.MinPIN:
 		v.pin.SetError(i18n.T("signin.pin_hint"))
 	case v.confirm.Text() != v.pin.Text():
 		v.confirm.SetError(i18n.T("signin.pins_differ"))

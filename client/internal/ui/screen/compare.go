@@ -9,6 +9,8 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -40,7 +42,7 @@ type comparePage struct {
 
 // compareSide is one of the two compared versions.
 type compareSide struct {
-	page    *widget.PageView
+	page    *pageview.PageView
 	ink     *inkview.View
 	version reader.VersionRow
 	doc     Document
@@ -49,7 +51,7 @@ type compareSide struct {
 }
 
 func newCompareSide(s *Shell) *compareSide {
-	c := &compareSide{page: widget.NewPageView()}
+	c := &compareSide{page: pageview.NewPageView()}
 	c.ink = inkview.New(c.page, inkview.Callbacks{})
 	c.page.SetColorMode(s.prefs.Paper)
 	return c
@@ -67,8 +69,8 @@ func newComparePage(s *Shell, id string, at agenda.Position) *comparePage {
 	}
 	c.older.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{older: page})) }
 	c.newer.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{newer: page})) }
-	c.older.page.OnMoved = func(part widget.PageRect) { c.newer.page.ShowRect(part) }
-	c.newer.page.OnMoved = func(part widget.PageRect) { c.older.page.ShowRect(part) }
+	c.older.page.OnMoved = func(part pageview.PageRect) { c.newer.page.ShowRect(part) }
+	c.newer.page.OnMoved = func(part pageview.PageRect) { c.older.page.ShowRect(part) }
 	return c
 }
 
@@ -189,7 +191,7 @@ func (c *comparePage) draw() fyne.CanvasObject {
 		if c.showOld {
 			chosen = 0
 		}
-		choice := widget.NewChoice([]string{i18n.T("compare.old"), i18n.T("compare.new")}, chosen, func(i int) {
+		choice := input.NewChoice([]string{i18n.T("compare.old"), i18n.T("compare.new")}, chosen, func(i int) {
 			c.showOld = i == 0
 			c.shell.redraw()
 		})

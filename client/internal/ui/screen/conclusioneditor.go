@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/conclusions"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -65,12 +66,12 @@ func (v *conclusionEditor) draw() fyne.CanvasObject {
 		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
 	before := v.text
-	v.ensureField(v.shell, conclusionDraftKey(v.page.id, v.page.item), func() *widget.TextField {
+	v.ensureField(v.shell, conclusionDraftKey(v.page.id, v.page.item), func() *input.TextField {
 		lines := conclusionFieldLines
 		if v.shell.isTinyWidth() {
 			lines = 4
 		}
-		text := widget.NewTextArea("", "", lines)
+		text := input.NewTextArea("", "", lines)
 		text.SetHelp(i18n.T("conclusion.help"))
 		text.OnSubmitted = func(string) { v.save() }
 		return text

@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -116,7 +116,7 @@ func (a *ballotBarLayout) currentBarHeight() float32 {
 func (a *ballotBarLayout) relayout() {
 	if a.barHeight != a.currentBarHeight() {
 		a.Layout(a.box.Objects, a.box.Size())
-		widget.Repaint(a.box)
+		render.Repaint(a.box)
 	}
 }
 

@@ -2,20 +2,20 @@ package screen
 
 import (
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // draftField is a text field whose content is saved as a draft that survives a restart. The field is rebuilt when the
 // language changes.
 type draftField struct {
-	text     *widget.TextField
+	text     *input.TextField
 	language i18n.Language // language in which the field was built
 	draft    *pane.Draft
 }
 
 // ensureField calls build unless a field exists for the current language. name is the storage key of the draft.
-func (c *draftField) ensureField(s *Shell, name string, build func() *widget.TextField) {
+func (c *draftField) ensureField(s *Shell, name string, build func() *input.TextField) {
 	if c.text != nil && c.language == i18n.Current() {
 		return
 	}

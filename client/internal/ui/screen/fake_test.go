@@ -25,7 +25,7 @@ import (
 	"phonghop/client/internal/feature/rollcall"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/ink"
@@ -348,7 +348,7 @@ func (p *fakeDocument) PageImage(ctx context.Context, page, width int) (*image.R
 }
 
 func (p *fakeDocument) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
-	r := image.Rect(x*widget.TileSize, y*widget.TileSize, (x+1)*widget.TileSize, (y+1)*widget.TileSize)
+	r := image.Rect(x*pageview.TileSize, y*pageview.TileSize, (x+1)*pageview.TileSize, (y+1)*pageview.TileSize)
 	return p.render(page, width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
 }
 

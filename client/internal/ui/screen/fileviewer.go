@@ -5,6 +5,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -17,7 +18,7 @@ type fileViewer struct {
 	fileName string
 	load     func() (d Document, code string)
 	scroll   *widget.Scroll
-	page     *widget.PageView
+	page     *pageview.PageView
 	doc      Document
 	code     string
 }
@@ -27,7 +28,7 @@ func newSubmissionViewer(s *Shell, of protocol.SubmissionRequest, p protocol.Sub
 }
 
 func newFileViewer(s *Shell, name string, find func() (Document, string)) *fileViewer {
-	v := &fileViewer{shell: s, fileName: name, load: find, scroll: newScroll(), page: widget.NewPageView()}
+	v := &fileViewer{shell: s, fileName: name, load: find, scroll: newScroll(), page: pageview.NewPageView()}
 	v.page.SetColorMode(s.prefs.Paper)
 	v.page.OnTurn = v.turnTo
 	return v

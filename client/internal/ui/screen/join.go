@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -18,7 +19,7 @@ type joinPage struct {
 	data       device.RoomsView
 	lastChosen string // key or address of the room chosen last
 	scroll     *widget.Scroll
-	address    *widget.TextField
+	address    *input.TextField
 	language   i18n.Language
 	// dismissed is true once the user has left the key-changed warning.
 	dismissed bool
@@ -85,7 +86,7 @@ func (j *joinPage) addressField() fyne.CanvasObject {
 			written = j.address.Text()
 		}
 		j.language = i18n.Current()
-		j.address = widget.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
+		j.address = input.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
 		j.address.SetText(written)
 		j.address.OnSubmitted = j.submitAddress
 		j.address.OnWheel(j.scroll.Scrolled)

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -34,7 +35,7 @@ const (
 // meetingSearch searches all meetings that the user may read, by text, year, kind and unit.
 type meetingSearch struct {
 	shell  *Shell
-	field  *widget.TextField
+	field  *input.TextField
 	timer  *time.Timer
 	filter reader.MeetingFilter
 	limit  int // number of past meetings listed
@@ -52,7 +53,7 @@ func newMeetingSearch(s *Shell) *meetingSearch {
 
 // buildField creates the search field with an initial text.
 func (f *meetingSearch) buildField(text string) {
-	f.language, f.field = i18n.Current(), widget.NewTextField("", i18n.T("finding.hint"))
+	f.language, f.field = i18n.Current(), input.NewTextField("", i18n.T("finding.hint"))
 	f.field.SetText(text)
 	f.field.OnChanged = func(string) {
 		f.stopTimer()
@@ -132,7 +133,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 		for _, y := range all {
 			said = append(said, strconv.Itoa(y))
 		}
-		out = append(out, widget.NewChoice(said, slices.Index(all, f.filter.Year)+1, func(i int) {
+		out = append(out, input.NewChoice(said, slices.Index(all, f.filter.Year)+1, func(i int) {
 			in := f.filter
 			in.Year = append([]int{0}, all...)[i]
 			f.setFilter(in)
@@ -141,7 +142,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 	if len(kinds) > 1 {
 		all := slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
-		out = append(out, widget.NewChoice(append([]string{i18n.T("finding.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
+		out = append(out, input.NewChoice(append([]string{i18n.T("finding.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
 			in := f.filter
 			in.Kind = append([]string{""}, all...)[i]
 			f.setFilter(in)

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -64,7 +65,7 @@ func widgetsOfType[T fyne.CanvasObject](s *harness) (out []T) {
 
 func TestMeetingSearch(t *testing.T) {
 	s := newHarness(t, signedInFake(), viOptions(1), tablet)
-	if len(widgetsOfType[*widget.Choice](s))+len(widgetsOfType[*widget.TextField](s)) > 0 {
+	if len(widgetsOfType[*input.Choice](s))+len(widgetsOfType[*input.TextField](s)) > 0 {
 		t.Error("there is something to look for among four meetings")
 	}
 	s = newHarness(t, fakeWithManyMeetings(), viOptions(1), tablet)
@@ -72,11 +73,11 @@ func TestMeetingSearch(t *testing.T) {
 	if n := len(widgetsOfType[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}
-	widgetsOfType[*widget.Choice](s)[0].OnSelected(2)
+	widgetsOfType[*input.Choice](s)[0].OnSelected(2)
 	if home.finder.filter.Year != 2025 || home.finder.limit != pastMeetingsPageSize {
 		t.Errorf("chosen: %+v", home.finder.filter)
 	}
-	widgetsOfType[*widget.Choice](s)[1].OnSelected(2)
+	widgetsOfType[*input.Choice](s)[1].OnSelected(2)
 	for _, c := range widgetsOfType[*widget.Card](s)[2:] {
 		if c.Data().Title != "Họp chuyên đề về giải phóng mặt bằng" {
 			t.Errorf("shows %s", c.Data().Title)

@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/minutes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -62,7 +63,7 @@ type minutesPage struct {
 	removed      *minutes.Row // the last deleted note, for undo
 	data         minutes.View
 	scroll       *widget.Scroll
-	field        *widget.TextField
+	field        *input.TextField
 	language     i18n.Language // language in which the field was built
 	draft        *pane.Draft
 	head         *pane.Component
@@ -96,7 +97,7 @@ func (v *minutesPage) draw() fyne.CanvasObject {
 	}
 	if v.field == nil || v.language != i18n.Current() {
 		v.language = i18n.Current()
-		v.field = widget.NewTextField("", i18n.T("noting.hint"))
+		v.field = input.NewTextField("", i18n.T("noting.hint"))
 		v.draft = pane.NewDraft(v.shell.actions, "noting/"+v.id, v.field)
 		v.field.OnChanged = func(text string) { v.shell.actions.UpdateNoteDraft(v.id, v.selectedItem, text) }
 		v.field.OnSubmitted = func(string) { v.addNote() }
@@ -266,8 +267,8 @@ func (v *noteEditor) name() string { return i18n.T("noting.mend") }
 func (v *noteEditor) model() any   { return i18n.Current() }
 
 func (v *noteEditor) draw() fyne.CanvasObject {
-	v.ensureField(v.shell, "noting/"+v.page.id+"/"+string(v.row.ID), func() *widget.TextField {
-		text := widget.NewTextArea(i18n.T("noting.mend"), "", 5)
+	v.ensureField(v.shell, "noting/"+v.page.id+"/"+string(v.row.ID), func() *input.TextField {
+		text := input.NewTextArea(i18n.T("noting.mend"), "", 5)
 		text.SetText(v.row.Text)
 		text.OnSubmitted = func(string) { v.save() }
 		return text

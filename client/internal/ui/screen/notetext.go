@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -64,7 +65,7 @@ func (p *annotator) startNote(to annotations.InkTarget, x, y float64) {
 func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
 	var sheet *widget.Dialog
-	field := widget.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLines)
+	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLines)
 	field.OnEdited(func() {
 		n.Text = field.Text()
 		p.saveNoteDraft(n)

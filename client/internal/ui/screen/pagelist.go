@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -138,7 +139,7 @@ func (l *pageList) goTo(page int) {
 
 func (l *pageList) pageNumberField() fyne.CanvasObject {
 	pages := l.reader.data.Pages
-	f := widget.NewTextField("", i18n.T("reader.go_to_hint", i18n.Number(pages)))
+	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.Number(pages)))
 	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
 	f.OnSubmitted = func(text string) {
 		n, err := strconv.Atoi(strings.TrimSpace(text))

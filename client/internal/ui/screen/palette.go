@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
@@ -59,7 +60,7 @@ func (p *annotator) layerSelector() fyne.CanvasObject {
 	if p.data.Target.Shared {
 		chosen = 1
 	}
-	return widget.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
+	return input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
 }
 
 // layerHint explains the selected layer, or why the shared layer is unavailable.
@@ -129,7 +130,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 		var dots []fyne.CanvasObject
 		for i := range ink.Colours {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
-			dots = append(dots, widget.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
+			dots = append(dots, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }))
 		}
 		out = append(out, widget.Flow(2, dots...))
 	}
@@ -140,7 +141,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 	if tool != ink.TextHighlight {
 		var dots []fyne.CanvasObject
 		for i, r := range []float32{3, 6, 10} {
-			dots = append(dots, widget.NewSwatch(dark, r, i == width, func() { p.applySettings(h.WithWidth(i)) }))
+			dots = append(dots, input.NewSwatch(dark, r, i == width, func() { p.applySettings(h.WithWidth(i)) }))
 		}
 		out = append(out, widget.Row(8, 1, widget.Row(2, -1, dots...), widget.NewText(said, widget.StyleSecondary)))
 	} else {

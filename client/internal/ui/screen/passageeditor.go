@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -41,12 +42,12 @@ func (v *passageEditor) draw() fyne.CanvasObject {
 	if fixed {
 		objects = append(objects, widget.NewText(i18n.T("papers.table"), widget.StyleBody))
 	} else {
-		v.ensureField(s, "paper/"+v.preview.list.id+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *widget.TextField {
+		v.ensureField(s, "paper/"+v.preview.list.id+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
 			lines := conclusionFieldLines
 			if s.isTinyWidth() {
 				lines = 4
 			}
-			field := widget.NewTextArea("", "", lines)
+			field := input.NewTextArea("", "", lines)
 			field.OnSubmitted = func(string) { v.save() }
 			return field
 		})

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
 )
@@ -60,7 +61,7 @@ func TestEditPassageInPlace(t *testing.T) {
 		for s.runPending(0) {
 		}
 	}
-	field := func() *widget.TextField { return laidOut[*widget.TextField](s)[0] }
+	field := func() *input.TextField { return laidOut[*input.TextField](s)[0] }
 	if field().Text() != "Địa điểm: Phòng khánh tiết." {
 		t.Fatalf("the field has %q", field().Text())
 	}

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/votescreen"
@@ -29,7 +30,7 @@ const projectorBaseSize = 560
 type projectorPage struct {
 	shell       *Shell
 	data        chair.ProjectorView
-	page        *widget.PageView
+	page        *pageview.PageView
 	ink         *inkview.View
 	doc         Document
 	shown       Document
@@ -45,10 +46,10 @@ type projectorPage struct {
 }
 
 func newProjectorPage(s *Shell) *projectorPage {
-	p := &projectorPage{shell: s, page: widget.NewPageView()}
+	p := &projectorPage{shell: s, page: pageview.NewPageView()}
 	p.ink = inkview.New(p.page, inkview.Callbacks{})
 	p.page.SetMargin(4)
-	p.page.SetFit(widget.FitText)
+	p.page.SetFit(pageview.FitText)
 	return p
 }
 
@@ -137,11 +138,11 @@ func (p *projectorPage) followViewport() {
 	}
 	p.viewport = part
 	if part.Height > 0.97 {
-		p.page.SetFit(widget.FitPage)
+		p.page.SetFit(pageview.FitPage)
 		return
 	}
 	_, h := p.doc.PageSize(p.data.Page)
-	p.page.SetFit(widget.FitText)
+	p.page.SetFit(pageview.FitText)
 	p.page.ScrollTo(float32(part.Top) * h)
 }
 
@@ -152,7 +153,7 @@ func (p *projectorPage) showInk() {
 		v = p.shell.actions.ProjectorInk()
 	}
 	if at := v.Laser; at != nil { // keep the pointer in view
-		p.page.Reveal(widget.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
+		p.page.Reveal(pageview.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
 	}
 	p.ink.Show(v)
 }

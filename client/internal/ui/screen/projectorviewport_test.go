@@ -9,7 +9,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -22,14 +22,14 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	if !ok {
 		t.Fatal("no wall")
 	}
-	place := func(page int, top, height float64) widget.PageRect {
+	place := func(page int, top, height float64) pageview.PageRect {
 		f.projector.Page, f.projector.Position.Place.Page = page, page
 		f.projector.Viewport = &session.Viewport{Place: meeting.PageRef{Document: f.projector.Position.Place.Document, Page: page}, Top: top, Height: height}
 		s.Update()
 		return p.page.VisibleRect()
 	}
 	_, h := f.doc.PageSize(1)
-	if v := p.page.VisibleRect(); p.page.Fit() != widget.FitText || v.Y > 1 || v.H > 0.6*h {
+	if v := p.page.VisibleRect(); p.page.Fit() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
 		t.Errorf("begins with %+v of %v", v, h)
 	}
 	if v := place(5, 0.5, projectedFraction); v.Y < 0.49*h || v.Y > 0.51*h {

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/floor"
@@ -99,7 +100,7 @@ func (v *questionForm) model() any   { return i18n.Current() }
 func (v *questionForm) name() string { return i18n.T("question.title") }
 
 func (v *questionForm) draw() fyne.CanvasObject {
-	v.ensureField(v.shell, "question/"+v.id+"/"+string(v.to.ID), func() *widget.TextField { return widget.NewTextArea(i18n.T("question.text"), "", 5) })
+	v.ensureField(v.shell, "question/"+v.id+"/"+string(v.to.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 640,
 		widget.NewText(i18n.T("question.to", v.to.Name), widget.StyleHeading), widget.NewText(joinWithDots(v.to.Position, v.to.Unit), widget.StyleSecondary), v.text,
 		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.shell.pop).WithHeight(widget.HeightLarge),

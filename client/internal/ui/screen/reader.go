@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -38,7 +39,7 @@ type readerPage struct {
 	shell     *Shell
 	id        string
 	data      reader.ReaderView
-	page      *widget.PageView
+	page      *pageview.PageView
 	annotator *annotator
 	reflow    *reflowView
 	textLayer *textLayer
@@ -72,7 +73,7 @@ type readerPage struct {
 }
 
 func newReaderPage(s *Shell, id string) *readerPage {
-	r := &readerPage{shell: s, id: id, page: widget.NewPageView(), scroll: newScroll(), floorControls: floorControls{shell: s, id: id}}
+	r := &readerPage{shell: s, id: id, page: pageview.NewPageView(), scroll: newScroll(), floorControls: floorControls{shell: s, id: id}}
 	r.pages = newPageList(r)
 	r.finder = newDocumentSearch(s, id, func() string { return r.data.Hash }, r.openHit)
 	r.annotator = newAnnotator(r)
@@ -87,7 +88,7 @@ func newReaderPage(s *Shell, id string) *readerPage {
 		r.barsHidden = !r.barsHidden
 		s.refresh()
 	}
-	r.page.OnMoved = func(widget.PageRect) { r.onUserMoved() }
+	r.page.OnMoved = func(pageview.PageRect) { r.onUserMoved() }
 	return r
 }
 
@@ -99,7 +100,7 @@ type readerModel struct {
 	Doc       string
 	Bare      bool
 	Panel     panel
-	Fit       widget.FitMode
+	Fit       pageview.FitMode
 	Offered   bool
 	Marks     []reader.Bookmark
 	Low, Tiny bool
@@ -213,10 +214,10 @@ func (r *readerPage) typedRune(k rune) {
 	case 'g':
 		r.togglePanel(pagesPanel)
 	case 'w':
-		if r.page.Fit() == widget.FitWidth {
-			r.fit(widget.FitPage)
+		if r.page.Fit() == pageview.FitWidth {
+			r.fit(pageview.FitPage)
 		} else {
-			r.fit(widget.FitWidth)
+			r.fit(pageview.FitWidth)
 		}
 	default:
 		r.page.TypedRune(k)
@@ -319,7 +320,7 @@ func (r *readerPage) chooseFit() {
 	r.fitChosen = true
 	w, h := r.doc.PageSize(r.data.Page)
 	if window := r.shell.window.Canvas().Size(); window.Width > window.Height && h > w {
-		r.page.SetFit(widget.FitWidth)
+		r.page.SetFit(pageview.FitWidth)
 	}
 }
 

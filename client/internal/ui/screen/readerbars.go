@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -311,13 +312,13 @@ func (r *readerPage) findTool() *widget.IconButton {
 }
 
 func (r *readerPage) fitTool() *widget.IconButton {
-	if r.page.Fit() == widget.FitWidth {
-		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.fit(widget.FitPage) })
+	if r.page.Fit() == pageview.FitWidth {
+		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.fit(pageview.FitPage) })
 	}
-	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.fit(widget.FitWidth) })
+	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.fit(pageview.FitWidth) })
 }
 
-func (r *readerPage) fit(mode widget.FitMode) {
+func (r *readerPage) fit(mode pageview.FitMode) {
 	r.page.SetFit(mode)
 	r.sendViewport()
 	r.shell.redraw()

@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 )
 
@@ -33,7 +33,7 @@ func TestToolbarIsNotClipped(t *testing.T) {
 			s := newHarness(t, f, o, tablet)
 			r := newReaderPage(s.Shell, "m")
 			s.push(r)
-			r.fit(widget.FitPage) // this mode has the longest button label
+			r.fit(pageview.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
 				f.reader.Page, f.reader.Position.Place.Page, f.reader.Pages = at[0], at[0], at[1]
 				for width := float32(320); width <= 1400; width += step {
@@ -58,7 +58,7 @@ func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.fit(widget.FitPage)
+	r.fit(pageview.FitPage)
 	for _, x := range []struct {
 		width         float32
 		arrows, tools bool

@@ -7,6 +7,8 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/inkview"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -15,16 +17,16 @@ import (
 const minTwoPageWidth = 900
 
 // adjacentInkViews holds the read-only annotation layers of the pages next to the current one.
-type adjacentInkViews map[*widget.PageView]*inkview.View
+type adjacentInkViews map[*pageview.PageView]*inkview.View
 
 // applyLayout applies the user's page layout, falling back to one page if the window is too small.
 func (r *readerPage) applyLayout() {
 	l := r.shell.prefs.Layout
-	if l == widget.TwoPages && r.shell.prefs.Cover {
-		l = widget.TwoPagesCover
+	if l == pageview.TwoPages && r.shell.prefs.Cover {
+		l = pageview.TwoPagesCover
 	}
-	if l != widget.Continuous && !r.fitsTwoPages() {
-		l = widget.OnePage
+	if l != pageview.Continuous && !r.fitsTwoPages() {
+		l = pageview.OnePage
 	}
 	r.page.SetLastPage(r.data.MaxPage)
 	r.page.SetRotation(r.shell.actions.DocumentRotation(r.hash))
@@ -40,7 +42,7 @@ func (r *readerPage) fitsTwoPages() bool {
 // initAdjacentPages sets up annotations and highlights for the pages next to the current one.
 func (r *readerPage) initAdjacentPages() {
 	r.adjacentInk = adjacentInkViews{}
-	r.page.OnNewSubview = func(l *widget.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
+	r.page.OnNewSubview = func(l *pageview.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
 	r.page.OnSubviewsChanged = func() {
 		r.updateHighlights()
 		r.showAdjacentInk()
@@ -64,10 +66,10 @@ func (r *readerPage) closeAdjacentPages() {
 
 // layoutSelector builds the page layout choice.
 func (r *readerPage) layoutSelector() fyne.CanvasObject {
-	all := []widget.PageLayout{widget.OnePage, widget.Continuous}
+	all := []pageview.PageLayout{pageview.OnePage, pageview.Continuous}
 	names := []string{i18n.T("reader.layout_one"), i18n.T("reader.layout_rolling")}
 	if r.fitsTwoPages() {
-		all, names = append(all, widget.TwoPages), append(names, i18n.T("reader.layout_two"))
+		all, names = append(all, pageview.TwoPages), append(names, i18n.T("reader.layout_two"))
 	}
 	at := 0
 	for i, l := range all {
@@ -75,18 +77,18 @@ func (r *readerPage) layoutSelector() fyne.CanvasObject {
 			at = i
 		}
 	}
-	choice := widget.NewChoice(names, at, func(i int) {
+	choice := input.NewChoice(names, at, func(i int) {
 		p := r.shell.prefs
 		p.Layout = all[i]
 		r.shell.setPreferences(p)
 		r.applyLayout()
-		if p.Layout == widget.TwoPages {
-			r.page.SetFit(widget.FitPage)
+		if p.Layout == pageview.TwoPages {
+			r.page.SetFit(pageview.FitPage)
 		}
 		r.shell.redraw()
 	})
 	parts := []fyne.CanvasObject{labelled("reader.layout", choice)}
-	if r.shell.prefs.Layout == widget.TwoPages && r.fitsTwoPages() {
+	if r.shell.prefs.Layout == pageview.TwoPages && r.fitsTwoPages() {
 		key, icon := "reader.cover_alone", icons.BookOpen
 		if r.shell.prefs.Cover {
 			key = "reader.cover_paired"
@@ -201,11 +203,11 @@ func (r *readerPage) followViewport() {
 		return
 	}
 	r.viewport = *p
-	if r.movedByUser || r.page.Fit() == widget.FitFree {
+	if r.movedByUser || r.page.Fit() == pageview.FitFree {
 		r.viewportOffered = !r.isPresenterViewportVisible()
 		return
 	}
-	if r.page.Fit() == widget.FitWidth {
+	if r.page.Fit() == pageview.FitWidth {
 		_, h := r.doc.PageSize(r.data.Page)
 		r.page.ScrollTo(float32(p.Top) * h)
 	}

@@ -3,7 +3,7 @@ package screen
 import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/pageview"
 )
 
 const projectedFraction = reader.ProjectorViewportHeight
@@ -61,7 +61,7 @@ func (r *readerPage) tappedAt(x, y float32) bool {
 
 // projectorMarker returns the margin marker that shows the presenter the projected region. It is hidden in annotation
 // mode, where a tap draws.
-func (r *readerPage) projectorMarker(page int) []widget.Highlight {
+func (r *readerPage) projectorMarker(page int) []pageview.Highlight {
 	if !r.controlsProjector() || page != r.data.Page || r.annotator.view.Drawing() {
 		return nil
 	}
@@ -70,5 +70,5 @@ func (r *readerPage) projectorMarker(page int) []widget.Highlight {
 	if height != projectedFraction {
 		return nil
 	}
-	return []widget.Highlight{{Rect: widget.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, MarginLine: true}}
+	return []pageview.Highlight{{Rect: pageview.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, MarginLine: true}}
 }

@@ -2,8 +2,8 @@ package screen
 
 import (
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // openSearch opens the search panel and focuses its field.
@@ -43,14 +43,14 @@ func (r *readerPage) updateHighlights() {
 }
 
 // highlightsOn returns the search highlights and the projector marker of a page.
-func (r *readerPage) highlightsOn(page int) []widget.Highlight {
+func (r *readerPage) highlightsOn(page int) []pageview.Highlight {
 	marks := r.projectorMarker(page)
 	for i, h := range r.finder.data.Hits() {
 		if h.Hash != r.hash || h.Position.Place.Page != page {
 			continue
 		}
 		for _, b := range h.Boxes {
-			marks = append(marks, widget.Highlight{Rect: boxToRect(b), Current: i == r.finder.current})
+			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), Current: i == r.finder.current})
 		}
 	}
 	return marks
@@ -63,6 +63,6 @@ func (r *readerPage) scrollToHit(h reader.SearchHit) {
 	}
 }
 
-func boxToRect(box [4]float64) widget.PageRect {
-	return widget.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
+func boxToRect(box [4]float64) pageview.PageRect {
+	return pageview.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
 }

@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
@@ -17,7 +18,7 @@ const maxTabs = 6
 // openTab is an open document with its reading position and zoom. Its pages are in memory only while it is shown.
 type openTab struct {
 	spot      agenda.Position
-	viewState widget.ViewportState
+	viewState pageview.ViewportState
 	lastUsed  int // value of the visit counter at the last visit
 }
 
@@ -77,7 +78,7 @@ func (t *openTabs) retain(has func(agenda.Position) bool) {
 }
 
 // saveViewState stores the zoom and scroll state of a document's tab.
-func (t *openTabs) saveViewState(spot agenda.Position, stand widget.ViewportState) {
+func (t *openTabs) saveViewState(spot agenda.Position, stand pageview.ViewportState) {
 	if at := t.find(spot); at >= 0 {
 		t.all[at].viewState = stand
 	}

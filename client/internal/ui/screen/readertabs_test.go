@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 )
@@ -107,8 +107,8 @@ func TestTabsAreBounded(t *testing.T) {
 	if tabs.find(at(99)) >= 0 || len(tabs.all) != maxTabs-1 {
 		t.Errorf("what is gone stays: %+v", tabs.all)
 	}
-	tabs.saveViewState(at(0), widget.ViewportState{})
-	tabs.saveViewState(at(77), widget.ViewportState{})
+	tabs.saveViewState(at(0), pageview.ViewportState{})
+	tabs.saveViewState(at(77), pageview.ViewportState{})
 }
 
 func TestTabScreenshots(t *testing.T) {

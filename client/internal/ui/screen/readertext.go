@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -29,19 +30,19 @@ type reflowView struct {
 	size   int // index into textSizes
 	scroll *widget.Scroll
 
-	at      pageKey          // the page that is loaded or loading
-	paper   widget.ColorMode // colour mode of the image clips
-	page    *reflowedPage    // nil while loading
-	stop    func()           // cancels loading
-	shown   pageKey          // the page whose text is in scroll
+	at      pageKey            // the page that is loaded or loading
+	paper   pageview.ColorMode // colour mode of the image clips
+	page    *reflowedPage      // nil while loading
+	stop    func()             // cancels loading
+	shown   pageKey            // the page whose text is in scroll
 	content []fyne.CanvasObject
 }
 
 // reflowedPage is the reflowed content of a page.
 type reflowedPage struct {
 	blocks []reflow.Block
-	clips  []*widget.CroppedImage // one per block; nil for text blocks
-	code   string                 // refusal code if loading failed
+	clips  []*pageview.CroppedImage // one per block; nil for text blocks
+	code   string                   // refusal code if loading failed
 }
 
 // isBlank reports whether the page has no text to reflow.
@@ -143,11 +144,11 @@ func (v *reflowView) load() {
 }
 
 // loadReflowedPage fetches the text and image of a page and reflows them. It returns nil if ctx is cancelled.
-func loadReflowedPage(ctx context.Context, doc Document, page int, paper widget.ColorMode) *reflowedPage {
+func loadReflowedPage(ctx context.Context, doc Document, page int, paper pageview.ColorMode) *reflowedPage {
 	t, err := doc.Text(ctx, page)
 	var img *image.RGBA
 	if err == nil && reflow.CanReflow(t) {
-		img, err = doc.PageImage(ctx, page, widget.ImageWidthLarge)
+		img, err = doc.PageImage(ctx, page, pageview.ImageWidthLarge)
 	}
 	switch {
 	case ctx.Err() != nil:
@@ -161,17 +162,17 @@ func loadReflowedPage(ctx context.Context, doc Document, page int, paper widget.
 	return reflowPage(t, img, w, h, paper)
 }
 
-func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, paper widget.ColorMode) *reflowedPage {
+func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, paper pageview.ColorMode) *reflowedPage {
 	b := img.Bounds()
 	figures := reflow.FindFigures(reflow.Image{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
 	out := &reflowedPage{blocks: reflow.Page(t, float64(w), float64(h), figures)}
-	out.clips = make([]*widget.CroppedImage, len(out.blocks))
+	out.clips = make([]*pageview.CroppedImage, len(out.blocks))
 	if out.isBlank() {
 		return out // the page is shown instead
 	}
 	for i, k := range out.blocks {
 		if k.Kind == reflow.ImageRegion {
-			out.clips[i] = widget.NewCroppedImage(img, boxToRect(k.Box), w, h, paper)
+			out.clips[i] = pageview.NewCroppedImage(img, boxToRect(k.Box), w, h, paper)
 		}
 	}
 	return out
@@ -267,7 +268,7 @@ func (v *reflowView) block(i int, b reflow.Block, by float32) fyne.CanvasObject 
 	case reflow.ImageRegion:
 		const zoom = 1.2 // scales 11-point table text to about the size of small UI text
 		if p := v.page.clips[i]; p != nil {
-			return widget.NewCropView(p, zoom*max(by/textSizes[defaultTextSize], 1), v.scroll, v.leave)
+			return pageview.NewCropView(p, zoom*max(by/textSizes[defaultTextSize], 1), v.scroll, v.leave)
 		}
 		return nil
 	}

@@ -12,8 +12,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -112,7 +112,7 @@ func TestReflowScreenshots(t *testing.T) {
 	none := sampleTextDocument()
 	none.text.Lines = nil
 	tinted := viOptions(1)
-	tinted.Preferences.Paper = widget.ColorModeNight
+	tinted.Preferences.Paper = pageview.ColorModeNight
 	for _, c := range []struct {
 		name    string
 		paper   *fakeTextDocument

@@ -10,7 +10,9 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/reflow"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -23,7 +25,7 @@ type textLayer struct {
 	at     pageKey
 	loaded bool
 	text   protocol.PageText
-	words  []widget.PageWord
+	words  []pageview.PageWord
 	stop   context.CancelFunc
 
 	link     string // URL of the tapped link, or "" if none is shown
@@ -98,7 +100,7 @@ func (w *textLayer) setText(t protocol.PageText) {
 	}
 	for i, l := range t.Lines {
 		for _, word := range l.Words {
-			w.words = append(w.words, widget.PageWord{Rect: boxToRect(word.Box), Line: i})
+			w.words = append(w.words, pageview.PageWord{Rect: boxToRect(word.Box), Line: i})
 		}
 	}
 }
@@ -106,7 +108,7 @@ func (w *textLayer) setText(t protocol.PageText) {
 // show passes the words and links to the page view. Selection is disabled in annotation mode.
 func (w *textLayer) show() {
 	r := w.reader
-	var links []widget.PageRect
+	var links []pageview.PageRect
 	if w.at.page == r.page.Page() {
 		for _, l := range w.text.Links {
 			links = append(links, boxToRect(l.Box))
@@ -128,7 +130,7 @@ func (w *textLayer) copy() {
 		return
 	}
 	width, height := r.doc.PageSize(w.at.page)
-	widget.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
+	input.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
 	r.page.ClearSelection()
 	r.shell.toast.show(i18n.T("reader.copied"))
 }
@@ -165,7 +167,7 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 	}
 	address := w.link
 	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.Filled, func() {
-		widget.CopyText(address)
+		input.CopyText(address)
 		w.link = ""
 		w.reader.shell.toast.show(i18n.T("reader.copied"))
 		w.reader.shell.redraw()

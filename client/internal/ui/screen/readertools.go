@@ -5,6 +5,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -50,9 +52,9 @@ func (r *readerPage) toolsPanelContent() []fyne.CanvasObject {
 }
 
 func (r *readerPage) fitButton() fyne.CanvasObject {
-	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", widget.FitWidth
-	if r.page.Fit() == widget.FitWidth {
-		fit, key, mode = icons.Minimize, "reader.fit_page", widget.FitPage
+	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", pageview.FitWidth
+	if r.page.Fit() == pageview.FitWidth {
+		fit, key, mode = icons.Minimize, "reader.fit_page", pageview.FitPage
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		r.panel = noPanel
@@ -94,9 +96,9 @@ func (r *readerPage) goForward() { r.shell.showResult(r.shell.actions.GoForward(
 // colourModeSelector builds the choice of page colour mode, which applies to all documents on this device.
 func (r *readerPage) colourModeSelector() fyne.CanvasObject {
 	names := []string{i18n.T("reader.paper_white"), i18n.T("reader.paper_cream"), i18n.T("reader.paper_night")}
-	return widget.NewChoice(names, int(r.page.ColorMode()), func(i int) {
+	return input.NewChoice(names, int(r.page.ColorMode()), func(i int) {
 		p := r.shell.prefs
-		p.Paper = widget.ColorMode(i)
+		p.Paper = pageview.ColorMode(i)
 		r.page.SetColorMode(p.Paper)
 		r.shell.setPreferences(p)
 	})

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/requests"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -151,8 +152,8 @@ func (v *callPage) ownCallsSection() []fyne.CanvasObject {
 			buttons = append(buttons, widget.NewButton(callKindLabel(kind), widget.Outlined, func() { v.handleResult(v.shell.actions.RequestAssistance(v.id, kind, "")) }).WithHeight(widget.HeightLarge))
 		}
 	}
-	v.ensureField(v.shell, "call/"+v.id, func() *widget.TextField {
-		text := widget.NewTextField(i18n.T("call.ask"), "")
+	v.ensureField(v.shell, "call/"+v.id, func() *input.TextField {
+		text := input.NewTextField(i18n.T("call.ask"), "")
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
@@ -195,14 +196,14 @@ func (v *announcementForm) name() string { return i18n.T("notice.title") }
 func (v *announcementForm) model() any   { return i18n.Current() }
 
 func (v *announcementForm) draw() fyne.CanvasObject {
-	v.ensureField(v.shell, "notice/"+v.id+"/"+string(v.to.ID), func() *widget.TextField { return widget.NewTextArea(i18n.T("notice.text"), "", 3) })
+	v.ensureField(v.shell, "notice/"+v.id+"/"+string(v.to.ID), func() *input.TextField { return input.NewTextArea(i18n.T("notice.text"), "", 3) })
 	objects := []fyne.CanvasObject{v.text}
 	if v.to.ID != "" {
 		objects = []fyne.CanvasObject{widget.NewText(i18n.T("notice.to", v.to.Name), widget.StyleHeading), v.text}
 	}
 	if v.item != "" {
 		at := map[bool]int{true: 1}[v.onItem]
-		objects = append(objects, widget.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.onItem = i == 1 }))
+		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.onItem = i == 1 }))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.shell.pop, v.name()), scrollBody(v.scroll, 640,
 		append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))...), nil)

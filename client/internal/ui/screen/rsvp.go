@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -108,7 +109,7 @@ type answerForm struct {
 	reply                                 meeting.RSVPReply
 	onAnswered                            func()
 	scroll                                *widget.Scroll
-	nameField, positionField, reasonField *widget.TextField
+	nameField, positionField, reasonField *input.TextField
 	language                              i18n.Language // language in which the fields were built
 	draft                                 *pane.Draft
 }
@@ -142,8 +143,8 @@ func (v *answerForm) ensureFields() {
 		return
 	}
 	v.language = i18n.Current()
-	field := func(label string) *widget.TextField {
-		f := widget.NewTextField(label, "")
+	field := func(label string) *input.TextField {
+		f := input.NewTextField(label, "")
 		f.OnSubmitted = func(string) { v.send() }
 		f.OnCancelled = v.shell.pop
 		return f

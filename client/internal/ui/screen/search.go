@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -33,7 +34,7 @@ type documentSearch struct {
 	// open shows a hit; index is its position among all hits.
 	open func(index int, hit reader.SearchHit)
 
-	field        *widget.TextField
+	field        *input.TextField
 	allDocuments bool
 	limit        int // number of hits listed
 	timer        *time.Timer
@@ -43,7 +44,7 @@ type documentSearch struct {
 
 func newDocumentSearch(s *Shell, id string, hash func() string, open func(int, reader.SearchHit)) *documentSearch {
 	f := &documentSearch{shell: s, id: id, hash: hash, open: open, limit: hitsPageSize, current: -1}
-	f.field = widget.NewTextField("", i18n.T("search.hint"))
+	f.field = input.NewTextField("", i18n.T("search.hint"))
 	f.snapshot()
 	f.allDocuments = f.data.Scope.Hash == ""
 	f.field.SetText(f.data.Phrase)
@@ -133,7 +134,7 @@ func (f *documentSearch) draw() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{f.field}
 	if f.hash() != "" {
 		at := map[bool]int{false: 0, true: 1}[f.allDocuments]
-		out = append(out, widget.NewChoice([]string{i18n.T("search.here"), i18n.T("search.all")}, at, func(i int) {
+		out = append(out, input.NewChoice([]string{i18n.T("search.here"), i18n.T("search.all")}, at, func(i int) {
 			f.allDocuments = i == 1
 			f.search()
 		}))

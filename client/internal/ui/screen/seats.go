@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -102,7 +103,7 @@ func (v *seatingPage) draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
 		}
 	}
-	return widget.Frame(top, scrollBody(v.scroll, widget.SeatMapMaxWidth, objects...), v.footer())
+	return widget.Frame(top, scrollBody(v.scroll, chart.SeatMapMaxWidth, objects...), v.footer())
 }
 
 // layoutLabelKeys maps each seating layout to its translation key.
@@ -128,43 +129,43 @@ func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
 }
 
 // seatStyle returns how a seat is drawn, based on its occupant's state.
-func seatStyle(s rollcall.SeatRow) widget.SeatState {
+func seatStyle(s rollcall.SeatRow) chart.SeatState {
 	switch {
 	case s.Person.ID == "":
-		return widget.SeatFree
+		return chart.SeatFree
 	case s.IsSpeaking:
-		return widget.SeatSpeaking
+		return chart.SeatSpeaking
 	case s.Presence == attendance.Present:
-		return widget.SeatPresent
+		return chart.SeatPresent
 	case s.Presence == "":
-		return widget.SeatExpected
+		return chart.SeatExpected
 	}
-	return widget.SeatAbsent
+	return chart.SeatAbsent
 }
 
 // legend explains the seat symbols and counts the seats in each state.
 func (v *seatingPage) legend() fyne.CanvasObject {
-	count, speaker := map[widget.SeatState]int{}, ""
+	count, speaker := map[chart.SeatState]int{}, ""
 	for _, s := range v.data.Seats {
 		look := seatStyle(s)
 		count[look]++
-		if look == widget.SeatSpeaking {
+		if look == chart.SeatSpeaking {
 			speaker = s.Person.Name
 		}
 	}
 	var chips []fyne.CanvasObject
 	if speaker != "" {
-		chips = append(chips, widget.NewChip(i18n.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(widget.SeatSpeaking.Icon()))
+		chips = append(chips, widget.NewChip(i18n.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(chart.SeatSpeaking.Icon()))
 	}
 	for _, l := range []struct {
-		look widget.SeatState
+		look chart.SeatState
 		key  string
 		kind widget.ChipKind
 	}{
-		{widget.SeatPresent, "attendance.present", widget.ChipLive},
-		{widget.SeatAbsent, "seats.away", widget.ChipOffline},
-		{widget.SeatExpected, "attendance.unknown", widget.ChipNeutral},
-		{widget.SeatFree, "seats.free", widget.ChipNeutral},
+		{chart.SeatPresent, "attendance.present", widget.ChipLive},
+		{chart.SeatAbsent, "seats.away", widget.ChipOffline},
+		{chart.SeatExpected, "attendance.unknown", widget.ChipNeutral},
+		{chart.SeatFree, "seats.free", widget.ChipNeutral},
 	} {
 		if count[l.look] > 0 {
 			chip := widget.NewChip(i18n.T("seats.count", i18n.T(l.key), i18n.Number(count[l.look])), l.kind)
@@ -183,31 +184,31 @@ func (v *seatingPage) legend() fyne.CanvasObject {
 // buildPlan draws the whole seating plan, or the region around the zoomed seat.
 func (v *seatingPage) buildPlan() fyne.CanvasObject {
 	left, top, across, down := v.visibleRegion()
-	var seats []widget.Seat
+	var seats []chart.Seat
 	for _, s := range v.data.Seats {
 		x, y := s.At.X-left, s.At.Y-top
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
 		}
-		seats = append(seats, widget.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: seatStyle(s),
+		seats = append(seats, chart.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: seatStyle(s),
 			Selected: v.chosen.ID != "" && s.Person.ID == v.chosen.ID})
 	}
-	return widget.NewSeatMap(float32(across), float32(down), seats, v.tapped)
+	return chart.NewSeatMap(float32(across), float32(down), seats, v.tapped)
 }
 
 // seatingPlan draws the seating plan for the projector. Guests are not named, because their agenda item may be
 // restricted.
 func (p *projectorPage) seatingPlan() fyne.CanvasObject {
 	v := p.data.Seats
-	seats := make([]widget.Seat, len(v.Seats))
+	seats := make([]chart.Seat, len(v.Seats))
 	for i, s := range v.Seats {
-		seats[i] = widget.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: seatStyle(s)}
+		seats[i] = chart.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: seatStyle(s)}
 		if s.Guest {
 			seats[i].Name = ""
 		}
 	}
 	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(i18n.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.speakerLabel()...)))
-	return widget.Frame(top, widget.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
+	return widget.Frame(top, chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
 }
 
 // visibleRegion returns the visible region of the plan, in seat units.
@@ -216,13 +217,13 @@ func (v *seatingPage) visibleRegion() (left, top, across, down float64) {
 	if v.zoomSeat == 0 {
 		return 0, 0, across, down
 	}
-	wide := min(v.shell.window.Canvas().Size().Width, theme.Scaled(widget.SeatMapMaxWidth)) - theme.Scaled(32)
+	wide := min(v.shell.window.Canvas().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
 	at := v.data.Seats[v.zoomSeat-1].At
 	part := func(middle, all, limit float64) (from, size float64) {
 		size = min(all, limit)
 		return min(max(middle-size/2, 0), all-size), size
 	}
-	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(widget.SeatFullNameWidth)))))
+	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(chart.SeatFullNameWidth)))))
 	top, down = part(at.Y, down, 7)
 	return left, top, across, down
 }

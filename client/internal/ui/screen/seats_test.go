@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -91,7 +92,7 @@ func seatStates() []screenCase {
 func (s *harness) tapSeat(number int) {
 	s.t.Helper()
 	for _, o := range test.LaidOutObjects(s.window.Canvas().Content()) {
-		if m, ok := o.(*widget.SeatMap); ok {
+		if m, ok := o.(*chart.SeatMap); ok {
 			for n, seat := range m.Seats() {
 				if seat.Number == number {
 					m.Press(n)

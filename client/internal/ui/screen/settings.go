@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -82,7 +83,7 @@ func (v *settingsPage) boolChoice(off, on string, chosen bool, set func(*Prefere
 	if chosen {
 		at = 1
 	}
-	return widget.NewChoice([]string{i18n.T(off), i18n.T(on)}, at, func(i int) {
+	return input.NewChoice([]string{i18n.T(off), i18n.T(on)}, at, func(i int) {
 		p := v.shell.prefs
 		set(&p, i == 1)
 		v.shell.setPreferences(p)
@@ -95,7 +96,7 @@ func (v *settingsPage) languageChoice() fyne.CanvasObject {
 	if i18n.Current() == i18n.English {
 		names, at = []string{other, here}, 1
 	}
-	return widget.NewChoice(names, at, func(i int) {
+	return input.NewChoice(names, at, func(i int) {
 		p := v.shell.prefs
 		p.Language = []i18n.Language{i18n.Vietnamese, i18n.English}[i]
 		v.shell.setPreferences(p)
@@ -113,7 +114,7 @@ func (v *settingsPage) scaleChoice() fyne.CanvasObject {
 			at = i
 		}
 	}
-	return widget.NewChoice(names, at, func(i int) {
+	return input.NewChoice(names, at, func(i int) {
 		p := v.shell.prefs
 		p.Scale = textScales[i]
 		v.shell.setPreferences(p)
@@ -122,7 +123,7 @@ func (v *settingsPage) scaleChoice() fyne.CanvasObject {
 
 func (v *settingsPage) themeChoice() fyne.CanvasObject {
 	names := []string{i18n.T("common.as_device"), i18n.T("common.light"), i18n.T("common.dark")}
-	return widget.NewChoice(names, int(v.shell.prefs.Mode), func(i int) {
+	return input.NewChoice(names, int(v.shell.prefs.Mode), func(i int) {
 		p := v.shell.prefs
 		p.Mode = theme.Mode(i)
 		v.shell.setPreferences(p)

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -296,14 +297,14 @@ func TestPresenterSendsViewport(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.fit(widget.FitWidth)
+	r.fit(pageview.FitWidth)
 	if len(f.commands) == 0 || !strings.HasPrefix(f.commands[len(f.commands)-1], "part 0.00 0.") {
 		t.Errorf("told: %q", f.commands)
 	}
 	f.commands = nil
 	f.reader = followingView()
 	s.Update()
-	r.fit(widget.FitPage)
+	r.fit(pageview.FitPage)
 	s.expectCommands()
 }
 
@@ -312,7 +313,7 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 	s := newHarness(t, f, viOptions(1), tablet)
 	r := newReaderPage(s.Shell, "m")
 	s.push(r)
-	r.fit(widget.FitWidth)
+	r.fit(pageview.FitWidth)
 	f.reader.Viewport = &session.Viewport{Place: f.reader.Position.Place, Top: 0.4, Height: 0.3}
 	s.Update()
 	if y := r.page.VisibleRect().Y; y < 300 || y > 370 {

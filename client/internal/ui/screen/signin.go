@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -28,8 +29,8 @@ type signInPage struct {
 	query       string // text in the name search field
 	scroll      *widget.Scroll
 	names       *widget.Scroll
-	search      *widget.TextField
-	pad         *widget.PINPad
+	search      *input.TextField
+	pad         *input.PINPad
 	language    i18n.Language
 	// cleared is true once the digits of a failed attempt have been cleared.
 	cleared bool
@@ -159,7 +160,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 func (v *signInPage) drawNames() fyne.CanvasObject {
 	if v.search == nil || v.language != i18n.Current() {
 		v.language = i18n.Current()
-		v.search = widget.NewTextField("", i18n.T("signin.search_name"))
+		v.search = input.NewTextField("", i18n.T("signin.search_name"))
 		if v.query != "" { // Fyne rebuilds the whole field even for empty text
 			v.search.SetText(v.query)
 		}
@@ -227,7 +228,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
 	if v.pad == nil || v.language != i18n.Current() {
 		v.language = i18n.Current()
-		v.pad = widget.NewPINPad(func(pin string) {
+		v.pad = input.NewPINPad(func(pin string) {
 			v.cleared = false
 			v.shell.actions.SignInAs(v.chosen, pin, v.shared)
 			v.shell.Update()
@@ -277,7 +278,7 @@ func (v *signInPage) drawShared() fyne.CanvasObject {
 	if v.shared {
 		at, help = 1, "signin.shared_help"
 	}
-	choice := widget.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
+	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
 		v.shared = i == 1
 		v.shell.refresh()
 	})

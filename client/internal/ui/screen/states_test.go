@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -82,12 +82,12 @@ func screenCases(t *testing.T) []screenCase {
 		}
 		return f
 	}
-	paper := func(p widget.ColorMode) Options {
+	paper := func(p pageview.ColorMode) Options {
 		o := viOptions(1)
 		o.Preferences.Paper = p
 		return o
 	}
-	layout := func(l widget.PageLayout) Options {
+	layout := func(l pageview.PageLayout) Options {
 		o := viOptions(1)
 		o.Preferences.Layout = l
 		return o
@@ -217,8 +217,8 @@ func screenCases(t *testing.T) []screenCase {
 		}},
 		{"reader-outline-en", signedInFake, enOptions(theme.Light), tablet, onTab(outlineTab)},
 		{"reader-marks-vi", marked, viOptions(1), tablet, onTab(bookmarksTab)},
-		{"reader-tools-cream-vi", with(wandered()), paper(widget.ColorModeSepia), tablet, readerPanel(morePanel)},
-		{"reader-night-vi", with(readingAloneView()), paper(widget.ColorModeNight), tablet, toReader},
+		{"reader-tools-cream-vi", with(wandered()), paper(pageview.ColorModeSepia), tablet, readerPanel(morePanel)},
+		{"reader-night-vi", with(readingAloneView()), paper(pageview.ColorModeNight), tablet, toReader},
 		{"help-vi", signedInFake, viOptions(1), tablet, func(s *harness) { s.openHelp() }},
 		{"help-en-phone", signedInFake, enOptions(theme.Dark), phone, func(s *harness) { s.openHelp() }},
 		{"reader-vi-200", with(readingAloneView()), viOptions(2), tablet, toReader},
@@ -252,11 +252,11 @@ func screenCases(t *testing.T) []screenCase {
 			f := fakeWithAnnotations(t) // on page 6, which is not the current page
 			f.reader.Page, f.reader.Position.Place.Page, f.ink.Target.Page = 5, 5, 5
 			return f
-		}, layout(widget.TwoPages), fyne.NewSize(1280, 800), func(s *harness) {
+		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *harness) {
 			r := newReaderPage(s.Shell, "m")
 			r.projectorHintShown = true // the toast would disappear after a while
 			s.push(r)
-			r.fit(widget.FitPage)
+			r.fit(pageview.FitPage)
 		}},
 		{"reader-turned-vi", func() *fakeActions {
 			f := fakeWithAnnotations(t)
@@ -272,14 +272,14 @@ func screenCases(t *testing.T) []screenCase {
 			r.movedByUser = true
 			s.refresh()
 		}},
-		{"reader-rolling-vi", with(followingView()), layout(widget.Continuous), fyne.NewSize(1280, 800), func(s *harness) {
+		{"reader-rolling-vi", with(followingView()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *harness) {
 			r := newReaderPage(s.Shell, "m")
 			s.push(r)
 			for s.runPending(100 * time.Millisecond) {
 			}
 			r.page.ScrollTo(700)
 		}},
-		{"reader-tools-two-vi", with(followingView()), layout(widget.TwoPages), fyne.NewSize(1280, 800), readerPanel(morePanel)},
+		{"reader-tools-two-vi", with(followingView()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), readerPanel(morePanel)},
 		{"reader-together-vi", func() *fakeActions {
 			f := signedInFake()
 			f.reader.FollowersHeld, f.reader.MaxPage = true, 6

@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -38,12 +39,12 @@ func (v *taskEditor) model() any { return []any{i18n.Current(), theme.Scale(), v
 
 func (v *taskEditor) draw() fyne.CanvasObject {
 	before := v.text
-	v.ensureField(v.shell, stepDraftKey(v.task.ID, "task.do.amend"), func() *widget.TextField {
+	v.ensureField(v.shell, stepDraftKey(v.task.ID, "task.do.amend"), func() *input.TextField {
 		lines := stepFieldLines
 		if v.shell.isTinyWidth() {
 			lines = 2
 		}
-		text := widget.NewTextArea(i18n.T("task.what"), "", lines)
+		text := input.NewTextArea(i18n.T("task.what"), "", lines)
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})

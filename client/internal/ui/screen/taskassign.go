@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -88,12 +89,12 @@ func (v *assignForm) draw() fyne.CanvasObject {
 		return widget.Frame(top, scrollBody(v.scroll, listWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
 	}
 	before := v.text
-	v.ensureField(v.shell, v.draftKey(), func() *widget.TextField {
+	v.ensureField(v.shell, v.draftKey(), func() *input.TextField {
 		lines := stepFieldLines
 		if v.shell.isTinyWidth() {
 			lines = 2
 		}
-		text := widget.NewTextArea(i18n.T("task.what"), "", lines)
+		text := input.NewTextArea(i18n.T("task.what"), "", lines)
 		text.SetHelp(i18n.T("task.what_help"))
 		text.OnChanged = func(string) { v.parseDescription() }
 		text.OnSubmitted = func(string) { v.submit() }

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -35,7 +36,7 @@ type taskBoard struct {
 	shell           *Shell
 	query           tasks.Query
 	scroll          *widget.Scroll
-	searchField     *widget.TextField
+	searchField     *input.TextField
 	language        i18n.Language // language in which the field was built
 	list            *pane.Component
 	status          agenda.Status
@@ -58,7 +59,7 @@ func (v *taskBoard) model() any {
 
 func (v *taskBoard) draw() fyne.CanvasObject {
 	if v.searchField == nil || v.language != i18n.Current() {
-		v.language, v.searchField = i18n.Current(), widget.NewTextField("", i18n.T("task.find"))
+		v.language, v.searchField = i18n.Current(), input.NewTextField("", i18n.T("task.find"))
 		v.searchField.SetText(v.query.Search)
 		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.Query) { a.Search = typed }) }
 		v.searchField.OnCancelled = v.shell.pop
@@ -77,11 +78,11 @@ func (v *taskBoard) filterControls() fyne.CanvasObject {
 		return widget.Flow(8, widget.NewButton(joinWithDots(stands[v.query.Status], orders[v.query.GroupBy]), widget.Outlined, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
 	}
 	return widget.Column(8,
-		widget.NewChoice(stands, int(v.query.Status), func(i int) {
+		input.NewChoice(stands, int(v.query.Status), func(i int) {
 			v.updateQuery(func(a *tasks.Query) { a.Status = tasks.StatusFilter(i) })
 			v.collapseFilters(true)
 		}),
-		widget.NewChoice(orders, int(v.query.GroupBy), func(i int) {
+		input.NewChoice(orders, int(v.query.GroupBy), func(i int) {
 			v.updateQuery(func(a *tasks.Query) { a.GroupBy = tasks.Grouping(i) })
 			v.collapseFilters(true)
 		}))

@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -103,7 +104,7 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(v.address, widget.StyleBody)),
 		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
-			widget.CopyText(v.address)
+			input.CopyText(v.address)
 			v.shell.toast.show(i18n.T("desk.copied"))
 		}).WithHeight(widget.HeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -124,12 +125,12 @@ func stepDraftKey(id task.ID, word string) string { return "task/" + string(id) 
 func (f *taskForm) comment() string { return strings.TrimSpace(f.text.Text()) }
 
 func (f *taskForm) draw() fyne.CanvasObject {
-	f.ensureField(f.shell, f.draftKey(), func() *widget.TextField {
+	f.ensureField(f.shell, f.draftKey(), func() *input.TextField {
 		label := i18n.T("task.words")
 		if f.step.optional {
 			label = i18n.T("task.words_if_any")
 		}
-		text := widget.NewTextArea(label, "", stepFieldLines)
+		text := input.NewTextArea(label, "", stepFieldLines)
 		text.OnSubmitted = func(string) { f.send() }
 		return text
 	})

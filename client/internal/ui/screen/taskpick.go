@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/tasks"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -70,7 +71,7 @@ type personPicker struct {
 	people      func() (all, usual []device.PersonRow)
 	onPicked    func(device.PersonRow)
 	scroll      *widget.Scroll
-	searchField *widget.TextField
+	searchField *input.TextField
 	language    i18n.Language // language in which the field was built
 	data        personPickerModel
 }
@@ -93,7 +94,7 @@ func (v *personPicker) model() any {
 
 func (v *personPicker) draw() fyne.CanvasObject {
 	if v.searchField == nil || v.language != i18n.Current() {
-		v.language, v.searchField = i18n.Current(), widget.NewTextField("", i18n.T("desk.find_name"))
+		v.language, v.searchField = i18n.Current(), input.NewTextField("", i18n.T("desk.find_name"))
 		v.searchField.OnChanged = func(string) { v.refreshList() }
 		v.searchField.OnCancelled = v.shell.pop
 		v.searchField.OnSubmitted = func(string) {
@@ -183,13 +184,13 @@ func (v *datePicker) model() any {
 }
 
 func (v *datePicker) draw() fyne.CanvasObject {
-	days := make([]widget.Day, len(v.data.Giving.Off))
+	days := make([]input.Day, len(v.data.Giving.Off))
 	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
 	for i, off := range v.data.Giving.Off {
 		at := dayAt(i + 1)
-		days[i] = widget.Day{Off: off, Today: at == v.data.Giving.Today, Selected: at == v.due, Disabled: at < v.data.Giving.Today}
+		days[i] = input.Day{Off: off, Today: at == v.data.Giving.Today, Selected: at == v.due, Disabled: at < v.data.Giving.Today}
 	}
-	leaf := widget.NewMonth(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
+	leaf := input.NewMonth(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
 	before := widget.NewIconButton(icons.ChevronLeft, i18n.T("task.month_before"), func() { v.changeMonth(-1) })
 	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Giving.Today)
 	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })

@@ -10,7 +10,9 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -85,13 +87,13 @@ func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
 	if v.byMonth {
 		at = 1
 	}
-	out := []fyne.CanvasObject{widget.NewChoice([]string{i18n.T("task.by_unit"), i18n.T("task.by_month")}, at, func(i int) {
+	out := []fyne.CanvasObject{input.NewChoice([]string{i18n.T("task.by_unit"), i18n.T("task.by_month")}, at, func(i int) {
 		v.byMonth = i == 1
 		v.refreshChart()
 	})}
 	if years := v.years(); len(years) > 1 {
 		names := append([]string{i18n.T("task.all_years")}, years...)
-		out = append(out, widget.NewChoice(names, slices.Index(years, v.year)+1, func(i int) {
+		out = append(out, input.NewChoice(names, slices.Index(years, v.year)+1, func(i int) {
 			v.year = append([]string{""}, years...)[i]
 			v.refreshChart()
 		}))
@@ -171,20 +173,20 @@ func totalTasks(f task.Stats) int { return f.InTime + f.Late + f.Open + f.Overdu
 // statsRow draws a name, a stacked bar and its legend. width is the count that a full bar represents.
 func statsRow(name string, style widget.Style, f task.Stats, width int) fyne.CanvasObject {
 	parts := []struct {
-		widget.BarSegment
+		chart.BarSegment
 		word string
 	}{
-		{widget.BarSegment{Count: f.InTime, Color: theme.Yes}, "task.in_time"},
-		{widget.BarSegment{Count: f.Late, Color: theme.Yes, Soft: theme.YesSoft}, "task.done_late"},
-		{widget.BarSegment{Count: f.Overdue, Color: theme.No}, "task.late"},
-		{widget.BarSegment{Count: f.Open, Color: theme.Accent, Soft: theme.AccentSoft}, "task.going"},
+		{chart.BarSegment{Count: f.InTime, Color: theme.Yes}, "task.in_time"},
+		{chart.BarSegment{Count: f.Late, Color: theme.Yes, Soft: theme.YesSoft}, "task.done_late"},
+		{chart.BarSegment{Count: f.Overdue, Color: theme.No}, "task.late"},
+		{chart.BarSegment{Count: f.Open, Color: theme.Accent, Soft: theme.AccentSoft}, "task.going"},
 	}
-	var shares []widget.BarSegment
+	var shares []chart.BarSegment
 	var figures []fyne.CanvasObject
 	for _, p := range parts {
 		if shares = append(shares, p.BarSegment); p.Count > 0 {
-			figures = append(figures, widget.Row(8, -1, widget.NewLegendKey(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.Number(p.Count), widget.StyleBody)))
+			figures = append(figures, widget.Row(8, -1, chart.NewLegendKey(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.Number(p.Count), widget.StyleBody)))
 		}
 	}
-	return widget.Column(8, widget.NewText(name, style), widget.NewStackedBar(width, shares...), widget.Flow(18, figures...))
+	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(width, shares...), widget.Flow(18, figures...))
 }

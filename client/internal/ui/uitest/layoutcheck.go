@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/test"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -122,7 +123,7 @@ func isOpaque(c color.Color) bool {
 
 func (l *layoutChecker) checkWidget(o fyne.Widget, at fyne.Position, box rect, in walkContext) {
 	switch o := o.(type) {
-	case *widget.PageView: // a page can be panned, and covers what is below it
+	case *pageview.PageView: // a page can be panned, and covers what is below it
 		l.covers = append(l.covers, paintedItem{bounds: box.intersect(in.clip), order: l.order})
 		return
 	case *widget.Scroll:

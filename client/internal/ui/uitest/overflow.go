@@ -9,6 +9,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
@@ -36,7 +38,7 @@ func HorizontalOverflows(c fyne.Canvas) []string {
 			}
 		}
 		switch o := o.(type) {
-		case *widget.PageView: // a page may be panned beyond the edges
+		case *pageview.PageView: // a page may be panned beyond the edges
 		case *fyne.Container:
 			for _, child := range o.Objects {
 				walk(child, x)
@@ -60,7 +62,7 @@ func describe(o fyne.CanvasObject) (string, bool) {
 		return fmt.Sprintf("button %q", o.Label()), true
 	case *canvas.Text:
 		return fmt.Sprintf("line %q", o.Text), o.Text != ""
-	case *widget.IconButton, *widget.TextField, *widget.Choice, *widget.Chip, *widget.Card, *widget.Banner, *widget.PINPad:
+	case *widget.IconButton, *input.TextField, *input.Choice, *widget.Chip, *widget.Card, *widget.Banner, *input.PINPad:
 		return fmt.Sprintf("%T", o), true
 	}
 	return "", false

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -58,7 +59,7 @@ type Ballot struct {
 	step      ballotStep
 	marks     []int
 	// remark is reused across rebuilds, so that it keeps its text.
-	remark      *widget.TextField
+	remark      *input.TextField
 	refusalCode string // of the last attempt
 	// dismissed holds the votes that the user has closed, with their state at that time.
 	dismissed map[agenda.VoteRef]meeting.VoteState

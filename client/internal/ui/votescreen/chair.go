@@ -10,7 +10,9 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -334,7 +336,7 @@ func (c *Chair) electorCardData(e votes.VoterRow) widget.CardData {
 
 // buildTurnout shows how many have voted and who has not, but never their choices.
 func (c *Chair) buildTurnout(r votes.VoteRow) []fyne.CanvasObject {
-	bar := widget.NewResultBar(44, widget.Segment{Count: r.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
+	bar := chart.NewResultBar(44, chart.Segment{Count: r.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
 	if r.Mode == poll.Secret {
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", r.InBox), widget.StyleSecondary))
@@ -452,7 +454,7 @@ func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
 
 // openCancelForm asks for the required reason and cancels the vote.
 func (c *Chair) openCancelForm(r votes.VoteRow) {
-	field := widget.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
+	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
 	typed := pane.NewDraft(c.actions, "reason/cancel/"+draftKey(r.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -354,7 +355,7 @@ func TestChairCancelsWithAReason(t *testing.T) {
 	tap(t, canvas, "vote.chair.cancel")
 	tap(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls)
-	findAll[*widget.TextField](canvas)[0].SetText(" Nhầm nội dung ")
+	findAll[*input.TextField](canvas)[0].SetText(" Nhầm nội dung ")
 	tap(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls, "cancel v1: Nhầm nội dung")
 }
@@ -384,18 +385,18 @@ func TestDeskPreparesAVote(t *testing.T) {
 	tap(t, canvas, "vote.desk.add")
 	tap(t, canvas, "common.save")
 	wantCalls(t, o.calls) // without a question
-	fields := findAll[*widget.TextField](canvas)
+	fields := findAll[*input.TextField](canvas)
 	fields[0].SetText("Bầu đại biểu")
 	pick(t, canvas, "vote.template.resolution", "vote.template.election")
 	tap(t, canvas, "common.save")
 	wantCalls(t, o.calls) // without people
-	fields = findAll[*widget.TextField](canvas)
+	fields = findAll[*input.TextField](canvas)
 	fields[1].SetText("An")
 	fields[2].SetText("Bình")
 	fields[3].SetText("3")
 	tap(t, canvas, "common.save")
 	wantCalls(t, o.calls) // more seats than people
-	findAll[*widget.TextField](canvas)[3].SetText("1")
+	findAll[*input.TextField](canvas)[3].SetText("1")
 	tap(t, canvas, "common.save")
 	wantCalls(t, o.calls, `prepare i2  election secret "Bầu đại biểu" [An Bình] 1 0`)
 }

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -149,13 +150,13 @@ func TestLongNameListIsPaged(t *testing.T) {
 	shows(later, first)
 	tap(t, canvas, "list.before")
 	shows(first, later)
-	findAll[*widget.TextField](canvas)[0].SetText("do van hung 1000")
+	findAll[*input.TextField](canvas)[0].SetText("do van hung 1000")
 	shows(last, first)
 	c.stack.Refresh()
 	c.noticeKey = "vote.chair.saved" // the query survives a rebuild
 	c.stack.Refresh()
 	shows(last, first)
-	findAll[*widget.TextField](canvas)[0].SetText("không có ai")
+	findAll[*input.TextField](canvas)[0].SetText("không có ai")
 	shows(i18n.T("signin.no_name"), last)
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/poll"
 )
 
@@ -13,7 +13,7 @@ import (
 type draft struct {
 	step   ballotStep
 	marks  []int
-	remark *widget.TextField
+	remark *input.TextField
 }
 
 // drafts holds the ballots that were put aside for another vote or for reading.
@@ -51,7 +51,7 @@ func draftKey(at agenda.VoteRef) string {
 
 // createRemarkField creates the remark field, which stores the draft on every change.
 func (b *Ballot) createRemarkField(text string) {
-	b.remark = widget.NewTextArea(b.remarkLabel(), "", remarkLines)
+	b.remark = input.NewTextArea(b.remarkLabel(), "", remarkLines)
 	b.remark.SetText(text)
 	b.remark.OnChanged = func(string) { b.storeDraft() }
 }

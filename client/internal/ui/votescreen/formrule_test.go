@@ -8,7 +8,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -24,7 +24,7 @@ func TestSelectVoteRule(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(), rules: committeeRules()}
 	d, canvas := showDesk(t, o, light, tablet)
 	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	findAll[*widget.TextField](canvas)[0].SetText("Thông qua?")
+	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
 	tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 	tap(t, canvas, "common.save")

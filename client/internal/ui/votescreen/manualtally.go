@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -21,10 +22,10 @@ import (
 type tallyForm struct {
 	chair        *Chair
 	view         votes.ManualTallyView
-	counts       []*widget.TextField
-	grades       []gradeRow        // replaces counts for the method Grade
-	cast         *widget.TextField // nil if every hand counts for one of the options
-	reason       *widget.TextField // nil unless this is a correction
+	counts       []*input.TextField
+	grades       []gradeRow       // replaces counts for the method Grade
+	cast         *input.TextField // nil if every hand counts for one of the options
+	reason       *input.TextField // nil unless this is a correction
 	sum          *widget.Text
 	tieBreak     *pane.Component
 	failure      *pane.Component
@@ -80,12 +81,12 @@ func (c *Chair) openTallyForm(at agenda.VoteRef) {
 	c.stack.Push(page)
 }
 
-func (f *tallyForm) allFields() (out []*widget.TextField) {
+func (f *tallyForm) allFields() (out []*input.TextField) {
 	out = append(out, f.counts...)
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
 	}
-	for _, field := range []*widget.TextField{f.cast, f.reason} {
+	for _, field := range []*input.TextField{f.cast, f.reason} {
 		if field != nil {
 			out = append(out, field)
 		}
@@ -94,7 +95,7 @@ func (f *tallyForm) allFields() (out []*widget.TextField) {
 }
 
 // firstField returns the field that gets the initial focus.
-func (f *tallyForm) firstField() *widget.TextField {
+func (f *tallyForm) firstField() *input.TextField {
 	if f.view.Method == poll.Grade {
 		return f.cast
 	}
@@ -102,8 +103,8 @@ func (f *tallyForm) firstField() *widget.TextField {
 }
 
 // newCountField creates a count field, prefilled if there is an earlier tally.
-func (f *tallyForm) newCountField(label string, number int) *widget.TextField {
-	field := widget.NewTextField(label, "0")
+func (f *tallyForm) newCountField(label string, number int) *input.TextField {
+	field := input.NewTextField(label, "0")
 	if f.view.Current != nil {
 		field.SetText(strconv.Itoa(number))
 	}
@@ -132,7 +133,7 @@ func (f *tallyForm) createFields() {
 		f.cast.SetHelp(i18n.T("vote.figures.cast_help"))
 	}
 	if f.view.Correcting {
-		f.reason = widget.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
+		f.reason = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
 		f.reason.OnSubmitted = func(string) { f.save() }
 		f.reason.OnCancelled = f.leave
 	}
@@ -141,7 +142,7 @@ func (f *tallyForm) createFields() {
 func (f *tallyForm) leave() { f.chair.stack.Back() }
 
 // parseCount returns the number in a field. ok is false unless it is a non-negative integer.
-func parseCount(field *widget.TextField) (n int, ok bool) {
+func parseCount(field *input.TextField) (n int, ok bool) {
 	text := strings.TrimSpace(field.Text())
 	n, err := strconv.Atoi(text)
 	return n, err == nil && n >= 0 && !strings.HasPrefix(text, "+")
@@ -194,12 +195,12 @@ func (f *tallyForm) chairmanChoice() fyne.CanvasObject {
 }
 
 // read returns the counts, or the first invalid field with its error message set.
-func (f *tallyForm) read() (out poll.ManualTally, wrong *widget.TextField) {
+func (f *tallyForm) read() (out poll.ManualTally, wrong *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
 	if f.asksChairman { // the choice is remembered, but sent only if it breaks a tie
 		out.Chairman = f.chairman
 	}
-	refuse := func(field *widget.TextField, key string, values ...any) (poll.ManualTally, *widget.TextField) {
+	refuse := func(field *input.TextField, key string, values ...any) (poll.ManualTally, *input.TextField) {
 		field.SetError(i18n.T(key, values...))
 		return out, field
 	}

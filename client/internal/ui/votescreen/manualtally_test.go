@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -79,7 +80,7 @@ func correctedTallyRow() votes.VoteRow {
 // fillFields sets the form's fields in order.
 func fillFields(c fyne.Canvas, texts ...string) {
 	for i, text := range texts {
-		findAll[*widget.TextField](c)[i].SetText(text)
+		findAll[*input.TextField](c)[i].SetText(text)
 	}
 }
 
@@ -177,7 +178,7 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 	fillFields(canvas, "11", "4")
 	tap(t, canvas, "vote.figures.correct")
 	wantCalls(t, o.calls)
-	findAll[*widget.TextField](canvas)[3].SetText(" Đếm lại ")
+	findAll[*input.TextField](canvas)[3].SetText(" Đếm lại ")
 	tap(t, canvas, "vote.figures.correct")
 	wantCalls(t, o.calls, "correct v1 [11 4 2] of 17: Đếm lại")
 }
@@ -188,7 +189,7 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "12", "3", "2")
 	tap(t, canvas, "common.save")
-	if findAll[*widget.TextField](canvas)[0].Text() != "12" {
+	if findAll[*input.TextField](canvas)[0].Text() != "12" {
 		t.Error("what was filled in is gone")
 	}
 	o.figures = votes.ManualTallyView{} // the vote has been opened in the meantime

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/poll"
@@ -11,7 +12,7 @@ import (
 
 // gradeRow holds the count of each grade for one person or proposal, and their sum.
 type gradeRow struct {
-	fields []*widget.TextField
+	fields []*input.TextField
 	sum    *widget.Text
 }
 
@@ -64,7 +65,7 @@ func (f *tallyForm) updateGradeSums() {
 }
 
 // readGrades reads the grade counts. A person's total must not exceed the number of ballots.
-func (f *tallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *widget.TextField) {
+func (f *tallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
 	for _, row := range f.grades {
 		counts, sum := make([]int, len(row.fields)), 0
 		for g, field := range row.fields {

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -25,7 +26,7 @@ type nameRow struct {
 // rebuilt.
 type nameList struct {
 	rows        []nameRow
-	searchField *widget.TextField
+	searchField *input.TextField
 	part        *pane.Component
 	gap         float32
 	offset      int
@@ -42,7 +43,7 @@ func (p *nameList) object(rows []nameRow) fyne.CanvasObject {
 	}
 	p.rows = rows
 	if p.searchField == nil {
-		p.searchField, p.part = widget.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
+		p.searchField, p.part = input.NewTextField("", i18n.T("desk.find_name")), pane.NewComponent()
 		p.searchField.OnChanged = func(string) { p.offset = 0; p.show() }
 	}
 	p.show()

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -193,7 +194,7 @@ func TestDeskPreparesAnOpinion(t *testing.T) {
 	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
 	_, canvas := showDesk(t, o, light, tablet)
 	tap(t, canvas, "vote.desk.add")
-	findAll[*widget.TextField](canvas)[0].SetText("Cho ý kiến")
+	findAll[*input.TextField](canvas)[0].SetText("Cho ý kiến")
 	pick(t, canvas, "vote.template.resolution", "vote.template.opinion")
 	if showsText(canvas, i18n.T("vote.desk.mode")) || showsText(canvas, i18n.T("vote.desk.limit")) {
 		t.Error("it asks for what an opinion does not have")

@@ -8,6 +8,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -131,7 +132,7 @@ func (r *overlayRenderer) Refresh() {
 	for _, o := range r.Objects() {
 		o.Refresh()
 	}
-	widget.Repaint(r.overlay) // the canvas does not know the new objects yet
+	render.Repaint(r.overlay) // the canvas does not know the new objects yet
 }
 
 func setBounds(o fyne.CanvasObject, x, y, w, h float32) {

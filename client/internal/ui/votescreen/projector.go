@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -129,7 +130,7 @@ func projectorTurnout(v votes.ProjectedVote) []fyne.CanvasObject {
 		figures = append(figures, statPanel(i18n.Duration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
 	}
 	figures = append(figures, statPanel(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
-	bar := widget.NewResultBar(40, widget.Segment{Count: v.Turnout, Tone: widget.TonePlain}, widget.Segment{Count: max(v.Voters-v.Turnout, 0), Empty: true})
+	bar := chart.NewResultBar(40, chart.Segment{Count: v.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(v.Voters-v.Turnout, 0), Empty: true})
 	return []fyne.CanvasObject{widget.EqualOrStacked(24, 300, figures...), bar, widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }
 

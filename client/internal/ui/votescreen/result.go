@@ -10,6 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -43,13 +44,13 @@ func resultObjects(r votes.VoteResult, big, onProjector bool) []fyne.CanvasObjec
 
 // approvalBar shows for, against and neutral votes as shares of all eligible voters, with a legend.
 func approvalBar(r votes.VoteResult, big bool) []fyne.CanvasObject {
-	var segments []widget.Segment
+	var segments []chart.Segment
 	var legend []fyne.CanvasObject
 	style := widget.StyleStrong
 	if big {
 		style = widget.StyleHeading
 	}
-	add := func(s widget.Segment, word string, color fyne.ThemeColorName) {
+	add := func(s chart.Segment, word string, color fyne.ThemeColorName) {
 		segments = append(segments, s)
 		entry := []fyne.CanvasObject{widget.NewText(word+" "+strconv.Itoa(s.Count), style.Colored(color))}
 		if !s.Empty {
@@ -60,23 +61,23 @@ func approvalBar(r votes.VoteResult, big bool) []fyne.CanvasObject {
 	for _, o := range r.Outcomes {
 		tone := toneOf(o.Side)
 		strong, _ := tone.Colors()
-		add(widget.Segment{Count: o.Count, Tone: tone}, phraseText(o.Label), strong)
+		add(chart.Segment{Count: o.Count, Tone: tone}, phraseText(o.Label), strong)
 	}
 	if r.NotVoted > 0 {
 		silent := i18n.T("vote.silent")
 		if r.IsWrittenOpinion {
 			silent = i18n.T("vote.ahead.silent")
 		}
-		add(widget.Segment{Count: r.NotVoted, Empty: true}, silent, theme.Secondary)
+		add(chart.Segment{Count: r.NotVoted, Empty: true}, silent, theme.Secondary)
 	}
 	if r.Absent > 0 {
-		add(widget.Segment{Count: r.Absent, Empty: true}, i18n.T("vote.absent"), theme.Secondary)
+		add(chart.Segment{Count: r.Absent, Empty: true}, i18n.T("vote.absent"), theme.Secondary)
 	}
 	height := float32(72)
 	if big {
 		height = 112
 	}
-	return []fyne.CanvasObject{widget.NewResultBar(height, segments...), widget.Flow(24, legend...)}
+	return []fyne.CanvasObject{chart.NewResultBar(height, segments...), widget.Flow(24, legend...)}
 }
 
 // countLines shows each option's count as a share of the ballots cast.
@@ -120,9 +121,9 @@ func gradeLines(r votes.VoteResult, onProjector bool) []fyne.CanvasObject {
 	}
 	for _, o := range r.Outcomes {
 		var parts []string
-		segments := make([]widget.Segment, 0, len(o.Grades))
+		segments := make([]chart.Segment, 0, len(o.Grades))
 		for g, n := range o.Grades {
-			segments = append(segments, widget.Segment{Count: n, Tone: toneAt(g)})
+			segments = append(segments, chart.Segment{Count: n, Tone: toneAt(g)})
 			if g < len(r.Grades) {
 				parts = append(parts, phraseText(r.Grades[g].Label)+" "+strconv.Itoa(n))
 			}
@@ -131,7 +132,7 @@ func gradeLines(r votes.VoteResult, onProjector bool) []fyne.CanvasObject {
 		if o.Mark != "" {
 			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.Mark), widget.ChipNotice))
 		}
-		objects := []fyne.CanvasObject{widget.Flow(12, head...), widget.NewResultBar(44, segments...)}
+		objects := []fyne.CanvasObject{widget.Flow(12, head...), chart.NewResultBar(44, segments...)}
 		if !onProjector {
 			objects = append(objects, widget.NewText(strings.Join(parts, " · "), widget.StyleSecondary))
 		}

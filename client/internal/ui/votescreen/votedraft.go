@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 
 	"phonghop/client/internal/feature/votes"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -35,7 +35,7 @@ func (d *Desk) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) 
 }
 
 // trackFields stores the draft whenever the user types in one of the fields.
-func (v *voteForm) trackFields(fields ...*widget.TextField) {
+func (v *voteForm) trackFields(fields ...*input.TextField) {
 	for _, f := range fields {
 		f.OnEdited(v.storeDraft)
 	}

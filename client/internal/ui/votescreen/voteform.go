@@ -12,6 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,11 +28,11 @@ type voteForm struct {
 	desk       *Desk
 	vote       meeting.VoteID
 	form       votes.VoteForm
-	question   *widget.TextField
-	options    []*widget.TextField
-	seats      *widget.TextField
-	pageNumber *widget.TextField // page of the document
-	expanded   bool              // the advanced settings are shown
+	question   *input.TextField
+	options    []*input.TextField
+	seats      *input.TextField
+	pageNumber *input.TextField // page of the document
+	expanded   bool             // the advanced settings are shown
 	body       *pane.Component
 	failure    *pane.Component
 	page       fyne.CanvasObject
@@ -47,12 +48,12 @@ func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
 	v := &voteForm{desk: d, vote: vote, form: f, before: stored.Before, body: pane.NewComponent(), failure: pane.NewComponent()}
-	v.question = widget.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
+	v.question = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
 	v.question.SetText(f.Question)
 	v.question.OnCancelled = v.leave
-	v.seats = widget.NewTextField(i18n.T("vote.desk.seats"), "")
+	v.seats = input.NewTextField(i18n.T("vote.desk.seats"), "")
 	v.seats.SetText(strconv.Itoa(max(1, f.Seats)))
-	v.pageNumber = widget.NewTextField(i18n.T("vote.desk.page"), "")
+	v.pageNumber = input.NewTextField(i18n.T("vote.desk.page"), "")
 	if f.Page > 0 {
 		v.pageNumber.SetText(strconv.Itoa(f.Page))
 	}
@@ -81,7 +82,7 @@ func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
 func (v *voteForm) leave() { v.desk.stack.Back() }
 
 func (v *voteForm) addOption(text string) {
-	f := widget.NewTextField(v.optionLabel(len(v.options)), "")
+	f := input.NewTextField(v.optionLabel(len(v.options)), "")
 	f.SetText(text)
 	v.trackFields(f)
 	v.options = append(v.options, f)

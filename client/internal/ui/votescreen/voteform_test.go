@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -190,9 +191,9 @@ func TestVoteFormDropsRemovedDocument(t *testing.T) {
 	}
 }
 
-func fieldOf(t *testing.T, c fyne.Canvas, key string) *widget.TextField {
+func fieldOf(t *testing.T, c fyne.Canvas, key string) *input.TextField {
 	t.Helper()
-	for _, f := range findAll[*widget.TextField](c) {
+	for _, f := range findAll[*input.TextField](c) {
 		if f.Label() == i18n.T(key) {
 			return f
 		}

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -59,7 +60,7 @@ func (p *Component) Show(model any, build func() fyne.CanvasObject) bool {
 		}
 	}
 	p.box.Refresh()
-	widget.Repaint(p.box)
+	render.Repaint(p.box)
 	if keyboard {
 		at.restore(p.box)
 	}

@@ -3,7 +3,7 @@ package pane
 import (
 	"encoding/json"
 
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 )
 
 // DraftStore saves unsent text on the device under a name and loads it again. Saving "" deletes the draft.
@@ -17,7 +17,7 @@ type DraftStore interface {
 type Draft struct {
 	store   DraftStore
 	name    string
-	fields  []*widget.TextField
+	fields  []*input.TextField
 	initial []string
 	prefill string
 	closed  bool
@@ -31,7 +31,7 @@ type draftField struct {
 
 // NewDraft starts saving the fields under name. It restores a draft from an earlier run, except in fields whose
 // original text has changed since.
-func NewDraft(k DraftStore, name string, fields ...*widget.TextField) *Draft {
+func NewDraft(k DraftStore, name string, fields ...*input.TextField) *Draft {
 	t := &Draft{store: k, name: name, fields: fields}
 	for _, f := range fields {
 		t.initial = append(t.initial, f.Text())

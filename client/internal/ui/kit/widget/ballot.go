@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -41,7 +42,7 @@ func (t Tone) Colors() (strong, soft fyne.ThemeColorName) {
 // BallotButton is a large button for one ballot answer. The icon is above the label if the button is wide enough,
 // otherwise beside it. The minimum height is 150, or 88 with the icon beside the label.
 type BallotButton struct {
-	pressable
+	Pressable
 	// OnTapped is called on a press.
 	OnTapped func()
 
@@ -57,7 +58,7 @@ type BallotButton struct {
 // NewBallotButton creates an answer button with the icon of its tone.
 func NewBallotButton(tone Tone, word string, onTapped func()) *BallotButton {
 	b := &BallotButton{tone: tone, icon: tone.Icon(), label: word, OnTapped: onTapped}
-	b.press = func() { callIfSet(b.OnTapped) }
+	b.OnPress = func() { render.CallIfSet(b.OnTapped) }
 	b.ExtendBaseWidget(b)
 	return b
 }
@@ -155,28 +156,28 @@ func (b *BallotButton) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := newRect(), newRect(), newIconRaster()
+	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	word, below := b.texts()
 	layout := func(size fyne.Size) {
 		p := b.measure(size.Width, word, below)
-		place(background, 0, 0, size.Width, size.Height)
-		placeRing(ring, size)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		PlaceRing(ring, size)
 		align := fyne.TextAlignCenter
 		top := (size.Height - p.textTotal) / 2
 		if p.iconBeside {
 			align = fyne.TextAlignLeading
-			place(icon, p.pad, (size.Height-p.icon)/2, p.icon, p.icon)
+			render.Place(icon, p.pad, (size.Height-p.icon)/2, p.icon, p.icon)
 		} else {
 			total := p.icon + theme.Scaled(12) + p.textTotal
-			place(icon, (size.Width-p.icon)/2, (size.Height-total)/2, p.icon, p.icon)
+			render.Place(icon, (size.Width-p.icon)/2, (size.Height-total)/2, p.icon, p.icon)
 			top = (size.Height-total)/2 + p.icon + theme.Scaled(12)
 		}
 		ws, bs := b.styles()
 		ws.Align, bs.Align = align, align
 		word.SetStyle(ws)
 		below.SetStyle(bs)
-		place(word, p.textX, top, p.textW, p.labelH)
-		place(below, p.textX, top+p.labelH, p.textW, p.subtitleH)
+		render.Place(word, p.textX, top, p.textW, p.labelH)
+		render.Place(below, p.textX, top+p.labelH, p.textW, p.subtitleH)
 	}
 	refresh := func() {
 		strong, soft := b.tone.Colors()
@@ -191,14 +192,14 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		if b.hovered && b.active() {
 			stroke = 3
 		}
-		styleRect(background, soft, edge, stroke, theme.Radius)
-		b.paintFocus(ring, theme.Radius+3)
-		icon.set(b.icon, strong)
+		render.StyleRect(background, soft, edge, stroke, theme.Radius)
+		b.PaintFocus(ring, theme.Radius+3)
+		icon.Set(b.icon, strong)
 	}
 	minimum := func() fyne.Size {
 		return fyne.NewSize(theme.Scaled(120), b.HeightFor(max(b.Size().Width, theme.Scaled(120))))
 	}
-	return newRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, word, below)
+	return render.NewRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, word, below)
 }
 
 // EqualOrStacked lays out objects side by side with equal width and height if each gets the minimum width (at 100 %
@@ -225,7 +226,7 @@ func (l *equalOrStackedLayout) heightFor(objects []fyne.CanvasObject, width floa
 	each, sideBySide := l.itemWidth(len(objects), width)
 	total, highest := theme.Scaled(l.gap)*float32(max(len(objects)-1, 0)), float32(0)
 	for _, o := range objects {
-		h := heightFor(o, each)
+		h := HeightFor(o, each)
 		total, highest = total+h, max(highest, h)
 	}
 	if sideBySide {
@@ -237,7 +238,7 @@ func (l *equalOrStackedLayout) heightFor(objects []fyne.CanvasObject, width floa
 func (l *equalOrStackedLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	width := l.width
 	if width == 0 {
-		width = minWrapWidth
+		width = MinWrapWidth
 	}
 	return fyne.NewSize(theme.Scaled(120), l.heightFor(objects, width))
 }
@@ -247,11 +248,11 @@ func (l *equalOrStackedLayout) Layout(objects []fyne.CanvasObject, size fyne.Siz
 	each, sideBySide := l.itemWidth(len(objects), size.Width)
 	x, y := float32(0), float32(0)
 	for _, o := range objects {
-		h := heightFor(o, each)
+		h := HeightFor(o, each)
 		if sideBySide {
 			h = l.heightFor(objects, size.Width)
 		}
-		place(o, x, y, each, h)
+		render.Place(o, x, y, each, h)
 		if sideBySide {
 			x += each + theme.Scaled(l.gap)
 		} else {

@@ -5,6 +5,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -102,7 +103,7 @@ func (b *Banner) HeightFor(width float32) float32 { return b.measure(width).heig
 
 // CreateRenderer implements fyne.Widget.
 func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := newRect(), newIconRaster()
+	background, icon := render.NewRect(), render.NewIconRaster()
 	objects := []fyne.CanvasObject{background, icon.Raster, b.text}
 	if b.action != nil {
 		objects = append(objects, b.action)
@@ -110,32 +111,32 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		p := b.measure(size.Width)
 		pad, side := theme.Scaled(16), theme.Scaled(theme.IconSize)
-		place(background, 0, 0, size.Width, size.Height)
+		render.Place(background, 0, 0, size.Width, size.Height)
 		top := (size.Height - p.textH) / 2
 		if p.actionBelow {
 			top = theme.Scaled(12)
 		}
-		place(icon, pad, top+(min(p.textH, theme.Scaled(24))-side)/2, side, side)
-		place(b.text, p.textX, top, p.textW, p.textH)
+		render.Place(icon, pad, top+(min(p.textH, theme.Scaled(24))-side)/2, side, side)
+		render.Place(b.text, p.textX, top, p.textW, p.textH)
 		switch {
 		case b.action == nil:
 		case p.actionBelow:
-			place(b.action, p.textX, top+p.textH+theme.Scaled(8), p.actionW, p.actionH)
+			render.Place(b.action, p.textX, top+p.textH+theme.Scaled(8), p.actionW, p.actionH)
 		default:
-			place(b.action, size.Width-pad-p.actionW, (size.Height-p.actionH)/2, p.actionW, p.actionH)
+			render.Place(b.action, size.Width-pad-p.actionW, (size.Height-p.actionH)/2, p.actionW, p.actionH)
 		}
 	}
 	refresh := func() {
 		fill, ink, name := b.appearance()
-		styleRect(background, fill, "", 0, theme.Radius)
-		icon.set(name, ink)
+		render.StyleRect(background, fill, "", 0, theme.Radius)
+		icon.Set(name, ink)
 		b.text.SetStyle(StyleBody.Colored(ink))
 	}
 	minSize := func() fyne.Size {
-		w := float32(minWrapWidth)
+		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
 	}
-	return newRenderer(b, layout, minSize, refresh, objects...)
+	return render.NewRenderer(b, layout, minSize, refresh, objects...)
 }
 
 // EmptyState returns the placeholder for an empty list: an icon, a title, optional help and an optional action.
@@ -166,16 +167,16 @@ func newRoundIcon(icon icons.Name) *roundIcon {
 
 // CreateRenderer implements fyne.Widget.
 func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := newRect(), newIconRaster()
+	background, icon := render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		side, inner := theme.Scaled(80), theme.Scaled(36)
-		place(background, (size.Width-side)/2, 0, side, side)
-		place(icon, (size.Width-inner)/2, (side-inner)/2, inner, inner)
+		render.Place(background, (size.Width-side)/2, 0, side, side)
+		render.Place(icon, (size.Width-inner)/2, (side-inner)/2, inner, inner)
 	}
 	refresh := func() {
-		styleRect(background, p.fill, "", 0, 40)
-		icon.set(p.icon, p.ink)
+		render.StyleRect(background, p.fill, "", 0, 40)
+		icon.Set(p.icon, p.ink)
 	}
 	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(80)) }
-	return newRenderer(p, layout, minSize, refresh, background, icon.Raster)
+	return render.NewRenderer(p, layout, minSize, refresh, background, icon.Raster)
 }

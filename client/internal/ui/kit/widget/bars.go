@@ -6,6 +6,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -106,32 +107,32 @@ func (b *TopBar) HeightFor(width float32) float32 { return b.measure(width).heig
 // CreateRenderer implements fyne.Widget.
 func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 	line := canvas.NewLine(nil)
-	d := &funcRenderer{size: b.Size}
-	d.layout = func(size fyne.Size) {
+	d := &render.Renderer{Size: b.Size}
+	d.OnLayout = func(size fyne.Size) {
 		p := b.measure(size.Width)
 		if b.back != nil {
-			place(b.back, theme.Scaled(8), (p.rowH-p.backH)/2, p.backW, p.backH)
+			render.Place(b.back, theme.Scaled(8), (p.rowH-p.backH)/2, p.backW, p.backH)
 		}
-		place(b.title, p.titleX, p.titleY, p.titleW, p.titleH)
+		render.Place(b.title, p.titleX, p.titleY, p.titleW, p.titleH)
 		flow := &flowLayout{gap: theme.Gap}
 		flow.arrange(b.trailing, p.trailingW+1, func(o fyne.CanvasObject, x, y, w, h float32) {
-			place(o, p.trailingX+x, p.trailingY+y, w, h)
+			render.Place(o, p.trailingX+x, p.trailingY+y, w, h)
 		})
 		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
 	}
-	d.refresh = func() {
+	d.OnRefresh = func() {
 		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
-		d.objects = []fyne.CanvasObject{line, b.title}
+		d.Children = []fyne.CanvasObject{line, b.title}
 		if b.back != nil {
-			d.objects = append(d.objects, b.back)
+			d.Children = append(d.Children, b.back)
 		}
-		d.objects = append(d.objects, b.trailing...)
+		d.Children = append(d.Children, b.trailing...)
 	}
-	d.min = func() fyne.Size {
-		w := float32(minWrapWidth)
+	d.OnMinSize = func() fyne.Size {
+		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
 	}
-	return d.init()
+	return d.Init()
 }
 
 // Divider returns a thin horizontal separator.
@@ -160,15 +161,15 @@ func (p *Panel) Colored(fill, border fyne.ThemeColorName) *Panel {
 }
 
 // HeightFor implements Wrapping.
-func (p *Panel) HeightFor(width float32) float32 { return heightFor(p.content, width) }
+func (p *Panel) HeightFor(width float32) float32 { return HeightFor(p.content, width) }
 
 // CreateRenderer implements fyne.Widget.
 func (p *Panel) CreateRenderer() fyne.WidgetRenderer {
-	background := newRect()
+	background := render.NewRect()
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
-		place(p.content, 0, 0, size.Width, size.Height)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Place(p.content, 0, 0, size.Width, size.Height)
 	}
-	refresh := func() { styleRect(background, p.fill, p.border, 1, theme.Radius) }
-	return newRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)
+	refresh := func() { render.StyleRect(background, p.fill, p.border, 1, theme.Radius) }
+	return render.NewRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)
 }

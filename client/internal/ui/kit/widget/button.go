@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -34,7 +35,7 @@ const PressGuardDelay = time.Second
 
 // Button is a button with a label and an optional leading icon. Long labels wrap.
 type Button struct {
-	pressable
+	Pressable
 	// OnTapped is called on a press, unless the button is disabled or within its press guard delay.
 	OnTapped func()
 
@@ -50,7 +51,7 @@ type Button struct {
 // NewButton creates a button that is 48 high.
 func NewButton(label string, kind ButtonKind, onTapped func()) *Button {
 	b := &Button{label: label, kind: kind, height: HeightNormal, OnTapped: onTapped}
-	b.press = b.tapped
+	b.OnPress = b.tapped
 	b.ExtendBaseWidget(b)
 	return b
 }
@@ -188,11 +189,11 @@ func (b *Button) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (b *Button) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := newRect(), newRect(), newIconRaster()
+	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	b.labelText = NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
-		placeRing(ring, size)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		PlaceRing(ring, size)
 		iconWidth := b.iconWidthAt(size.Width)
 		icon.Hidden = iconWidth == 0
 		available := max(size.Width-iconWidth-2*b.paddingAt(size.Width), 1)
@@ -203,24 +204,24 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 			x = (size.Width - iconWidth) / 2
 		}
 		side := theme.Scaled(theme.IconSize)
-		place(icon, x, (size.Height-side)/2, side, side)
-		place(b.labelText, x+iconWidth, (size.Height-h)/2, w, h)
+		render.Place(icon, x, (size.Height-side)/2, side, side)
+		render.Place(b.labelText, x+iconWidth, (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
 		fill, border, ink := b.colors()
-		styleRect(background, fill, border, 1.5, theme.Radius)
-		b.paintFocus(ring, theme.Radius+3)
-		icon.set(b.icon, ink)
+		render.StyleRect(background, fill, border, 1.5, theme.Radius)
+		b.PaintFocus(ring, theme.Radius+3)
+		icon.Set(b.icon, ink)
 		icon.Hidden = b.iconWidthAt(b.Size().Width) == 0
 		b.labelText.SetStyle(b.style())
 		b.labelText.SetText(b.label)
 	}
 	minSize := func() fyne.Size {
-		w := min(b.NaturalWidth(), minWrapWidth)
+		w := min(b.NaturalWidth(), MinWrapWidth)
 		if at := b.Size().Width; at > 0 {
 			return fyne.NewSize(w, b.HeightFor(at))
 		}
 		return fyne.NewSize(w, b.HeightFor(w))
 	}
-	return newRenderer(b, layout, minSize, refresh, ring, background, icon.Raster, b.labelText)
+	return render.NewRenderer(b, layout, minSize, refresh, ring, background, icon.Raster, b.labelText)
 }

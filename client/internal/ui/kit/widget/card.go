@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -30,7 +31,7 @@ type CardData struct {
 // Card is a list row, such as an agenda item, room, meeting, document or person. The title wraps and is never
 // truncated; chips follow it, or move below it in a narrow row. The minimum height is 72, or 60 when compact.
 type Card struct {
-	pressable
+	Pressable
 	// OnTapped is called on a press. If nil, the card cannot be pressed.
 	OnTapped func()
 	// OnShortcut receives shortcuts while the card has focus and reports whether it handled them. It may be nil.
@@ -51,7 +52,7 @@ type cachedCardMetrics struct {
 func NewCard(data CardData, onTapped func()) *Card {
 	c := &Card{data: data, OnTapped: onTapped}
 	c.title, c.subtitle = NewText("", StyleLead), NewText("", StyleSecondary)
-	c.press = func() {
+	c.OnPress = func() {
 		if c.OnTapped != nil {
 			c.OnTapped()
 		}
@@ -74,7 +75,7 @@ func (c *Card) Disabled() bool { return c.OnTapped == nil || !c.active() }
 // TypedShortcut implements fyne.Shortcutable. Unhandled shortcuts are forwarded to the canvas.
 func (c *Card) TypedShortcut(s fyne.Shortcut) {
 	if c.OnShortcut == nil || !c.OnShortcut(s) {
-		forwardShortcut(&c.pressable, s)
+		forwardShortcut(&c.Pressable, s)
 	}
 }
 
@@ -208,39 +209,39 @@ func (c *Card) HeightFor(width float32) float32 { return c.measure(width).height
 
 // CreateRenderer implements fyne.Widget.
 func (c *Card) CreateRenderer() fyne.WidgetRenderer {
-	background, ring := newRect(), newRect()
-	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, newIconRaster(), newIconRaster()
-	d := &funcRenderer{size: c.Size}
-	d.layout = func(size fyne.Size) {
+	background, ring := render.NewRect(), render.NewRect()
+	circle, number, icon, chevron := canvas.NewCircle(nil), &canvas.Text{}, render.NewIconRaster(), render.NewIconRaster()
+	d := &render.Renderer{Size: c.Size}
+	d.OnLayout = func(size fyne.Size) {
 		p := c.measure(size.Width)
-		place(background, 0, 0, size.Width, size.Height)
-		placeRing(ring, size)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		PlaceRing(ring, size)
 		middle := size.Height / 2
 		if p.headerH > 0 {
 			middle = theme.Scaled(12) + (p.headerH-theme.Scaled(8))/2
 		}
-		place(circle, p.pad, middle-p.circle/2, p.circle, p.circle)
-		place(number, p.pad, middle-p.circle/2, p.circle, p.circle)
+		render.Place(circle, p.pad, middle-p.circle/2, p.circle, p.circle)
+		render.Place(number, p.pad, middle-p.circle/2, p.circle, p.circle)
 		side := theme.Scaled(20)
-		place(icon, p.pad+(p.circle-side)/2, middle-side/2, side, side)
+		render.Place(icon, p.pad+(p.circle-side)/2, middle-side/2, side, side)
 		c.placeText(p, size)
 		arrow := theme.Scaled(theme.IconSize)
-		place(chevron, size.Width-p.pad-arrow, middle-arrow/2, arrow, arrow)
+		render.Place(chevron, size.Width-p.pad-arrow, middle-arrow/2, arrow, arrow)
 	}
-	d.refresh = func() {
+	d.OnRefresh = func() {
 		c.applyData()
 		c.paint(background, ring)
 		paintBadge(c.data.Badge, circle, number, icon)
-		chevron.set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.Chevron], theme.Secondary)
-		d.objects = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
+		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.Chevron], theme.Secondary)
+		d.Children = append([]fyne.CanvasObject{ring, background, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
 	}
-	d.min = func() fyne.Size {
+	d.OnMinSize = func() fyne.Size {
 		if c.Size().Width <= 0 { // the parent asks for the height once it knows the width
-			return fyne.NewSize(minWrapWidth, c.minHeight())
+			return fyne.NewSize(MinWrapWidth, c.minHeight())
 		}
-		return fyne.NewSize(minWrapWidth, c.HeightFor(max(minWrapWidth, c.Size().Width)))
+		return fyne.NewSize(MinWrapWidth, c.HeightFor(max(MinWrapWidth, c.Size().Width)))
 	}
-	return d.init()
+	return d.Init()
 }
 
 func (c *Card) placeText(p cardMetrics, size fyne.Size) {
@@ -249,14 +250,14 @@ func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 		content += p.chipsH + theme.Scaled(8)
 	}
 	y := (size.Height + p.headerH - content) / 2
-	place(c.title, p.textX, y, p.textW, p.titleH)
-	place(c.subtitle, p.textX, y+p.titleH, p.textW, p.subtitleH)
+	render.Place(c.title, p.textX, y, p.textW, p.titleH)
+	render.Place(c.subtitle, p.textX, y+p.titleH, p.textW, p.subtitleH)
 	x, top := p.textX, y+p.titleH+p.subtitleH+theme.Scaled(8)
 	if !p.chipsBelow {
 		x, top = size.Width-p.pad-p.chevron-p.chipsW, (size.Height-p.chipsH)/2
 	}
 	flow := &flowLayout{gap: 8}
-	flow.arrange(c.chips(), p.chipsW+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { place(o, x+cx, top+cy, w, h) })
+	flow.arrange(c.chips(), p.chipsW+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { render.Place(o, x+cx, top+cy, w, h) })
 }
 
 func (c *Card) paint(background, ring *canvas.Rectangle) {
@@ -276,11 +277,11 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 	case c.data.Selected:
 		border, stroke = theme.Accent, 2.5
 	}
-	styleRect(background, fill, border, stroke, theme.Radius)
-	c.paintFocus(ring, theme.Radius+3)
+	render.StyleRect(background, fill, border, stroke, theme.Radius)
+	c.PaintFocus(ring, theme.Radius+3)
 }
 
-func paintBadge(m Badge, circle *canvas.Circle, number *canvas.Text, icon iconRaster) {
+func paintBadge(m Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
 	fill, border, ink := theme.Surface, theme.Border, theme.Foreground
 	name := m.Icon
 	switch {
@@ -296,7 +297,7 @@ func paintBadge(m Badge, circle *canvas.Circle, number *canvas.Text, icon iconRa
 		circle.StrokeColor, circle.StrokeWidth = theme.Color(border), 1
 	}
 	circle.Hidden = m == (Badge{})
-	icon.set(name, ink)
-	styleText(number, m.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	icon.Set(name, ink)
+	SetCanvasText(number, m.Text, Style{Size: theme.SubText, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
 	number.Hidden = name != "" || m.Text == ""
 }

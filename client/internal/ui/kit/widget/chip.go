@@ -6,6 +6,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -98,7 +99,7 @@ func (c *Chip) leadingWidth() float32 {
 
 // NaturalWidth returns the width at which the text fits on one line.
 func (c *Chip) NaturalWidth() float32 {
-	return c.style().measure(c.text).Width + 1 + c.leadingWidth() + theme.Scaled(28)
+	return c.style().Measure(c.text).Width + 1 + c.leadingWidth() + theme.Scaled(28)
 }
 
 // HeightFor implements Wrapping.
@@ -109,23 +110,23 @@ func (c *Chip) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := newRect(), newIconRaster()
+	background, icon := render.NewRect(), render.NewIconRaster()
 	dot := canvas.NewCircle(nil)
 	words := NewText(c.text, c.style())
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
+		render.Place(background, 0, 0, size.Width, size.Height)
 		pad := theme.Scaled(14)
 		side, small := theme.Scaled(20), theme.Scaled(10)
-		place(icon, pad, (size.Height-side)/2, side, side)
-		place(dot, pad, (size.Height-small)/2, small, small)
+		render.Place(icon, pad, (size.Height-side)/2, side, side)
+		render.Place(dot, pad, (size.Height-small)/2, small, small)
 		w := size.Width - 2*pad - c.leadingWidth()
 		h := words.HeightFor(w)
-		place(words, pad+c.leadingWidth(), (size.Height-h)/2, w, h)
+		render.Place(words, pad+c.leadingWidth(), (size.Height-h)/2, w, h)
 	}
 	refresh := func() {
 		fill, border, ink := c.colors()
-		styleRect(background, fill, border, 1, 17)
-		icon.set(c.iconName(), ink)
+		render.StyleRect(background, fill, border, 1, 17)
+		icon.Set(c.iconName(), ink)
 		dot.FillColor = theme.Color(ink)
 		dot.Hidden = c.kind != ChipLive || c.iconName() != ""
 		words.SetStyle(c.style())
@@ -133,7 +134,7 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 	}
 	minSize := func() fyne.Size {
 		w := c.NaturalWidth()
-		return fyne.NewSize(min(w, minWrapWidth), c.HeightFor(max(c.Size().Width, min(w, minWrapWidth))))
+		return fyne.NewSize(min(w, MinWrapWidth), c.HeightFor(max(c.Size().Width, min(w, MinWrapWidth))))
 	}
-	return newRenderer(c, layout, minSize, refresh, background, icon.Raster, dot, words)
+	return render.NewRenderer(c, layout, minSize, refresh, background, icon.Raster, dot, words)
 }

@@ -7,6 +7,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -26,10 +27,16 @@ type Dialog struct {
 	buttons []*Button // in the footer
 	width   float32
 	canvas  fyne.Canvas
-	field   *TextField // receives keyboard input
+	field   fyne.Focusable // receives keyboard input
 	// previousOnKey and previousOnRune are the canvas's key handlers, restored when the dialog closes.
 	previousOnKey  func(*fyne.KeyEvent)
 	previousOnRune func(rune)
+}
+
+// keyboardOwner is a focused text entry, which opens the on-screen keyboard in a browser.
+type keyboardOwner interface {
+	OpenKeyboard()
+	CloseKeyboard()
 }
 
 // NewDialog creates a dialog around content with a maximum width at 100 % scale.
@@ -109,9 +116,9 @@ func (s *Dialog) contentHeights(width float32) (content, foot float32) {
 		whole = scroll.column
 	}
 	if s.footer != nil {
-		foot = heightFor(s.footer, width) + theme.Scaled(dialogGap)
+		foot = HeightFor(s.footer, width) + theme.Scaled(dialogGap)
 	}
-	return heightFor(whole, width), foot
+	return HeightFor(whole, width), foot
 }
 
 // ShowOn shows the dialog as the top overlay of c.
@@ -122,20 +129,20 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 	s.canvas, s.previousOnKey, s.previousOnRune = c, c.OnTypedKey(), c.OnTypedRune()
 	s.Resize(c.Size())
 	s.BaseWidget.Show()
-	if l, ok := c.Focused().(*textEntry); ok {
-		closeKeyboard(l) // reopened when the dialog closes
+	if field, ok := c.Focused().(keyboardOwner); ok {
+		field.CloseKeyboard() // reopened when the dialog closes
 	}
 	c.Overlays().Add(s)
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		if s.focusField() {
-			s.field.entry.TypedKey(e)
+			s.field.TypedKey(e)
 		} else if e.Name == fyne.KeyEscape || e.Name == mobile.KeyBack {
 			s.dismiss()
 		}
 	})
 	c.SetOnTypedRune(func(r rune) {
 		if s.focusField() {
-			s.field.entry.TypedRune(r)
+			s.field.TypedRune(r)
 		}
 	})
 	s.focusField()
@@ -144,8 +151,8 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 }
 
 // WithFocus sends all typing to f while the dialog is open, wherever the user last pressed.
-func (s *Dialog) WithFocus(f *TextField) *Dialog {
-	s.field = f
+func (s *Dialog) WithFocus(f interface{ Focusable() fyne.Focusable }) *Dialog {
+	s.field = f.Focusable()
 	return s
 }
 
@@ -156,7 +163,7 @@ func (s *Dialog) focusField() bool {
 		return false
 	}
 	if s.canvas.Focused() == nil {
-		s.canvas.Focus(s.field.Focusable())
+		s.canvas.Focus(s.field)
 	}
 	return true
 }
@@ -177,8 +184,8 @@ func (s *Dialog) Hide() {
 	c.Overlays().Remove(s)
 	c.SetOnTypedKey(s.previousOnKey)
 	c.SetOnTypedRune(s.previousOnRune)
-	if l, ok := c.Focused().(*textEntry); ok {
-		openKeyboard(l)
+	if field, ok := c.Focused().(keyboardOwner); ok {
+		field.OpenKeyboard()
 	}
 	s.BaseWidget.Hide()
 }
@@ -188,7 +195,7 @@ func (s *Dialog) Shown() bool { return s.canvas != nil }
 
 func (s *Dialog) dismiss() {
 	s.Hide()
-	callIfSet(s.OnDismissed)
+	render.CallIfSet(s.OnDismissed)
 }
 
 // Tapped implements fyne.Tappable. A tap on the scrim dismisses the dialog; a tap on the panel does nothing.
@@ -215,22 +222,22 @@ func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 
 // CreateRenderer implements fyne.Widget.
 func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
-	scrim, panel := canvas.NewRectangle(nil), newRect()
+	scrim, panel := canvas.NewRectangle(nil), render.NewRect()
 	layout := func(size fyne.Size) {
-		place(scrim, 0, 0, size.Width, size.Height)
+		render.Place(scrim, 0, 0, size.Width, size.Height)
 		x, y, w, h := s.panelBounds(size)
-		place(panel, x, y, w, h)
+		render.Place(panel, x, y, w, h)
 		pad := s.pad(size)
 		_, foot := s.contentHeights(w - 2*pad)
-		place(s.content, x+pad, y+pad, w-2*pad, h-2*pad-foot)
+		render.Place(s.content, x+pad, y+pad, w-2*pad, h-2*pad-foot)
 		if s.footer != nil {
 			gap := theme.Scaled(dialogGap)
-			place(s.footer, x+pad, y+h-pad-foot+gap, w-2*pad, foot-gap)
+			render.Place(s.footer, x+pad, y+h-pad-foot+gap, w-2*pad, foot-gap)
 		}
 	}
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.Scrim)
-		styleRect(panel, theme.Background, theme.Separator, 1, theme.Radius)
+		render.StyleRect(panel, theme.Background, theme.Separator, 1, theme.Radius)
 	}
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
 	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }
@@ -238,5 +245,5 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	if s.footer != nil {
 		objects = append(objects, s.footer)
 	}
-	return newRenderer(s, layout, minSize, refresh, objects...)
+	return render.NewRenderer(s, layout, minSize, refresh, objects...)
 }

@@ -4,13 +4,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
 // DragHandle is the handle for dragging a row with the mouse or a finger. It is 40 wide and as high as its row. It
 // takes focus during a drag, so that Escape cancels the drag.
 type DragHandle struct {
-	pressable
+	Pressable
 	// OnDrag is called with the pointer's canvas position during a drag. The drag ends with either OnDrop or OnCancel.
 	OnDrag   func(at fyne.Position)
 	OnDrop   func()
@@ -26,7 +27,7 @@ type DragHandle struct {
 // NewDragHandle creates a drag handle.
 func NewDragHandle() *DragHandle {
 	g := &DragHandle{}
-	g.press = func() {}
+	g.OnPress = func() {}
 	g.ExtendBaseWidget(g)
 	return g
 }
@@ -50,7 +51,7 @@ func (g *DragHandle) Dragged(e *fyne.DragEvent) {
 // takeFocus focuses the handle so that it receives Escape, except on tablets, where that would open the on-screen
 // keyboard.
 func (g *DragHandle) takeFocus() {
-	if isMobileDriver() {
+	if render.IsMobileDriver() {
 		return
 	}
 	if c := fyne.CurrentApp().Driver().CanvasForObject(g); c != nil {
@@ -61,7 +62,7 @@ func (g *DragHandle) takeFocus() {
 // dragPosition returns the drag's canvas position. Fyne's mobile driver reports it only relative to where the handle
 // was when the drag began, ignoring later scrolling.
 func (g *DragHandle) dragPosition(e *fyne.DragEvent) fyne.Position {
-	if isMobileDriver() {
+	if render.IsMobileDriver() {
 		return g.origin.Add(g.Position()).Add(e.Position)
 	}
 	return e.AbsolutePosition
@@ -73,7 +74,7 @@ func (g *DragHandle) DragEnd() {
 	g.dragged, g.cancelled = false, false
 	g.Refresh()
 	if dropped {
-		callIfSet(g.OnDrop)
+		render.CallIfSet(g.OnDrop)
 	}
 }
 
@@ -82,27 +83,27 @@ func (g *DragHandle) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyEscape && g.dragged {
 		g.dragged, g.cancelled = false, true
 		g.Refresh()
-		callIfSet(g.OnCancel)
+		render.CallIfSet(g.OnCancel)
 		return
 	}
-	g.pressable.TypedKey(e)
+	g.Pressable.TypedKey(e)
 }
 
 // TypedShortcut implements fyne.Shortcutable.
 func (g *DragHandle) TypedShortcut(s fyne.Shortcut) {
 	if g.OnShortcut == nil || !g.OnShortcut(s) {
-		forwardShortcut(&g.pressable, s)
+		forwardShortcut(&g.Pressable, s)
 	}
 }
 
 // CreateRenderer implements fyne.Widget.
 func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := newRect(), newRect(), newIconRaster()
+	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
-		placeRing(ring, size)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		PlaceRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
-		place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 	}
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
@@ -112,9 +113,9 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 		case g.hovered:
 			fill = theme.Muted
 		}
-		styleRect(background, fill, "", 0, theme.RadiusSmall)
-		g.paintFocus(ring, theme.RadiusSmall+3)
-		icon.set(icons.GripVertical, theme.Secondary)
+		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
+		g.PaintFocus(ring, theme.RadiusSmall+3)
+		icon.Set(icons.GripVertical, theme.Secondary)
 	}
-	return newRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(theme.MinTouchTarget)) }, refresh, ring, background, icon.Raster)
+	return render.NewRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(theme.MinTouchTarget)) }, refresh, ring, background, icon.Raster)
 }

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -22,26 +23,26 @@ func (l *equalLayout) itemWidth(objects []fyne.CanvasObject, width float32) floa
 func (l *equalLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
-		height = max(height, heightFor(o, l.itemWidth(objects, width)))
+		height = max(height, HeightFor(o, l.itemWidth(objects, width)))
 	}
 	return height
 }
 
 func (l *equalLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	if l.width > 0 {
-		return fyne.NewSize(minWrapWidth, l.heightFor(objects, l.width))
+		return fyne.NewSize(MinWrapWidth, l.heightFor(objects, l.width))
 	}
 	height := float32(0)
 	for _, o := range objects {
 		height = max(height, o.MinSize().Height)
 	}
-	return fyne.NewSize(minWrapWidth, height)
+	return fyne.NewSize(MinWrapWidth, height)
 }
 
 func (l *equalLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	w := l.itemWidth(objects, size.Width)
 	for i, o := range objects {
-		place(o, float32(i)*w, 0, w, size.Height)
+		render.Place(o, float32(i)*w, 0, w, size.Height)
 	}
 }

@@ -6,13 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
 // Excerpt is a pressable row that shows a page number and a line of a document with some words highlighted. It wraps
 // and is at least 56 high.
 type Excerpt struct {
-	pressable
+	Pressable
 	number                     string
 	before, highlighted, after string
 	selected                   bool
@@ -32,7 +33,7 @@ type textRun struct {
 // NewExcerpt creates an excerpt row; a selected row has a highlighted background.
 func NewExcerpt(number, before, marked, after string, selected bool, onTapped func()) *Excerpt {
 	e := &Excerpt{number: number, before: before, highlighted: marked, after: after, selected: selected}
-	e.press = onTapped
+	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
 }
@@ -65,7 +66,7 @@ func (e *Excerpt) wrapLines(available float32) (lines [][]textRun) {
 	if e.lines != nil && e.width == available && e.size == theme.Size(theme.Body) {
 		return e.lines
 	}
-	space := StyleBody.measure(" ").Width
+	space := StyleBody.Measure(" ").Width
 	var line []textRun
 	x := float32(0)
 	for _, part := range []struct {
@@ -75,7 +76,7 @@ func (e *Excerpt) wrapLines(available float32) (lines [][]textRun) {
 		style := e.style(part.marked)
 		for _, whole := range strings.Fields(part.text) {
 			for _, word := range breakWord(whole, style, available) {
-				w := style.measure(word).Width
+				w := style.Measure(word).Width
 				if x > 0 && x+2*space+w > available {
 					lines, line, x = append(lines, line), nil, 0
 				}
@@ -108,21 +109,21 @@ func (e *Excerpt) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, number := newRect(), newRect(), &canvas.Text{}
-	d := &funcRenderer{size: e.Size}
-	d.layout = func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
-		placeRing(ring, size)
+	background, ring, number := render.NewRect(), render.NewRect(), &canvas.Text{}
+	d := &render.Renderer{Size: e.Size}
+	d.OnLayout = func(size fyne.Size) {
+		render.Place(background, 0, 0, size.Width, size.Height)
+		PlaceRing(ring, size)
 		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.size != theme.Size(theme.Body) {
 			e.lines = e.wrapLines(available)
 			e.width, e.size = available, theme.Size(theme.Body)
-			d.objects = append(d.objects[:3:3], e.buildRuns()...)
+			d.Children = append(d.Children[:3:3], e.buildRuns()...)
 		}
 		top := (size.Height - float32(len(e.lines))*e.lineHeight()) / 2
-		place(number, 0, top, e.numberWidth()-theme.Scaled(8), e.lineHeight())
-		e.placeRuns(d.objects[3:], top)
+		render.Place(number, 0, top, e.numberWidth()-theme.Scaled(8), e.lineHeight())
+		e.placeRuns(d.Children[3:], top)
 	}
-	d.refresh = func() {
+	d.OnRefresh = func() {
 		fill := fyne.ThemeColorName("")
 		switch {
 		case e.selected:
@@ -130,16 +131,16 @@ func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
 		case e.hovered:
 			fill = theme.Muted
 		}
-		styleRect(background, fill, "", 0, theme.RadiusSmall)
-		e.paintFocus(ring, theme.RadiusSmall+3)
-		styleText(number, e.number, Style{Size: theme.SubText, Bold: true, Color: theme.Accent, Align: fyne.TextAlignTrailing})
-		d.objects = append([]fyne.CanvasObject{background, ring, number}, e.buildRuns()...)
+		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
+		e.PaintFocus(ring, theme.RadiusSmall+3)
+		SetCanvasText(number, e.number, Style{Size: theme.SubText, Bold: true, Color: theme.Accent, Align: fyne.TextAlignTrailing})
+		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildRuns()...)
 	}
-	d.min = func() fyne.Size {
-		w := float32(minWrapWidth)
+	d.OnMinSize = func() fyne.Size {
+		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, e.HeightFor(max(w, e.Size().Width)))
 	}
-	return d.init()
+	return d.Init()
 }
 
 // buildRuns creates a text object for each run and a background for each highlighted run.
@@ -147,8 +148,8 @@ func (e *Excerpt) buildRuns() (out []fyne.CanvasObject) {
 	for _, line := range e.lines {
 		for _, p := range line {
 			if p.highlighted {
-				box := newRect()
-				styleRect(box, theme.NoticeSoft, theme.Notice, 1, 4)
+				box := render.NewRect()
+				render.StyleRect(box, theme.NoticeSoft, theme.Notice, 1, 4)
 				out = append(out, box)
 			}
 			t := &canvas.Text{}
@@ -156,7 +157,7 @@ func (e *Excerpt) buildRuns() (out []fyne.CanvasObject) {
 			if p.highlighted {
 				s = s.Colored(theme.Notice)
 			}
-			styleText(t, p.text, s)
+			SetCanvasText(t, p.text, s)
 			out = append(out, t)
 		}
 	}
@@ -170,11 +171,11 @@ func (e *Excerpt) placeRuns(objects []fyne.CanvasObject, top float32) {
 			x, y := e.numberWidth()+p.x, top+float32(n)*h
 			if p.highlighted && i < len(objects) {
 				const around = 2
-				place(objects[i], x-around, y, p.w+2*around, h)
+				render.Place(objects[i], x-around, y, p.w+2*around, h)
 				i++
 			}
 			if i < len(objects) {
-				place(objects[i], x, y, p.w, h)
+				render.Place(objects[i], x, y, p.w, h)
 				i++
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -20,15 +21,15 @@ type naturalWidther interface {
 	NaturalWidth() float32
 }
 
-// minWrapWidth is the minimum width (not scaled) of wrapping widgets. Every screen must fit on a small phone.
-const minWrapWidth = 200
+// MinWrapWidth is the minimum width (not scaled) of wrapping widgets. Every screen must fit on a small phone.
+const MinWrapWidth = 200
 
 type wrappingLayout interface {
 	heightFor(objects []fyne.CanvasObject, width float32) float32
 }
 
-// heightFor returns the height an object needs at a width.
-func heightFor(o fyne.CanvasObject, width float32) float32 {
+// HeightFor returns the height an object needs at a width.
+func HeightFor(o fyne.CanvasObject, width float32) float32 {
 	if w, ok := o.(Wrapping); ok {
 		return w.HeightFor(width)
 	}
@@ -61,7 +62,7 @@ func (l *columnLayout) heightFor(objects []fyne.CanvasObject, width float32) flo
 	total, n := float32(0), 0
 	for _, o := range objects {
 		if o.Visible() {
-			total += heightFor(o, width)
+			total += HeightFor(o, width)
 			n++
 		}
 	}
@@ -93,8 +94,8 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		if !o.Visible() {
 			continue
 		}
-		h := heightFor(o, size.Width)
-		place(o, 0, y, size.Width, h)
+		h := HeightFor(o, size.Width)
+		render.Place(o, 0, y, size.Width, h)
 		y += h + theme.Scaled(l.gap)
 	}
 }
@@ -124,7 +125,7 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, put fun
 			y += placeFlowLine(line, y, put) + gap
 			x, line = 0, line[:0]
 		}
-		line = append(line, flowItem{o, x, w, heightFor(o, w)})
+		line = append(line, flowItem{o, x, w, HeightFor(o, w)})
 		x += w + gap
 	}
 	return y + placeFlowLine(line, y, put)
@@ -177,7 +178,7 @@ func naturalFlowWidth(objects []fyne.CanvasObject, gap float32) float32 {
 
 func (l *flowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
-	l.arrange(objects, size.Width, place)
+	l.arrange(objects, size.Width, render.Place)
 }
 
 // Indent adds a left margin (at 100 % scale), for example for nested rows.
@@ -188,7 +189,7 @@ func Indent(left float32, o fyne.CanvasObject) *fyne.Container {
 type indentLayout struct{ left float32 }
 
 func (l *indentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
-	return heightFor(objects[0], width-theme.Scaled(l.left))
+	return HeightFor(objects[0], width-theme.Scaled(l.left))
 }
 
 func (l *indentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
@@ -197,7 +198,7 @@ func (l *indentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 
 func (l *indentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	left := theme.Scaled(l.left)
-	place(objects[0], left, 0, size.Width-left, size.Height)
+	render.Place(objects[0], left, 0, size.Width-left, size.Height)
 }
 
 // Inset pads an object by x horizontally and y vertically (at 100 % scale).
@@ -210,7 +211,7 @@ type insetLayout struct{ x, y float32 }
 func (l *insetLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
-		height = max(height, heightFor(o, width-2*theme.Scaled(l.x)))
+		height = max(height, HeightFor(o, width-2*theme.Scaled(l.x)))
 	}
 	return height + 2*theme.Scaled(l.y)
 }
@@ -226,7 +227,7 @@ func (l *insetLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 func (l *insetLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	x, y := theme.Scaled(l.x), theme.Scaled(l.y)
 	for _, o := range objects {
-		place(o, x, y, size.Width-2*x, size.Height-2*y)
+		render.Place(o, x, y, size.Width-2*x, size.Height-2*y)
 	}
 }
 
@@ -240,7 +241,7 @@ type maxWidthLayout struct{ limit float32 }
 func (l *maxWidthLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
-		height = max(height, heightFor(o, min(width, theme.Scaled(l.limit))))
+		height = max(height, HeightFor(o, min(width, theme.Scaled(l.limit))))
 	}
 	return height
 }
@@ -256,6 +257,6 @@ func (l *maxWidthLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 func (l *maxWidthLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	w := min(size.Width, theme.Scaled(l.limit))
 	for _, o := range objects {
-		place(o, (size.Width-w)/2, 0, w, size.Height)
+		render.Place(o, (size.Width-w)/2, 0, w, size.Height)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -46,7 +47,7 @@ func (e *frameEdge) height(width float32) float32 {
 	if !e.visible() {
 		return 0
 	}
-	return heightFor(e.object, width)
+	return HeightFor(e.object, width)
 }
 
 // setScrollable wraps the object in a Scroll or unwraps it, and reports whether anything changed.
@@ -128,10 +129,10 @@ func (l *frameLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
 	}
 	if l.top.object != nil {
-		place(l.top.displayed(), 0, 0, size.Width, top)
+		render.Place(l.top.displayed(), 0, 0, size.Width, top)
 	}
 	if l.bottom.object != nil {
-		place(l.bottom.displayed(), 0, size.Height-bottom, size.Width, bottom)
+		render.Place(l.bottom.displayed(), 0, size.Height-bottom, size.Width, bottom)
 	}
-	place(l.middle, 0, top, size.Width, max(size.Height-top-bottom, 0))
+	render.Place(l.middle, 0, top, size.Width, max(size.Height-top-bottom, 0))
 }

@@ -11,6 +11,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -100,11 +102,11 @@ func controlsGallery() fyne.CanvasObject {
 	selected.SetSelected(true)
 	off := widget.NewIconButton(icons.Pencil, i18n.T("reader.pen"), tap)
 	off.SetEnabled(false)
-	wrong := widget.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
+	wrong := input.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
 	wrong.SetText("192.168.1")
 	wrong.SetError(i18n.T("join.address_bad"))
-	help := widget.NewTextField(i18n.T("desk.date"), i18n.T("desk.date_hint"))
-	pad := widget.NewPINPad(func(string) {})
+	help := input.NewTextField(i18n.T("desk.date"), i18n.T("desk.date_hint"))
+	pad := input.NewPINPad(func(string) {})
 	for _, r := range "1234567" {
 		pad.TypedRune(r)
 	}
@@ -125,7 +127,7 @@ func controlsGallery() fyne.CanvasObject {
 			widget.NewIconButton(icons.Bookmark, sampleText("Đánh dấu", "Bookmark"), tap),
 			widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap).WithLabelBeside(),
 			widget.NewIconButton(icons.ChevronRight, "", tap),
-			widget.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, 0, nil),
+			input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, 0, nil),
 			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)),
 		widget.Row(24, 1, widget.MaxWidth(340, pad), widget.Column(14, wrong, help,
 			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
@@ -138,7 +140,7 @@ func controlsGallery() fyne.CanvasObject {
 // readerGallery shows a document that is still loading beside its agenda, with a confirmation over the side.
 func readerGallery() fyne.CanvasObject {
 	tap := func() {}
-	view := widget.NewPageView()
+	view := pageview.NewPageView()
 	side := widget.NewScroll(widget.Inset(8, 0, widget.Column(4,
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", Done: true}, Title: "Kinh tế - xã hội tháng 11", Subtitle: i18n.T("agenda.minutes_used", 42, 40), Compact: true}, tap),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", Current: true}, Title: longTitle, Subtitle: i18n.T("agenda.minutes_used", 18, 30), Compact: true, Selected: true}, tap),
@@ -157,7 +159,7 @@ func readerGallery() fyne.CanvasObject {
 }
 
 // openViews lists the views that the gallery must close.
-var openViews []*widget.PageView
+var openViews []*pageview.PageView
 
 // blockingSource is a Source whose images never arrive.
 type blockingSource struct{}

@@ -3,6 +3,8 @@ package widget
 import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/ui/kit/render"
 )
 
 // Halves lays out two objects side by side, each with half the width.
@@ -14,12 +16,12 @@ type halvesLayout struct{}
 
 func (halvesLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
-	return fyne.NewSize(minWrapWidth, max(a.Height, b.Height))
+	return fyne.NewSize(MinWrapWidth, max(a.Height, b.Height))
 }
 
 func (halvesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	const gap = 2
 	w := (size.Width - gap) / 2
-	place(objects[0], 0, 0, w, size.Height)
-	place(objects[1], w+gap, 0, w, size.Height)
+	render.Place(objects[0], 0, 0, w, size.Height)
+	render.Place(objects[1], w+gap, 0, w, size.Height)
 }

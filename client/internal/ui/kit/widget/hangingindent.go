@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -25,12 +26,12 @@ func (l *hangingLayout) split(objects []fyne.CanvasObject, width float32) (mark,
 
 func (l *hangingLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	mark, _, rest := l.split(objects, width)
-	return max(heightFor(objects[0], mark), heightFor(objects[1], rest))
+	return max(HeightFor(objects[0], mark), HeightFor(objects[1], rest))
 }
 
 func (l *hangingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
-	m := fyne.NewSize(min(a.Width+theme.Scaled(l.gap)+b.Width, minWrapWidth), max(a.Height, b.Height))
+	m := fyne.NewSize(min(a.Width+theme.Scaled(l.gap)+b.Width, MinWrapWidth), max(a.Height, b.Height))
 	if l.width > 0 {
 		m.Height = l.heightFor(objects, l.width)
 	}
@@ -40,6 +41,6 @@ func (l *hangingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 func (l *hangingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	mark, left, rest := l.split(objects, size.Width)
-	place(objects[0], 0, 0, mark, heightFor(objects[0], mark))
-	place(objects[1], left, 0, rest, heightFor(objects[1], rest))
+	render.Place(objects[0], 0, 0, mark, HeightFor(objects[0], mark))
+	render.Place(objects[1], left, 0, rest, HeightFor(objects[1], rest))
 }

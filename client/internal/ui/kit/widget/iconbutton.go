@@ -4,13 +4,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
 // IconButton is a toolbar button with an icon and a label: 64 x 64 with the label below, or 48 high with the label
 // beside. A selected button (an active tool, an open panel) has a tinted background.
 type IconButton struct {
-	pressable
+	Pressable
 	// OnTapped is called on a press.
 	OnTapped func()
 
@@ -23,7 +24,7 @@ type IconButton struct {
 // NewIconButton creates a button with the label below the icon. Without a label it is a 48 x 48 square.
 func NewIconButton(icon icons.Name, word string, onTapped func()) *IconButton {
 	b := &IconButton{icon: icon, label: word, OnTapped: onTapped}
-	b.press = func() {
+	b.OnPress = func() {
 		if b.OnTapped != nil {
 			b.OnTapped()
 		}
@@ -102,7 +103,7 @@ func (b *IconButton) size() fyne.Size {
 	if b.label == "" {
 		return fyne.NewSize(side, side)
 	}
-	word := b.style().measure(b.label)
+	word := b.style().Measure(b.label)
 	if b.labelBeside {
 		return fyne.NewSize(icon+word.Width+theme.Scaled(8+24), max(side, word.Height+theme.Scaled(12)))
 	}
@@ -114,7 +115,7 @@ func (b *IconButton) NaturalWidth() float32 { return b.size().Width }
 
 // labelWidth returns the width of a label beside the icon for a button width.
 func (b *IconButton) labelWidth(width float32) float32 {
-	return min(b.style().measure(b.label).Width+1, max(width-theme.Scaled(theme.IconSize+12+8+4), 1))
+	return min(b.style().Measure(b.label).Width+1, max(width-theme.Scaled(theme.IconSize+12+8+4), 1))
 }
 
 // HeightFor implements Wrapping. A label beside the icon wraps if it does not fit.
@@ -128,36 +129,36 @@ func (b *IconButton) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
-	background, ring, icon := newRect(), newRect(), newIconRaster()
+	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	word := NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
-		placeRing(ring, size)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		PlaceRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
-		w := b.style().measure(b.label)
+		w := b.style().Measure(b.label)
 		switch {
 		case b.label == "":
-			place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+			render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 		case b.labelBeside:
-			place(icon, theme.Scaled(12), (size.Height-side)/2, side, side)
+			render.Place(icon, theme.Scaled(12), (size.Height-side)/2, side, side)
 			wide := b.labelWidth(size.Width)
 			h := w.Height
 			if wide < w.Width {
 				h = word.HeightFor(wide)
 			}
-			place(word, theme.Scaled(12+8)+side, (size.Height-h)/2, wide, h)
+			render.Place(word, theme.Scaled(12+8)+side, (size.Height-h)/2, wide, h)
 		default:
 			top := (size.Height - side - w.Height - theme.Scaled(2)) / 2
-			place(icon, (size.Width-side)/2, top, side, side)
-			place(word, 0, top+side+theme.Scaled(2), size.Width, w.Height)
+			render.Place(icon, (size.Width-side)/2, top, side, side)
+			render.Place(word, 0, top+side+theme.Scaled(2), size.Width, w.Height)
 		}
 	}
 	refresh := func() {
-		styleRect(background, b.background(), "", 0, theme.RadiusSmall)
-		b.paintFocus(ring, theme.RadiusSmall+3)
-		icon.set(b.icon, b.foreground())
+		render.StyleRect(background, b.background(), "", 0, theme.RadiusSmall)
+		b.PaintFocus(ring, theme.RadiusSmall+3)
+		icon.Set(b.icon, b.foreground())
 		word.SetStyle(b.style())
 		word.SetText(b.label)
 	}
-	return newRenderer(b, layout, b.size, refresh, ring, background, icon.Raster, word)
+	return render.NewRenderer(b, layout, b.size, refresh, ring, background, icon.Raster, word)
 }

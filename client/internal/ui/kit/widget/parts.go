@@ -25,12 +25,3 @@ func (b *Banner) Parts() []fyne.CanvasObject {
 
 // Parts returns the row's buttons; at most one is visible.
 func (r *ProgressRow) Parts() []fyne.CanvasObject { return []fyne.CanvasObject{r.stop, r.retry} }
-
-// Parts returns the option segments.
-func (c *Choice) Parts() []fyne.CanvasObject {
-	out := make([]fyne.CanvasObject, len(c.segments))
-	for i, p := range c.segments {
-		out[i] = p
-	}
-	return out
-}

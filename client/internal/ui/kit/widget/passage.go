@@ -3,12 +3,13 @@ package widget
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
 // Passage is a paragraph of document text that can be pressed to edit it. An edited paragraph has a bar beside it.
 type Passage struct {
-	pressable
+	Pressable
 	text, note *Text
 	changed    bool
 }
@@ -17,7 +18,7 @@ type Passage struct {
 // edited.
 func NewPassage(text string, s Style, note string, onTapped func()) *Passage {
 	p := &Passage{text: NewText(text, s), note: NewText(note, StyleSecondary), changed: note != ""}
-	p.press = onTapped
+	p.OnPress = onTapped
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -49,32 +50,32 @@ func (p *Passage) HeightFor(width float32) float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
-	background, bar, ring := newRect(), newRect(), newRect()
+	background, bar, ring := render.NewRect(), render.NewRect(), render.NewRect()
 	layout := func(size fyne.Size) {
 		side := theme.Scaled(passagePadX)
 		text, note := p.heights(size.Width)
 		y := (size.Height - text - note) / 2
-		place(background, 0, 0, size.Width, size.Height)
-		place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
-		placeRing(ring, size)
-		place(p.text, side, y, size.Width-2*side, text)
-		place(p.note, side, y+text, size.Width-2*side, note)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
+		PlaceRing(ring, size)
+		render.Place(p.text, side, y, size.Width-2*side, text)
+		render.Place(p.note, side, y+text, size.Width-2*side, note)
 	}
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		if p.hovered && p.active() {
 			fill = theme.Muted
 		}
-		styleRect(background, fill, "", 0, theme.Radius)
-		styleRect(bar, theme.Accent, "", 0, 2)
+		render.StyleRect(background, fill, "", 0, theme.Radius)
+		render.StyleRect(bar, theme.Accent, "", 0, 2)
 		bar.Hidden, p.note.Hidden = !p.changed, !p.changed
-		p.paintFocus(ring, theme.Radius+3)
+		p.PaintFocus(ring, theme.Radius+3)
 	}
 	minimum := func() fyne.Size {
 		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width
-			return fyne.NewSize(minWrapWidth, theme.Scaled(passageMinHeight))
+			return fyne.NewSize(MinWrapWidth, theme.Scaled(passageMinHeight))
 		}
-		return fyne.NewSize(minWrapWidth, p.HeightFor(max(minWrapWidth, p.Size().Width)))
+		return fyne.NewSize(MinWrapWidth, p.HeightFor(max(MinWrapWidth, p.Size().Width)))
 	}
-	return newRenderer(p, layout, minimum, refresh, []fyne.CanvasObject{ring, background, bar, p.text, p.note}...)
+	return render.NewRenderer(p, layout, minimum, refresh, []fyne.CanvasObject{ring, background, bar, p.text, p.note}...)
 }

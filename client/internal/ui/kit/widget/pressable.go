@@ -6,70 +6,72 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// pressable is the base of widgets that can be pressed by touch, mouse, or Enter or Space while focused. A widget
-// embeds it, sets press and calls ExtendBaseWidget with itself.
-type pressable struct {
+// Pressable is the base of widgets that can be pressed by touch, mouse, or Enter or Space while focused. A widget
+// embeds it, sets OnPress and calls ExtendBaseWidget with itself.
+type Pressable struct {
 	fynewidget.BaseWidget
-	press    func() // if nil, the widget cannot be pressed and has no focus ring
+	OnPress  func() // if nil, the widget cannot be pressed and has no focus ring
+	HasFocus bool   // read-only
 	disabled bool
-	focused  bool
 	hovered  bool
 	onFocus  func()
 }
 
 // OnFocus sets the callback for when the widget gains focus.
-func (p *pressable) OnFocus(f func()) { p.onFocus = f }
+func (p *Pressable) OnFocus(f func()) { p.onFocus = f }
 
 var (
-	_ fyne.Tappable      = (*pressable)(nil)
-	_ fyne.Focusable     = (*pressable)(nil)
-	_ desktop.Hoverable  = (*pressable)(nil)
-	_ desktop.Cursorable = (*pressable)(nil)
-	_ fyne.Disableable   = (*pressable)(nil)
+	_ fyne.Tappable      = (*Pressable)(nil)
+	_ fyne.Focusable     = (*Pressable)(nil)
+	_ desktop.Hoverable  = (*Pressable)(nil)
+	_ desktop.Cursorable = (*Pressable)(nil)
+	_ fyne.Disableable   = (*Pressable)(nil)
 )
 
-func (p *pressable) active() bool { return p.press != nil && !p.disabled }
+func (p *Pressable) active() bool { return p.OnPress != nil && !p.disabled }
 
 // Tapped implements fyne.Tappable.
-func (p *pressable) Tapped(*fyne.PointEvent) {
+func (p *Pressable) Tapped(*fyne.PointEvent) {
 	if p.active() {
-		p.press()
+		p.OnPress()
 	}
 }
 
 // FocusGained implements fyne.Focusable.
-func (p *pressable) FocusGained() {
-	p.focused = true
+func (p *Pressable) FocusGained() {
+	p.HasFocus = true
 	p.Refresh()
-	callIfSet(p.onFocus)
+	render.CallIfSet(p.onFocus)
 }
 
 // FocusLost implements fyne.Focusable.
-func (p *pressable) FocusLost() {
-	p.focused = false
+func (p *Pressable) FocusLost() {
+	p.HasFocus = false
 	p.Refresh()
 }
 
 // TypedRune implements fyne.Focusable.
-func (p *pressable) TypedRune(rune) {}
+func (p *Pressable) TypedRune(rune) {}
 
 // TypedKey implements fyne.Focusable. Enter and Space press the widget; other keys are forwarded to the canvas.
-func (p *pressable) TypedKey(e *fyne.KeyEvent) {
+func (p *Pressable) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
 		p.Tapped(nil)
 	default:
-		forwardKey(p, e)
+		ForwardKey(p, e)
 	}
 }
 
-func (p *pressable) holds(x any) bool { return p == x }
+// Holds reports whether x is this Pressable. ForwardKey uses it to find the canvas of the embedding widget.
+func (p *Pressable) Holds(x any) bool { return p == x }
 
-// forwardKey sends a key that the focused widget does not handle to its canvas, which Fyne does not do.
-func forwardKey(focused any, e *fyne.KeyEvent) {
+// ForwardKey sends a key that the focused widget does not handle to its canvas, which Fyne does not do.
+func ForwardKey(focused any, e *fyne.KeyEvent) {
 	if c := canvasOf(focused); c != nil {
 		if typed := c.OnTypedKey(); typed != nil {
 			typed(e)
@@ -77,7 +79,7 @@ func forwardKey(focused any, e *fyne.KeyEvent) {
 	}
 }
 
-// forwardShortcut is forwardKey for shortcuts.
+// forwardShortcut is ForwardKey for shortcuts.
 func forwardShortcut(focused any, s fyne.Shortcut) {
 	if c, ok := canvasOf(focused).(fyne.Shortcutable); ok {
 		c.TypedShortcut(s)
@@ -87,7 +89,7 @@ func forwardShortcut(focused any, s fyne.Shortcut) {
 // canvasOf returns the canvas whose focused widget is or embeds part.
 func canvasOf(part any) fyne.Canvas {
 	for _, w := range fyne.CurrentApp().Driver().AllWindows() {
-		if f, ok := w.Canvas().Focused().(interface{ holds(any) bool }); ok && f.holds(part) {
+		if f, ok := w.Canvas().Focused().(interface{ Holds(any) bool }); ok && f.Holds(part) {
 			return w.Canvas()
 		}
 	}
@@ -95,22 +97,22 @@ func canvasOf(part any) fyne.Canvas {
 }
 
 // MouseIn implements desktop.Hoverable.
-func (p *pressable) MouseIn(*desktop.MouseEvent) {
+func (p *Pressable) MouseIn(*desktop.MouseEvent) {
 	p.hovered = true
 	p.Refresh()
 }
 
 // MouseMoved implements desktop.Hoverable.
-func (p *pressable) MouseMoved(*desktop.MouseEvent) {}
+func (p *Pressable) MouseMoved(*desktop.MouseEvent) {}
 
 // MouseOut implements desktop.Hoverable.
-func (p *pressable) MouseOut() {
+func (p *Pressable) MouseOut() {
 	p.hovered = false
 	p.Refresh()
 }
 
 // Cursor implements desktop.Cursorable.
-func (p *pressable) Cursor() desktop.Cursor {
+func (p *Pressable) Cursor() desktop.Cursor {
 	if p.active() {
 		return desktop.PointerCursor
 	}
@@ -118,7 +120,7 @@ func (p *pressable) Cursor() desktop.Cursor {
 }
 
 // SetEnabled enables or disables the widget. A disabled widget has a flat background and grey but readable text.
-func (p *pressable) SetEnabled(on bool) {
+func (p *Pressable) SetEnabled(on bool) {
 	if p.disabled == !on {
 		return
 	}
@@ -127,29 +129,29 @@ func (p *pressable) SetEnabled(on bool) {
 }
 
 // Enabled reports whether the widget is enabled.
-func (p *pressable) Enabled() bool { return !p.disabled }
+func (p *Pressable) Enabled() bool { return !p.disabled }
 
 // Enable implements fyne.Disableable.
-func (p *pressable) Enable() { p.SetEnabled(true) }
+func (p *Pressable) Enable() { p.SetEnabled(true) }
 
 // Disable implements fyne.Disableable.
-func (p *pressable) Disable() { p.SetEnabled(false) }
+func (p *Pressable) Disable() { p.SetEnabled(false) }
 
 // Disabled implements fyne.Disableable, so that Tab skips widgets that cannot be pressed.
-func (p *pressable) Disabled() bool { return !p.active() }
+func (p *Pressable) Disabled() bool { return !p.active() }
 
-// paintFocus shows or hides the focus ring.
-func (p *pressable) paintFocus(ring *canvas.Rectangle, radius float32) {
-	if p.focused && p.active() {
-		styleRect(ring, "", theme.Accent, 3, radius)
+// PaintFocus shows or hides the focus ring.
+func (p *Pressable) PaintFocus(ring *canvas.Rectangle, radius float32) {
+	if p.HasFocus && p.active() {
+		render.StyleRect(ring, "", theme.Accent, 3, radius)
 		ring.Show()
 		return
 	}
 	ring.Hide()
 }
 
-// placeRing positions the focus ring just outside an object of the given size.
-func placeRing(ring *canvas.Rectangle, size fyne.Size) {
+// PlaceRing positions the focus ring just outside an object of the given size.
+func PlaceRing(ring *canvas.Rectangle, size fyne.Size) {
 	const out = 3
-	place(ring, -out, -out, size.Width+2*out, size.Height+2*out)
+	render.Place(ring, -out, -out, size.Width+2*out, size.Height+2*out)
 }

@@ -6,6 +6,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -45,18 +46,18 @@ func (b *ProgressBar) Set(fraction float32, color fyne.ThemeColorName) {
 
 // CreateRenderer implements fyne.Widget.
 func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
-	background, part := newRect(), newRect()
+	background, part := render.NewRect(), render.NewRect()
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
-		place(part, 0, 0, size.Width*b.fraction, size.Height)
+		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Place(part, 0, 0, size.Width*b.fraction, size.Height)
 	}
 	refresh := func() {
-		styleRect(background, theme.Separator, "", 0, 4)
-		styleRect(part, b.color, "", 0, 4)
+		render.StyleRect(background, theme.Separator, "", 0, 4)
+		render.StyleRect(part, b.color, "", 0, 4)
 		part.Hidden = b.fraction == 0
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(8)) }
-	return newRenderer(b, layout, minSize, refresh, background, part)
+	return render.NewRenderer(b, layout, minSize, refresh, background, part)
 }
 
 // ProgressRow shows an operation such as an upload: its title, its progress or error, and a cancel or retry button.
@@ -78,16 +79,10 @@ type ProgressRow struct {
 // NewProgressRow creates a row with zero progress.
 func NewProgressRow(icon icons.Name, title string) *ProgressRow {
 	r := &ProgressRow{icon: icon, title: NewText(title, StyleStrong), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
-	r.stop = NewIconButton(icons.X, i18n.T("common.cancel"), func() { callIfSet(r.OnCancel) })
-	r.retry = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { callIfSet(r.OnRetry) })
+	r.stop = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
+	r.retry = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
 	return r
-}
-
-func callIfSet(f func()) {
-	if f != nil {
-		f()
-	}
 }
 
 // Set updates the state, the fraction done (0 to 1) and the detail text.
@@ -148,9 +143,9 @@ func (r *ProgressRow) HeightFor(width float32) float32 { return r.measure(width)
 
 // CreateRenderer implements fyne.Widget.
 func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
-	background, icon := newRect(), newIconRaster()
+	background, icon := render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
-		place(background, 0, 0, size.Width, size.Height)
+		render.Place(background, 0, 0, size.Width, size.Height)
 		p := r.measure(size.Width)
 		side, middle := theme.Scaled(28), size.Height/2
 		y := (size.Height + p.headerH - p.titleH - p.detail) / 2
@@ -160,13 +155,13 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		if r.state == Running {
 			y -= theme.Scaled(8)
 		}
-		place(icon, theme.Scaled(16), middle-side/2, side, side)
-		place(r.title, p.x, y, p.w, p.titleH)
-		place(r.detail, p.x, y+p.titleH, p.w, p.detail)
-		place(r.bar, p.x, y+p.titleH+p.detail+theme.Scaled(6), p.w, theme.Scaled(8))
+		render.Place(icon, theme.Scaled(16), middle-side/2, side, side)
+		render.Place(r.title, p.x, y, p.w, p.titleH)
+		render.Place(r.detail, p.x, y+p.titleH, p.w, p.detail)
+		render.Place(r.bar, p.x, y+p.titleH+p.detail+theme.Scaled(6), p.w, theme.Scaled(8))
 		for _, b := range []*IconButton{r.stop, r.retry} {
 			m := b.MinSize()
-			place(b, size.Width-m.Width-theme.Scaled(8), middle-m.Height/2, m.Width, m.Height)
+			render.Place(b, size.Width-m.Width-theme.Scaled(8), middle-m.Height/2, m.Width, m.Height)
 		}
 	}
 	refresh := func() {
@@ -179,15 +174,15 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 			border, ink, name = theme.No, theme.No, icons.TriangleAlert
 			detail = detail.Colored(theme.No)
 		}
-		styleRect(background, theme.Surface, border, 1.5, theme.Radius)
-		icon.set(name, ink)
+		render.StyleRect(background, theme.Surface, border, 1.5, theme.Radius)
+		icon.Set(name, ink)
 		r.detail.SetStyle(detail)
 		r.bar.Hidden = r.state != Running
 		r.stop.Hidden, r.retry.Hidden = r.button() != r.stop, r.button() != r.retry
 	}
 	minSize := func() fyne.Size {
-		w := float32(minWrapWidth)
+		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, r.HeightFor(max(w, r.Size().Width)))
 	}
-	return newRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.stop, r.retry)
+	return render.NewRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.stop, r.retry)
 }

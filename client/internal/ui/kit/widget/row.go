@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -91,7 +92,7 @@ func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, p
 	}
 	below(objects[:stretch])
 	o := objects[stretch]
-	h := heightFor(o, width)
+	h := HeightFor(o, width)
 	put(o, 0, y, width, h)
 	y += h + gap
 	below(objects[stretch+1:])
@@ -105,7 +106,7 @@ func (l *rowLayout) heightFor(objects []fyne.CanvasObject, width float32) float3
 	height := float32(0)
 	for i, w := range l.widths(objects, width) {
 		if objects[i].Visible() {
-			height = max(height, heightFor(objects[i], w))
+			height = max(height, HeightFor(objects[i], w))
 		}
 	}
 	return height
@@ -132,7 +133,7 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 func (l *rowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	if l.mustWrap(objects, size.Width) {
-		l.arrangeWrapped(objects, size.Width, place)
+		l.arrangeWrapped(objects, size.Width, render.Place)
 		return
 	}
 	x := float32(0)
@@ -141,8 +142,8 @@ func (l *rowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		if !o.Visible() {
 			continue
 		}
-		h := min(heightFor(o, w), size.Height)
-		place(o, x, (size.Height-h)/2, w, h)
+		h := min(HeightFor(o, w), size.Height)
+		render.Place(o, x, (size.Height-h)/2, w, h)
 		x += w + theme.Scaled(l.gap)
 	}
 }

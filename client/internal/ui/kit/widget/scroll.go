@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -113,7 +114,7 @@ func (s *Scroll) DragEnd() {
 
 // MinSize implements fyne.CanvasObject. A Scroll may be much smaller than its content.
 func (s *Scroll) MinSize() fyne.Size {
-	return fyne.NewSize(min(s.column.MinSize().Width, minWrapWidth), 64)
+	return fyne.NewSize(min(s.column.MinSize().Width, MinWrapWidth), 64)
 }
 
 // scrolledLayout reports the height that its only object needs at the Scroll's width, before the object is resized.
@@ -124,10 +125,10 @@ func (l *scrolledLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		return objects[0].MinSize()
 	}
 	// The content is never wider than the viewport, because there is no horizontal scrolling.
-	return fyne.NewSize(min(minWrapWidth, l.width), heightFor(objects[0], l.width))
+	return fyne.NewSize(min(MinWrapWidth, l.width), HeightFor(objects[0], l.width))
 }
 
 func (l *scrolledLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
-	place(objects[0], 0, 0, size.Width, max(size.Height, heightFor(objects[0], size.Width)))
+	render.Place(objects[0], 0, 0, size.Width, max(size.Height, HeightFor(objects[0], size.Width)))
 }

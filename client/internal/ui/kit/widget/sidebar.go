@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -75,47 +76,47 @@ func (c *Sidebar) overlapsMain(total float32) bool { return total < theme.Scaled
 
 // CreateRenderer implements fyne.Widget.
 func (c *Sidebar) CreateRenderer() fyne.WidgetRenderer {
-	background, line := newRect(), canvas.NewLine(nil)
-	d := &funcRenderer{size: c.Size}
-	d.layout = func(size fyne.Size) {
-		d.refresh()
+	background, line := render.NewRect(), canvas.NewLine(nil)
+	d := &render.Renderer{Size: c.Size}
+	d.OnLayout = func(size fyne.Size) {
+		d.OnRefresh()
 		w := c.sideWidth(size.Width)
 		left := w
 		if c.overlapsMain(size.Width) {
 			left = c.collapsedWidth()
 		}
-		place(c.main, left, 0, max(size.Width-left, 0), size.Height)
-		place(background, 0, 0, w, size.Height)
+		render.Place(c.main, left, 0, max(size.Width-left, 0), size.Height)
+		render.Place(background, 0, 0, w, size.Height)
 		line.Position1, line.Position2 = fyne.NewPos(w-0.5, 0), fyne.NewPos(w-0.5, size.Height)
 		t := c.toggle.MinSize()
 		head := t.Height + theme.Scaled(8)
 		if c.Collapsed() {
-			place(c.toggle, (w-t.Width)/2, theme.Scaled(4), t.Width, t.Height)
+			render.Place(c.toggle, (w-t.Width)/2, theme.Scaled(4), t.Width, t.Height)
 			return
 		}
-		place(c.toggle, w-t.Width-theme.Scaled(4), theme.Scaled(4), t.Width, t.Height)
+		render.Place(c.toggle, w-t.Width-theme.Scaled(4), theme.Scaled(4), t.Width, t.Height)
 		tw := w - t.Width - theme.Scaled(16+8)
 		th := c.title.HeightFor(tw)
-		place(c.title, theme.Scaled(16), (head-th)/2, tw, th)
+		render.Place(c.title, theme.Scaled(16), (head-th)/2, tw, th)
 		head = max(head, th+theme.Scaled(8))
-		place(c.side, 0, head, w-1, max(size.Height-head, 0))
+		render.Place(c.side, 0, head, w-1, max(size.Height-head, 0))
 	}
-	d.refresh = func() {
-		styleRect(background, theme.Background, "", 0, 0)
+	d.OnRefresh = func() {
+		render.StyleRect(background, theme.Background, "", 0, 0)
 		line.StrokeColor, line.StrokeWidth = theme.Color(theme.Separator), 1
 		word := i18n.T("common.fold")
 		if c.Collapsed() {
 			word = i18n.T("common.unfold")
 		}
 		c.toggle.Set(icons.PanelLeft, word)
-		d.objects = []fyne.CanvasObject{c.main, background, line, c.toggle}
+		d.Children = []fyne.CanvasObject{c.main, background, line, c.toggle}
 		if !c.Collapsed() {
-			d.objects = append(d.objects, c.title, c.side)
+			d.Children = append(d.Children, c.title, c.side)
 		}
 	}
-	d.min = func() fyne.Size {
+	d.OnMinSize = func() fyne.Size {
 		m := c.main.MinSize()
 		return fyne.NewSize(m.Width+c.collapsedWidth(), max(m.Height, theme.Scaled(160)))
 	}
-	return d.init()
+	return d.Init()
 }

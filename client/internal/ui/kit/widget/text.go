@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
@@ -141,19 +142,19 @@ func (t *Text) HeightFor(width float32) float32 {
 	if t.text == "" {
 		return 0
 	}
-	return float32(len(t.wrapLines(width))) * t.style.measure("Ặg").Height
+	return float32(len(t.wrapLines(width))) * t.style.Measure("Ặg").Height
 }
 
 // NaturalWidth returns the width needed to show the text without wrapping.
 func (t *Text) NaturalWidth() float32 {
 	widest := float32(0)
 	for line := range strings.SplitSeq(t.text, "\n") {
-		widest = max(widest, t.style.measure(line).Width)
+		widest = max(widest, t.style.Measure(line).Width)
 	}
 	return widest
 }
 
-func (t *Text) minWidth() float32 { return min(t.longestWordWidth(), minWrapWidth) }
+func (t *Text) minWidth() float32 { return min(t.longestWordWidth(), MinWrapWidth) }
 
 // longestWordWidth returns the width below which a word must be broken.
 func (t *Text) longestWordWidth() float32 {
@@ -167,8 +168,8 @@ func (t *Text) longestWordWidth() float32 {
 
 // CreateRenderer implements fyne.Widget.
 func (t *Text) CreateRenderer() fyne.WidgetRenderer {
-	d := &funcRenderer{size: t.Size}
-	d.layout = func(size fyne.Size) {
+	d := &render.Renderer{Size: t.Size}
+	d.OnLayout = func(size fyne.Size) {
 		wrapped := t.wrapLines(size.Width)
 		if t.text == "" {
 			wrapped = nil
@@ -177,23 +178,23 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 			t.lines = append(t.lines, &canvas.Text{})
 		}
 		t.lines = t.lines[:len(wrapped)]
-		d.objects = d.objects[:0]
-		h := t.style.measure("Ặg").Height
+		d.Children = d.Children[:0]
+		h := t.style.Measure("Ặg").Height
 		for i, words := range wrapped {
-			styleText(t.lines[i], words, t.style)
-			place(t.lines[i], 0, float32(i)*h-t.style.baselineShift(), size.Width, h)
-			d.objects = append(d.objects, t.lines[i])
+			SetCanvasText(t.lines[i], words, t.style)
+			render.Place(t.lines[i], 0, float32(i)*h-t.style.baselineShift(), size.Width, h)
+			d.Children = append(d.Children, t.lines[i])
 		}
 	}
-	d.refresh = func() {}
-	d.min = func() fyne.Size {
+	d.OnRefresh = func() {}
+	d.OnMinSize = func() fyne.Size {
 		width := t.Size().Width
 		if width == 0 {
 			width = t.NaturalWidth()
 		}
 		return fyne.NewSize(t.minWidth(), t.HeightFor(width))
 	}
-	return d.init()
+	return d.Init()
 }
 
 // wrap breaks text into lines no wider than width; a width of 0 or less breaks only at line feeds.
@@ -224,7 +225,7 @@ func (s Style) fits(text string, width float32) bool {
 		}
 		wide += space
 	}
-	return s.measure(text).Width <= width // repeated spaces count too
+	return s.Measure(text).Width <= width // repeated spaces count too
 }
 
 func wrapParagraph(paragraph string, s Style, width float32) []string {
@@ -238,7 +239,7 @@ func wrapParagraph(paragraph string, s Style, width float32) []string {
 			candidate, length = line+" "+word, wide+space+length
 		}
 		if math.Abs(float64(length-width)) < wrapTolerance {
-			length = s.measure(candidate).Width
+			length = s.Measure(candidate).Width
 		}
 		if length <= width {
 			line, wide = candidate, length
@@ -254,7 +255,7 @@ func wrapParagraph(paragraph string, s Style, width float32) []string {
 		pieces := breakWord(word, s, width)
 		lines = append(lines, pieces[:len(pieces)-1]...)
 		line = pieces[len(pieces)-1]
-		wide = s.measure(line).Width
+		wide = s.Measure(line).Width
 	}
 	return append(lines, line)
 }
@@ -271,10 +272,10 @@ func breakWord(word string, s Style, width float32) []string {
 			n++
 		}
 		// Because of kerning, the sum of single-character widths is only an estimate.
-		for n < len(rest) && s.measure(string(rest[:n+1])).Width <= width {
+		for n < len(rest) && s.Measure(string(rest[:n+1])).Width <= width {
 			n++
 		}
-		for n > 1 && s.measure(string(rest[:n])).Width > width {
+		for n > 1 && s.Measure(string(rest[:n])).Width > width {
 			n--
 		}
 		pieces = append(pieces, string(rest[:n]))
@@ -282,3 +283,15 @@ func breakWord(word string, s Style, width float32) []string {
 	}
 	return pieces
 }
+
+// SetCanvasText sets the content and style of one line of text. The caller positions it.
+func SetCanvasText(t *canvas.Text, text string, s Style) {
+	t.Text = text
+	t.TextSize = s.fontSize()
+	t.TextStyle = fyne.TextStyle{Bold: s.Bold}
+	t.Color = theme.Color(s.color())
+	t.Alignment = s.Align
+}
+
+// Style returns the current style.
+func (t *Text) Style() Style { return t.style }

@@ -24,8 +24,8 @@ const (
 	maxCachedTextBytes = 200
 )
 
-// measure returns the size of text on one line.
-func (s Style) measure(text string) fyne.Size {
+// Measure returns the size of text on one line.
+func (s Style) Measure(text string) fyne.Size {
 	key := textKey{text, s.font()}
 	textSizes.Lock()
 	size, ok := textSizes.known[key]

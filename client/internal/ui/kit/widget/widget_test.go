@@ -44,38 +44,6 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 	})
 }
 
-func TestPINPadByKeyboardAndFinger(t *testing.T) {
-	theme.Apply(test.NewTempApp(t), theme.Options{})
-	var entered []string
-	p := NewPINPad(func(pin string) { entered = append(entered, pin) })
-	w := showInWindow(t, p, fyne.NewSize(340, 520))
-	w.Canvas().Focus(p)
-	type_ := func(s string) {
-		for _, r := range s {
-			p.TypedRune(r)
-		}
-	}
-	key := func(n fyne.KeyName) { p.TypedKey(&fyne.KeyEvent{Name: n}) }
-	type_("12a34 5")
-	key(fyne.KeyReturn) // five digits are too few
-	test.Tap(p.keys[5]) // 6
-	key(fyne.KeyReturn)
-	p.SetBusy(true)
-	type_("7")
-	key(fyne.KeyReturn)
-	p.SetBusy(false)
-	key(fyne.KeyBackspace)
-	test.Tap(p.keys[10]) // 0
-	test.Tap(p.enter)
-	p.Clear()
-	type_("12345678901234567890")
-	key(fyne.KeyEnter)
-	want := []string{"123456", "123450", "123456789012"}
-	if len(entered) != len(want) || entered[0] != want[0] || entered[1] != want[1] || entered[2] != want[2] {
-		t.Errorf("entered %q, want %q", entered, want)
-	}
-}
-
 func TestDialogBlocksInputBehindIt(t *testing.T) {
 	below, yes, gone := 0, 0, 0
 	w := showInWindow(t, NewButton("dưới", Outlined, func() { below++ }), fyne.NewSize(800, 600))
@@ -97,23 +65,6 @@ func TestDialogBlocksInputBehindIt(t *testing.T) {
 	}
 }
 
-// Touch targets are large enough for a finger at every scale.
-func TestMinimumTouchTargets(t *testing.T) {
-	app := test.NewTempApp(t)
-	for _, scale := range []float32{1, 1.5, 2} {
-		theme.Apply(app, theme.Options{Scale: scale})
-		for name, o := range map[string]fyne.CanvasObject{
-			"button": NewButton("A", Outlined, nil), "icon": NewIconButton("x", "", nil), "icon with word": NewIconButton("x", "Xóa", nil),
-			"card": NewCard(CardData{Title: "A"}, nil), "compact card": NewCard(CardData{Title: "A", Compact: true}, nil),
-			"choice": NewChoice([]string{"A", "B"}, 0, nil), "field": NewTextField("", ""),
-		} {
-			if m := o.MinSize(); m.Height < theme.MinTouchTarget*scale || m.Width < theme.MinTouchTarget*scale {
-				t.Errorf("%s at %g: %v", name, scale, m)
-			}
-		}
-	}
-}
-
 // Wrapping keeps every character, and no line exceeds the width.
 func TestWrapLosesNothing(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
@@ -121,7 +72,7 @@ func TestWrapLosesNothing(t *testing.T) {
 	for width := float32(30); width < 600; width += 17 {
 		total := 0
 		for _, line := range wrap(text, StyleBody, width) {
-			if w := StyleBody.measure(line).Width; w > width+1 {
+			if w := StyleBody.Measure(line).Width; w > width+1 {
 				t.Errorf("at %v a line of %v: %q", width, w, line)
 			}
 			for _, r := range line {
@@ -147,7 +98,7 @@ func TestScrolledColumnKnowsItsHeight(t *testing.T) {
 	s := NewScroll(Column(0, long, NewButton("cuối", Filled, nil)))
 	showInWindow(t, s, fyne.NewSize(120, 100))
 	want := long.HeightFor(120) + HeightNormal
-	if got := s.Content.Size().Height; abs32(got-want) > 1 {
+	if got := s.Content.Size().Height; max(got-want, want-got) > 1 {
 		t.Errorf("scrolled height %v, want %v", got, want)
 	}
 	s.Dragged(&fyne.DragEvent{Dragged: fyne.NewDelta(0, -40)})

@@ -1,0 +1,106 @@
+package chart
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Segment is one part of a ResultBar.
+type Segment struct {
+	Count int
+	Tone  widget.Tone
+	// Empty marks the segment for members who did not vote: a neutral background and no icon.
+	Empty bool
+}
+
+// ResultBar is a stacked bar of vote counts, each segment with an icon and a number. A narrow segment omits the icon
+// and then the number, which the legend also shows.
+type ResultBar struct {
+	fynewidget.BaseWidget
+	segments []Segment
+	height   float32
+}
+
+// NewResultBar creates a bar with the given height at 100 % scale.
+func NewResultBar(height float32, segments ...Segment) *ResultBar {
+	b := &ResultBar{segments: segments, height: height}
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// CreateRenderer implements fyne.Widget.
+func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
+	total := 0
+	for _, s := range b.segments {
+		total += max(s.Count, 0)
+	}
+	var boxes []*canvas.Rectangle
+	var marks []render.IconRaster
+	var figures []*widget.Text
+	var objects []fyne.CanvasObject
+	background := render.NewRect()
+	objects = append(objects, background)
+	for _, s := range b.segments {
+		box, mark, figure := render.NewRect(), render.NewIconRaster(), widget.NewText(i18n.Number(s.Count), widget.Style{})
+		boxes, marks, figures = append(boxes, box), append(marks, mark), append(figures, figure)
+		objects = append(objects, box, mark.Raster, figure)
+	}
+	layout := func(size fyne.Size) {
+		render.Place(background, 0, 0, size.Width, size.Height)
+		x := float32(0)
+		for i, s := range b.segments {
+			w := float32(0)
+			if total > 0 {
+				w = size.Width * float32(max(s.Count, 0)) / float32(total)
+			}
+			b.placeSegment(s, x, w, size.Height, boxes[i], marks[i], figures[i])
+			x += w
+		}
+	}
+	refresh := func() {
+		render.StyleRect(background, theme.Muted, theme.Separator, 1, theme.RadiusSmall)
+		for i, s := range b.segments {
+			strong, _ := s.Tone.Colors()
+			ink := theme.OnAccent
+			if s.Empty {
+				strong, ink = theme.Muted, theme.Secondary
+			}
+			render.StyleRect(boxes[i], strong, "", 0, theme.RadiusSmall)
+			marks[i].Set(s.Tone.Icon(), ink)
+			figures[i].SetStyle(b.countStyle(ink))
+		}
+	}
+	minimum := func() fyne.Size { return fyne.NewSize(theme.Scaled(120), theme.Scaled(b.height)) }
+	return render.NewRenderer(b, layout, minimum, refresh, objects...)
+}
+
+func (b *ResultBar) countStyle(ink fyne.ThemeColorName) widget.Style {
+	s := widget.Style{Size: theme.Heading, Bold: true, Color: ink}
+	if b.height >= 80 {
+		s.Size = theme.Figure
+	}
+	return s
+}
+
+func (b *ResultBar) placeSegment(s Segment, x, w, height float32, box *canvas.Rectangle, mark render.IconRaster, figure *widget.Text) {
+	render.Place(box, x, 0, w, height)
+	box.Hidden = s.Count <= 0
+	side, gap := height*0.34, height*0.12
+	fw := figure.NaturalWidth()
+	fh := figure.HeightFor(fw + 1)
+	figure.Hidden = s.Count <= 0 || w < fw+gap
+	mark.Hidden = s.Count <= 0 || s.Empty || w < fw+side+3*gap
+	left := x + (w-fw)/2
+	if !mark.Hidden {
+		left = x + (w-fw-side-gap)/2
+		render.Place(mark, left, (height-side)/2, side, side)
+		left += side + gap
+	}
+	render.Place(figure, left, (height-fh)/2, fw+1, fh)
+}

@@ -1,0 +1,263 @@
+package chart
+
+import (
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// SeatState is the state of a seat, shown by icon and background and never by colour alone.
+type SeatState int
+
+// Seat states.
+const (
+	SeatFree     SeatState = iota // thin border
+	SeatExpected                  // border; assigned, attendance unknown
+	SeatPresent                   // check mark
+	SeatAbsent                    // a cross
+	SeatSpeaking                  // raised hand on the accent colour
+)
+
+// seatStyles maps each state to its colours and icon.
+var seatStyles = map[SeatState]struct {
+	fill, border, ink fyne.ThemeColorName
+	icon              icons.Name
+}{
+	SeatFree:     {"", theme.Separator, theme.Secondary, ""},
+	SeatExpected: {theme.Surface, theme.Border, theme.Foreground, ""},
+	SeatPresent:  {theme.YesSoft, theme.Yes, theme.Yes, icons.Check},
+	SeatAbsent:   {theme.GreySoft, theme.Abstain, theme.Abstain, icons.X},
+	SeatSpeaking: {theme.Accent, theme.Accent, theme.OnAccent, icons.Hand},
+}
+
+// Icon returns the state's icon, or "" if it has none.
+func (l SeatState) Icon() icons.Name { return seatStyles[l].icon }
+
+// Seat is one seat of a SeatMap. X and Y are its centre, in seat units from the top left.
+type Seat struct {
+	X, Y     float32
+	Number   int
+	Name     string // "" if unassigned
+	State    SeatState
+	Selected bool // drawn with a highlighted border
+}
+
+// SeatMap is a seating plan. Seats at least one unit apart on either axis never overlap. Wide seats show the full
+// name, or its last word (the Vietnamese given name). Small seats show only icons; when one is pressed, the owner
+// should zoom in on that area.
+type SeatMap struct {
+	widget.Pressable
+	// OnSeat is called with the number of the pressed seat and whether it was too small to show a name. If nil, seats
+	// cannot be pressed.
+	OnSeat func(number int, small bool)
+
+	columns, rows float32
+	seats         []Seat
+	focusedSeat   int // index of the seat with keyboard focus
+	fitHeight     bool
+}
+
+// Seat widths at 100 % scale: the minimum for a full name, the minimum for the last word, and the maximum.
+const (
+	SeatFullNameWidth, seatShortNameWidth, seatMaxWidth = 96, 64, 150
+	// SeatMapMaxWidth is the maximum width of a map.
+	SeatMapMaxWidth = 1360
+)
+
+// NewSeatMap creates a map with the given width and height in seat units.
+func NewSeatMap(across, down float32, seats []Seat, onSeat func(number int, small bool)) *SeatMap {
+	m := &SeatMap{columns: max(across, 1), rows: max(down, 1), seats: seats, OnSeat: onSeat}
+	if onSeat != nil {
+		m.OnPress = func() { m.Press(m.focusedSeat) }
+	}
+	m.ExtendBaseWidget(m)
+	return m
+}
+
+// Seats returns the seats on the map.
+func (m *SeatMap) Seats() []Seat { return m.seats }
+
+// Press simulates a press on the seat with zero-based index n.
+func (m *SeatMap) Press(n int) {
+	if m.OnSeat != nil && n >= 0 && n < len(m.seats) {
+		m.OnSeat(m.seats[n].Number, m.cells(m.Size()).small)
+	}
+}
+
+// Tapped implements fyne.Tappable.
+func (m *SeatMap) Tapped(e *fyne.PointEvent) {
+	if e == nil {
+		m.Press(m.focusedSeat)
+		return
+	}
+	c := m.cells(m.Size())
+	for n, s := range m.seats {
+		if x, y := (e.Position.X-c.left)/c.w-s.X, (e.Position.Y-c.top)/c.h-s.Y; max(x, -x, y, -y) <= 0.5 {
+			m.focusedSeat = n
+			m.Press(n)
+			return
+		}
+	}
+}
+
+// TypedKey implements fyne.Focusable. The arrow keys move between seats in number order.
+func (m *SeatMap) TypedKey(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyLeft, fyne.KeyUp:
+		m.focusedSeat = max(m.focusedSeat-1, 0)
+	case fyne.KeyRight, fyne.KeyDown:
+		m.focusedSeat = min(m.focusedSeat+1, len(m.seats)-1)
+	default:
+		m.Pressable.TypedKey(e)
+		return
+	}
+	m.Refresh()
+}
+
+// FitHeight makes the map fit the height it is given, for the projector view. Names are larger, and are shortened if
+// there is too little height.
+func (m *SeatMap) FitHeight() *SeatMap {
+	m.fitHeight = true
+	return m
+}
+
+// seatCells is the grid of a map: the seat size and the origin. Small seats show no names.
+type seatCells struct {
+	w, h, left, top float32
+	small           bool
+}
+
+// cells computes the grid for a map size. The height is used only with FitHeight.
+func (m *SeatMap) cells(size fyne.Size) seatCells {
+	c := seatCells{w: min(size.Width/m.columns, theme.Scaled(seatMaxWidth))}
+	c.small = c.w < theme.Scaled(seatShortNameWidth)
+	if m.fitHeight {
+		c.h = min(size.Height/m.rows, c.w)
+		c.small = c.small || c.h < m.headerHeight()+widget.NewText("A", m.nameStyle()).HeightFor(c.w)
+		c.top = max(size.Height-c.h*m.rows, 0) / 2
+	} else if !c.small {
+		c.h = theme.Scaled(theme.MinTouchTarget)
+		for _, s := range m.seats {
+			c.h = max(c.h, m.headerHeight()+m.nameText(s, c).HeightFor(c.w-m.namePadding())+theme.Scaled(10))
+		}
+	}
+	if c.small && !m.fitHeight {
+		c.h = c.w
+	} else if c.small {
+		c.w = c.h
+	}
+	c.left = (size.Width - c.w*m.columns) / 2
+	return c
+}
+
+// headerHeight is the height of the line with the number and icon; namePadding is the horizontal padding of the name.
+func (m *SeatMap) headerHeight() float32 { return theme.Scaled(24) }
+func (m *SeatMap) namePadding() float32  { return theme.Scaled(12) }
+
+func (m *SeatMap) nameStyle() widget.Style {
+	if m.fitHeight {
+		return widget.StyleStrong.Centered()
+	}
+	return widget.Style{Size: theme.Small, Bold: true}.Centered()
+}
+
+// maxSeatsWithIcons is the seat count up to which every small seat has an icon. Above it, seats differ by background
+// and size, and only the speaker has an icon.
+const maxSeatsWithIcons = 200
+
+// maxFullNameRunes is the length of the longest name that is shown in full.
+const maxFullNameRunes = 32
+
+// nameText returns the full name, or its last word if space is short.
+func (m *SeatMap) nameText(s Seat, c seatCells) *widget.Text {
+	style := m.nameStyle().Colored(seatStyles[s.State].ink)
+	whole := widget.NewText(s.Name, style)
+	words := strings.Fields(s.Name)
+	fits := func() bool { return !m.fitHeight || m.headerHeight()+whole.HeightFor(c.w-m.namePadding()) <= c.h }
+	if len(words) == 0 || c.w >= theme.Scaled(SeatFullNameWidth) && len([]rune(s.Name)) <= maxFullNameRunes {
+		if !fits() { // prefer a smaller font to shortening the name
+			smaller := style
+			smaller.Size = theme.Small
+			whole = widget.NewText(s.Name, smaller)
+		}
+		if fits() {
+			return whole
+		}
+	}
+	return widget.NewText(words[len(words)-1], style)
+}
+
+// HeightFor implements Wrapping.
+func (m *SeatMap) HeightFor(width float32) float32 {
+	if m.fitHeight {
+		return theme.Scaled(theme.MinTouchTarget)
+	}
+	return m.cells(fyne.NewSize(width, 0)).h * m.rows
+}
+
+// CreateRenderer implements fyne.Widget.
+func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
+	d := &render.Renderer{Size: m.Size}
+	d.OnMinSize = func() fyne.Size {
+		return fyne.NewSize(widget.MinWrapWidth, m.HeightFor(max(widget.MinWrapWidth, m.Size().Width)))
+	}
+	d.OnRefresh = func() {}
+	d.OnLayout = func(size fyne.Size) {
+		c := m.cells(size)
+		d.Children = nil
+		for n, s := range m.seats {
+			d.Children = append(d.Children, m.buildSeat(s, n, c)...)
+		}
+	}
+	return d.Init()
+}
+
+// buildSeat returns the canvas objects of one seat.
+func (m *SeatMap) buildSeat(s Seat, n int, c seatCells) []fyne.CanvasObject {
+	x, y, w, h := c.left+(s.X-0.5)*c.w, c.top+(s.Y-0.5)*c.h, c.w, c.h
+	look, box := seatStyles[s.State], render.NewRect()
+	small, few := c.small, len(m.seats) <= maxSeatsWithIcons
+	gap := min(theme.Scaled(4), w*0.1)
+	switch {
+	case small && s.State == SeatAbsent && !few, small && s.State == SeatFree: // distinguish them by size too
+		gap = w * 0.3
+	case small && s.State == SeatPresent:
+		look.fill = theme.Yes
+	case small && s.State == SeatSpeaking:
+		gap = 0
+	}
+	border := float32(1.5)
+	if s.Selected || m.HasFocus && n == m.focusedSeat {
+		look.border, border = theme.Accent, 4
+	}
+	render.StyleRect(box, look.fill, look.border, border, min(theme.RadiusSmall, w/6))
+	render.Place(box, x+gap, y+gap, w-2*gap, h-2*gap)
+	sign := render.NewIconRaster()
+	if small && (s.State == SeatSpeaking || few) {
+		if s.State == SeatPresent {
+			look.ink = theme.OnAccent
+		}
+		sign.Set(look.icon, look.ink)
+		render.Place(sign, x+w*0.2, y+h*0.2, w*0.6, h*0.6)
+		return []fyne.CanvasObject{box, sign.Raster}
+	}
+	if small {
+		return []fyne.CanvasObject{box}
+	}
+	number, name := &canvas.Text{}, m.nameText(s, c)
+	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.Small, Color: look.ink})
+	size := number.MinSize()
+	render.Place(number, x+m.namePadding(), y+theme.Scaled(6), size.Width, size.Height)
+	sign.Set(look.icon, look.ink)
+	side := theme.Scaled(18)
+	render.Place(sign, x+w-m.namePadding()-side, y+theme.Scaled(7), side, side)
+	render.Place(name, x+m.namePadding()/2, y+m.headerHeight(), w-m.namePadding(), name.HeightFor(w-m.namePadding()))
+	return []fyne.CanvasObject{box, number, sign.Raster, name}
+}

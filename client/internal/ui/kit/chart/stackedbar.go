@@ -1,0 +1,93 @@
+package chart
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// BarSegment is one segment of a StackedBar. Soft is an optional pale fill; without it the segment is solid.
+// Alternating the two makes segments distinguishable without colour.
+type BarSegment struct {
+	Count int
+	Color fyne.ThemeColorName
+	Soft  fyne.ThemeColorName
+}
+
+// StackedBar is a bar, 20 high, with segments proportional to their counts. The numbers belong in a legend; see
+// NewLegendKey.
+type StackedBar struct {
+	fynewidget.BaseWidget
+	segments []BarSegment
+	total    int
+	minSize  fyne.Size
+}
+
+// minSegmentWidth keeps even a count of one in a thousand visible.
+const minSegmentWidth = 6
+
+// NewStackedBar creates a bar whose full width represents the count of. Pass the largest total in a list to make its
+// bars comparable.
+func NewStackedBar(of int, parts ...BarSegment) *StackedBar {
+	s := &StackedBar{segments: parts, total: of, minSize: fyne.NewSize(120, 20)}
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+// NewLegendKey creates the small colour box for a segment's legend entry.
+func NewLegendKey(of BarSegment) *StackedBar {
+	of.Count = 1
+	s := &StackedBar{segments: []BarSegment{of}, total: 1, minSize: fyne.NewSize(18, 18)}
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+// widths divides width among the segments, with gap between visible ones.
+func (s *StackedBar) widths(width, gap float32) []float32 {
+	out, total, seen := make([]float32, len(s.segments)), 0, 0
+	for _, p := range s.segments {
+		if p.Count > 0 {
+			total, seen = total+p.Count, seen+1
+		}
+	}
+	minimum := theme.Scaled(minSegmentWidth)
+	free := width - gap*float32(max(seen-1, 0)) - minimum*float32(seen)
+	for i, p := range s.segments {
+		if p.Count > 0 {
+			out[i] = minimum + max(free, 0)*float32(p.Count)/float32(max(s.total, total))
+		}
+	}
+	return out
+}
+
+// CreateRenderer implements fyne.Widget.
+func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
+	boxes, objects := make([]*canvas.Rectangle, len(s.segments)), make([]fyne.CanvasObject, len(s.segments))
+	for i := range s.segments {
+		boxes[i] = render.NewRect()
+		objects[i] = boxes[i]
+	}
+	layout := func(size fyne.Size) {
+		x, gap := float32(0), theme.Scaled(4)
+		for i, w := range s.widths(size.Width, gap) {
+			render.Place(boxes[i], x, 0, w, size.Height)
+			if boxes[i].Hidden = w == 0; w > 0 {
+				x += w + gap
+			}
+		}
+	}
+	refresh := func() {
+		for i, p := range s.segments {
+			fill := p.Soft
+			if fill == "" {
+				fill = p.Color
+			}
+			render.StyleRect(boxes[i], fill, p.Color, 2, 3)
+		}
+	}
+	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(s.minSize.Width), theme.Scaled(s.minSize.Height)) }
+	return render.NewRenderer(s, layout, minSize, refresh, objects...)
+}

@@ -1,0 +1,196 @@
+package input
+
+import (
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Choice is a segmented control, 48 high, for selecting one of a few options such as a language, layer or theme. The
+// options are stacked if they do not fit side by side.
+type Choice struct {
+	fynewidget.BaseWidget
+	// OnSelected is called with the index when the user selects a different option.
+	OnSelected func(index int)
+
+	labels   []string
+	selected int
+	segments []*choiceSegment
+}
+
+// NewChoice creates a Choice with the option at the given index selected.
+func NewChoice(words []string, selected int, onSelected func(index int)) *Choice {
+	c := &Choice{labels: words, selected: selected, OnSelected: onSelected}
+	for i, w := range words {
+		c.segments = append(c.segments, newChoiceSegment(w, i == selected, func() { c.pick(i) }))
+	}
+	c.ExtendBaseWidget(c)
+	return c
+}
+
+// Selected returns the index of the selected option.
+func (c *Choice) Selected() int { return c.selected }
+
+// SetSelected selects an option without calling OnSelected.
+func (c *Choice) SetSelected(index int) {
+	c.selected = index
+	for i, p := range c.segments {
+		p.selected = i == index
+		p.Refresh()
+	}
+}
+
+func (c *Choice) pick(index int) {
+	if index == c.selected {
+		return
+	}
+	c.SetSelected(index)
+	if c.OnSelected != nil {
+		c.OnSelected(index)
+	}
+}
+
+// widths returns the segment widths: equal if the longest label allows it, otherwise sized to each label; nil if the
+// labels do not fit side by side.
+func (c *Choice) widths(width float32) []float32 {
+	out := make([]float32, len(c.segments))
+	widest, sum := float32(0), float32(0)
+	for i, p := range c.segments {
+		out[i] = p.NaturalWidth()
+		widest, sum = max(widest, out[i]), sum+out[i]
+	}
+	n := float32(max(len(c.segments), 1))
+	spare := (width - sum) / n
+	switch {
+	case widest*n <= width+0.5:
+		for i := range out {
+			out[i] = width / n
+		}
+	case spare > -0.5:
+		for i := range out {
+			out[i] += spare
+		}
+	default:
+		return nil
+	}
+	return out
+}
+
+// NaturalWidth returns the width at which all options fit side by side in equal segments.
+func (c *Choice) NaturalWidth() float32 {
+	widest := float32(0)
+	for _, p := range c.segments {
+		widest = max(widest, p.NaturalWidth())
+	}
+	return widest * float32(len(c.segments))
+}
+
+// HeightFor implements Wrapping.
+func (c *Choice) HeightFor(width float32) float32 {
+	if c.widths(width) != nil {
+		return theme.Scaled(theme.MinTouchTarget)
+	}
+	height := float32(0)
+	for _, p := range c.segments {
+		height += p.HeightFor(width)
+	}
+	return height
+}
+
+// CreateRenderer implements fyne.Widget.
+func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
+	background := render.NewRect()
+	objects := []fyne.CanvasObject{background}
+	for _, p := range c.segments {
+		objects = append(objects, p)
+	}
+	layout := func(size fyne.Size) {
+		render.Place(background, 0, 0, size.Width, size.Height)
+		widths := c.widths(size.Width)
+		x, y := float32(0), float32(0)
+		for i, p := range c.segments {
+			if widths == nil {
+				h := p.HeightFor(size.Width)
+				render.Place(p, 0, y, size.Width, h)
+				y += h
+				continue
+			}
+			render.Place(p, x, 0, widths[i], size.Height)
+			x += widths[i]
+		}
+	}
+	refresh := func() { render.StyleRect(background, theme.Surface, theme.Border, 1.5, theme.Radius) }
+	minSize := func() fyne.Size {
+		w := min(c.NaturalWidth(), widget.MinWrapWidth)
+		return fyne.NewSize(w, c.HeightFor(max(w, c.Size().Width)))
+	}
+	return render.NewRenderer(c, layout, minSize, refresh, objects...)
+}
+
+type choiceSegment struct {
+	widget.Pressable
+	label    string
+	selected bool
+}
+
+func newChoiceSegment(word string, selected bool, press func()) *choiceSegment {
+	p := &choiceSegment{label: word, selected: selected}
+	p.OnPress = press
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+func (p *choiceSegment) style() widget.Style {
+	s := widget.Style{Size: theme.SubText, Bold: true, Align: fyne.TextAlignCenter}
+	if p.selected {
+		return s.Colored(theme.OnAccent)
+	}
+	return s
+}
+
+// NaturalWidth returns the width at which the label fits on one line.
+func (p *choiceSegment) NaturalWidth() float32 {
+	return p.style().Measure(p.label).Width + theme.Scaled(36)
+}
+
+// HeightFor implements Wrapping.
+func (p *choiceSegment) HeightFor(width float32) float32 {
+	return max(theme.Scaled(theme.MinTouchTarget), widget.NewText(p.label, p.style()).HeightFor(width)+theme.Scaled(12))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(p.label, p.style())
+	layout := func(size fyne.Size) {
+		const edge = 4
+		render.Place(background, edge, edge, size.Width-2*edge, size.Height-2*edge)
+		render.Place(ring, 1, 1, size.Width-2, size.Height-2)
+		h := word.HeightFor(size.Width)
+		render.Place(word, 0, (size.Height-h)/2, size.Width, h)
+	}
+	refresh := func() {
+		fill := fyne.ThemeColorName("")
+		if p.selected {
+			fill = theme.Accent
+		}
+		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
+		p.PaintFocus(ring, theme.Radius)
+		word.SetStyle(p.style())
+	}
+	minSize := func() fyne.Size {
+		return fyne.NewSize(min(p.NaturalWidth(), widget.MinWrapWidth), theme.Scaled(theme.MinTouchTarget))
+	}
+	return render.NewRenderer(p, layout, minSize, refresh, ring, background, word)
+}
+
+// Parts returns the option segments.
+func (c *Choice) Parts() []fyne.CanvasObject {
+	out := make([]fyne.CanvasObject, len(c.segments))
+	for i, p := range c.segments {
+		out[i] = p
+	}
+	return out
+}

@@ -1,0 +1,8 @@
+//go:build !js
+
+package input
+
+import "fyne.io/fyne/v2"
+
+// CopyText copies text to the clipboard.
+func CopyText(text string) { fyne.CurrentApp().Clipboard().SetContent(text) }

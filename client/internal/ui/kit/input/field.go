@@ -1,0 +1,315 @@
+package input
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/mobile"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// TextField is a text input, 56 high, with a label above it and help or an error message below it.
+type TextField struct {
+	fynewidget.BaseWidget
+	// OnChanged is called on every change, OnSubmitted on Enter and OnCancelled on Escape.
+	OnChanged   func(string)
+	OnSubmitted func(string)
+	OnCancelled func()
+
+	onEdited       func() // set by OnEdited
+	label, message *widget.Text
+	hint, help     string
+	invalid        bool
+	entry          *textEntry
+	wheelCatcher   *wheelCatcher
+}
+
+// wheelCatcher covers an entry and intercepts only the mouse wheel, which Fyne's entry would swallow, so that a form
+// scrolls wherever the pointer is.
+type wheelCatcher struct {
+	fynewidget.BaseWidget
+	scroll func(*fyne.ScrollEvent)
+}
+
+func newWheelCatcher() *wheelCatcher {
+	w := &wheelCatcher{}
+	w.ExtendBaseWidget(w)
+	return w
+}
+
+// Scrolled implements fyne.Scrollable.
+func (w *wheelCatcher) Scrolled(e *fyne.ScrollEvent) {
+	if w.scroll != nil {
+		w.scroll(e)
+	}
+}
+
+// CreateRenderer implements fyne.Widget.
+func (w *wheelCatcher) CreateRenderer() fyne.WidgetRenderer {
+	return render.NewRenderer(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
+}
+
+// textEntry is a Fyne entry that also reports the Escape key, which nothing else receives while the entry has focus.
+// uitest matches this type by name.
+type textEntry struct {
+	fynewidget.Entry
+	onEscape func()
+	onFocus  func()
+	caret    int // runes before the cursor; used in browsers
+	// stopKeyboard releases the resources that the browser input holds for this entry.
+	stopKeyboard func() //nolint:unused // used only in browsers
+}
+
+func newLine() *textEntry {
+	l := &textEntry{}
+	l.Wrapping = fyne.TextWrapOff
+	l.ExtendBaseWidget(l)
+	return l
+}
+
+// FocusGained implements fyne.Focusable.
+func (l *textEntry) FocusGained() {
+	l.Entry.FocusGained()
+	render.CallIfSet(l.onFocus)
+	l.OpenKeyboard()
+}
+
+// FocusLost implements fyne.Focusable.
+func (l *textEntry) FocusLost() {
+	l.CloseKeyboard()
+	l.Entry.FocusLost()
+}
+
+// TypedKey implements fyne.Focusable.
+func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
+	switch {
+	case e.Name == fyne.KeyEscape:
+		render.CallIfSet(l.onEscape)
+	case isFunctionKey(e.Name) || e.Name == mobile.KeyBack:
+		widget.ForwardKey(l, e)
+	default:
+		l.Entry.TypedKey(e)
+	}
+}
+
+func (l *textEntry) Holds(x any) bool { return l == x }
+
+// isFunctionKey reports whether name is one of F1 to F12.
+func isFunctionKey(name fyne.KeyName) bool {
+	return len(name) >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9'
+}
+
+// NewTextField creates a single-line field. hint is the placeholder; label may be empty.
+func NewTextField(label, hint string) *TextField {
+	return newField(newLine(), label, hint)
+}
+
+// NewTextArea creates a multi-line field with the given number of visible lines. Enter starts a new line; Shift+Enter
+// submits.
+func NewTextArea(label, hint string, lines int) *TextField {
+	l := newLine()
+	f := newField(l, label, hint)
+	l.MultiLine, l.Wrapping, l.Scroll = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly
+	l.SetMinRowsVisible(lines)
+	f.wheelCatcher.Hide() // the wheel scrolls the entry's own text
+	return f
+}
+
+// NewPasswordField creates a masked field with a button that reveals the text.
+func NewPasswordField(label, hint string) *TextField {
+	l := newLine()
+	l.Password = true
+	return newField(l, label, hint)
+}
+
+func newField(entry *textEntry, label, hint string) *TextField {
+	f := &TextField{entry: entry, wheelCatcher: newWheelCatcher(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SubText, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
+	entry.PlaceHolder = hint
+	entry.Scroll = fyne.ScrollHorizontalOnly
+	entry.OnChanged = func(s string) {
+		f.SetError("")
+		render.CallIfSet(f.onEdited)
+		if f.OnChanged != nil {
+			f.OnChanged(s)
+		}
+	}
+	entry.OnSubmitted = func(s string) {
+		if f.OnSubmitted != nil {
+			f.OnSubmitted(s)
+		}
+	}
+	entry.onEscape = func() { render.CallIfSet(f.OnCancelled) }
+	f.ExtendBaseWidget(f)
+	return f
+}
+
+// Text returns the field's content.
+func (f *TextField) Text() string { return f.entry.Text }
+
+// SetText replaces the content and calls OnChanged if it changed.
+func (f *TextField) SetText(text string) { f.entry.SetText(text) }
+
+// Label returns the field's label.
+func (f *TextField) Label() string { return f.label.Text() }
+
+// SetLabel changes the field's label.
+func (f *TextField) SetLabel(label string) {
+	f.label.SetText(label)
+	f.Refresh()
+}
+
+// SetHelp sets the help text shown below the field when there is no error.
+func (f *TextField) SetHelp(text string) {
+	f.help = text
+	f.Refresh()
+}
+
+// SetError shows an error message and a red border. An empty message, or the next edit, clears the error.
+func (f *TextField) SetError(text string) {
+	wrong := text != ""
+	if wrong == f.invalid && !wrong {
+		return
+	}
+	f.invalid = wrong
+	if wrong {
+		f.message.SetText(text)
+	}
+	f.Refresh()
+}
+
+// SetEnabled enables or disables editing.
+func (f *TextField) SetEnabled(on bool) {
+	if on {
+		f.entry.Enable()
+	} else {
+		f.entry.Disable()
+	}
+}
+
+// SetTextAndMoveToEnd replaces the content and moves the cursor to the end.
+func (f *TextField) SetTextAndMoveToEnd(text string) {
+	f.entry.SetText(text)
+	f.entry.caret = len([]rune(text))
+	if f.entry.MultiLine {
+		f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown}) // the end of the last line
+		return
+	}
+	f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
+}
+
+// Insert inserts a sentence at the cursor. It starts a new line unless the preceding text ends in a space, colon or
+// comma.
+func (f *TextField) Insert(sentence string) {
+	before := []rune(f.entry.Text)
+	before = before[:min(caretOf(f.entry), len(before))]
+	if n := len(before); n > 0 && before[n-1] != '\n' {
+		between := "\n"
+		switch before[n-1] {
+		case ' ':
+			between = ""
+		case ':', ',':
+			between = " "
+		}
+		sentence = between + sentence
+	}
+	insertInto(f.entry, len(before), sentence)
+}
+
+// OnFocus adds a callback for when the field gains focus. Callbacks run in the order they were added.
+func (f *TextField) OnFocus(callback func()) {
+	before := f.entry.onFocus
+	f.entry.onFocus = func() {
+		render.CallIfSet(before)
+		callback()
+	}
+}
+
+// OnEdited sets a callback that runs on every change, before OnChanged.
+func (f *TextField) OnEdited(callback func()) { f.onEdited = callback }
+
+// OnWheel sets the function that receives mouse wheel events over the field, normally the parent's scroll.
+func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelCatcher.scroll = scroll }
+
+// Focusable returns the object to pass to canvas.Focus to focus the field.
+func (f *TextField) Focusable() fyne.Focusable { return f.entry }
+
+func (f *TextField) fieldHeight() float32 {
+	return max(theme.Scaled(theme.FieldHeight), f.entry.MinSize().Height)
+}
+
+// HeightFor implements Wrapping.
+func (f *TextField) HeightFor(width float32) float32 {
+	h := f.fieldHeight()
+	if f.label.Text() != "" {
+		h += f.label.HeightFor(width) + theme.Scaled(4)
+	}
+	message := f.message.Text()
+	if !f.invalid {
+		message = f.helpText(width)
+	}
+	if message != "" {
+		h += widget.NewText(message, widget.StyleSecondary).HeightFor(width) + theme.Scaled(4)
+	}
+	return h
+}
+
+// hintFits reports whether the placeholder fits in the field without truncation.
+func (f *TextField) hintFits(width float32) bool {
+	return widget.StyleBody.Measure(f.hint).Width+theme.Scaled(56) <= width
+}
+
+// helpText returns the text shown below a valid field: the help, or the placeholder if the field is too narrow for it.
+func (f *TextField) helpText(width float32) string {
+	if f.help == "" && !f.hintFits(width) {
+		return f.hint
+	}
+	return f.help
+}
+
+func (f *TextField) placeHint(width float32) {
+	hint := f.hint
+	if !f.hintFits(width) {
+		hint = ""
+	}
+	if f.entry.PlaceHolder != hint {
+		f.entry.SetPlaceHolder(hint)
+	}
+	if !f.invalid {
+		f.message.SetText(f.helpText(width))
+	}
+}
+
+// CreateRenderer implements fyne.Widget.
+func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
+	border := render.NewRect()
+	layout := func(size fyne.Size) {
+		f.placeHint(size.Width)
+		y := float32(0)
+		if f.label.Text() != "" {
+			h := f.label.HeightFor(size.Width)
+			render.Place(f.label, 0, 0, size.Width, h)
+			y = h + theme.Scaled(4)
+		}
+		render.Place(f.entry, 0, y, size.Width, f.fieldHeight())
+		render.Place(border, 0, y, size.Width, f.fieldHeight())
+		render.Place(f.wheelCatcher, 0, y, size.Width, f.fieldHeight())
+		render.Place(f.message, 0, y+f.fieldHeight()+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
+	}
+	refresh := func() {
+		render.StyleRect(border, "", theme.No, 2.5, 10)
+		border.Hidden = !f.invalid
+		if f.invalid {
+			f.message.SetStyle(widget.StyleSecondary.Colored(theme.No))
+			return
+		}
+		f.message.SetStyle(widget.StyleSecondary)
+		f.message.SetText(f.helpText(f.Size().Width))
+	}
+	minSize := func() fyne.Size {
+		w := float32(widget.MinWrapWidth)
+		return fyne.NewSize(w, f.HeightFor(max(w, f.Size().Width)))
+	}
+	return render.NewRenderer(f, layout, minSize, refresh, f.label, f.entry, border, f.wheelCatcher, f.message)
+}

@@ -1,0 +1,308 @@
+package input
+
+import (
+	"fmt"
+	"image/color"
+	"strings"
+	"syscall/js"
+	"unicode/utf16"
+
+	"fyne.io/fyne/v2"
+	fynetheme "fyne.io/fyne/v2/theme"
+	"golang.org/x/text/unicode/norm"
+
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
+)
+
+// In a browser, Fyne's entry loses composed characters and does not open a tablet's on-screen keyboard. An HTML input
+// therefore covers the focused entry: the user types there, with the browser's own caret, input methods and menu, and
+// the entry mirrors it.
+
+// inputElementID is the ID of the HTML input. It must differ from the one Fyne looks for, because Fyne focuses that
+// for buttons too, which would open the on-screen keyboard.
+const inputElementID = "keyboard"
+
+// textAreaElementID is the ID of the HTML element for multi-line entries.
+const textAreaElementID = "keyboard-lines"
+
+// inputSyncIntervalMs is how often the HTML input is repositioned over its entry, which may move.
+const inputSyncIntervalMs = 80
+
+// htmlInput is an HTML input element and the entry it currently serves.
+type htmlInput struct {
+	element        js.Value
+	entry          *textEntry
+	timer          js.Value
+	composing      bool
+	pendingChanges int // changes not yet applied to the entry
+	appliedStyle   string
+	refocusing     bool // blur and focus are being called within one touch
+	missedLookups  int  // consecutive lookups that did not find the entry
+	touched        bool // the keyboard was already requested within a touch for this entry
+}
+
+// htmlInputs holds one input per element ID, created on first use.
+var htmlInputs = map[string]*htmlInput{}
+
+// htmlInputFor returns the HTML input for an entry, or nil if the page has none.
+func htmlInputFor(l *textEntry) *htmlInput {
+	id := inputElementID
+	if l.MultiLine {
+		id = textAreaElementID
+	}
+	if k := htmlInputs[id]; k != nil {
+		return k
+	}
+	input := js.Global().Get("document").Call("getElementById", id)
+	if !input.Truthy() {
+		return nil
+	}
+	k := &htmlInput{element: input}
+	k.on("input", func(js.Value) { k.onInput() })
+	k.on("compositionstart", func(js.Value) { k.composing = true })
+	k.on("compositionend", func(js.Value) {
+		k.composing = false
+		k.onInput()
+	})
+	k.on("keydown", k.onKeyDown)
+	k.on("blur", func(js.Value) { k.onBlur() })
+	for _, name := range []string{"keyup", "keypress", "mousedown", "mouseup", "mousemove", "click", "wheel", "contextmenu", "paste", "copy", "cut"} {
+		k.on(name, func(e js.Value) { e.Call("stopPropagation") }) // Fyne would otherwise consume them
+	}
+	js.Global().Get("document").Call("addEventListener", "touchend", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		k.onTouchEnd(args[0])
+		return nil
+	}), map[string]any{"capture": true, "passive": true})
+	htmlInputs[id] = k
+	return k
+}
+
+// onTouchEnd refocuses the input at the end of the touch that focused the entry. Fyne sees the touch a frame later,
+// and an iPad opens its keyboard only for a focus call made within the touch event.
+func (k *htmlInput) onTouchEnd(touch js.Value) {
+	if k.entry == nil || k.touched || touch.Get("target").Equal(k.element) {
+		return
+	}
+	fingers := touch.Get("changedTouches")
+	if fingers.Length() != 1 || !k.containsTouch(fingers.Index(0)) {
+		return
+	}
+	k.touched, k.refocusing = true, true
+	k.element.Call("blur")
+	k.element.Call("focus", map[string]any{"preventScroll": true})
+	k.refocusing = false
+}
+
+// containsTouch reports whether a touch is over the input.
+func (k *htmlInput) containsTouch(finger js.Value) bool {
+	at, x, y := k.element.Call("getBoundingClientRect"), finger.Get("clientX").Float(), finger.Get("clientY").Float()
+	return x >= at.Get("left").Float() && x <= at.Get("right").Float() && y >= at.Get("top").Float() && y <= at.Get("bottom").Float()
+}
+
+func (k *htmlInput) on(name string, f func(event js.Value)) {
+	k.element.Call("addEventListener", name, js.FuncOf(func(_ js.Value, args []js.Value) any {
+		f(args[0])
+		return nil
+	}))
+}
+
+// OpenKeyboard places the HTML input over an entry that gained focus. It runs on the main goroutine.
+func (l *textEntry) OpenKeyboard() {
+	k := htmlInputFor(l)
+	if k == nil || l.Disabled() {
+		return
+	}
+	k.stop()
+	k.entry, k.composing, k.pendingChanges, k.missedLookups, k.touched = l, false, 0, 0, false
+	if !l.MultiLine {
+		kind := "text"
+		if l.Password {
+			kind = "password"
+		}
+		k.element.Set("type", kind)
+	}
+	k.element.Set("value", l.Text)
+	k.place()
+	k.element.Call("focus", map[string]any{"preventScroll": true})
+	end := len(utf16.Encode([]rune(l.Text))) // in UTF-16 code units
+	k.element.Call("setSelectionRange", end, end)
+	tick := js.FuncOf(func(js.Value, []js.Value) any {
+		mainthread.Do(func() { k.sync(l) })
+		return nil
+	})
+	k.timer = js.Global().Call("setInterval", tick, inputSyncIntervalMs)
+	l.stopKeyboard = tick.Release
+}
+
+// CloseKeyboard removes the HTML input from an entry that lost focus. It runs on the main goroutine.
+func (l *textEntry) CloseKeyboard() {
+	for _, k := range htmlInputs {
+		if k.entry == l {
+			k.stop()
+			k.element.Call("blur")
+		}
+	}
+}
+
+func (k *htmlInput) stop() {
+	if k.entry == nil {
+		return
+	}
+	js.Global().Call("clearInterval", k.timer)
+	render.CallIfSet(k.entry.stopKeyboard)
+	k.entry.stopKeyboard = nil
+	k.entry, k.appliedStyle = nil, ""
+	k.element.Call("removeAttribute", "class")
+}
+
+// onInput copies the input's value to the entry.
+func (k *htmlInput) onInput() {
+	l, text := k.entry, k.element.Get("value").String()
+	if l == nil {
+		return
+	}
+	k.pendingChanges++
+	mainthread.Do(func() {
+		k.pendingChanges--
+		if k.entry == l {
+			l.SetText(normalizeInput(text))
+		}
+	})
+}
+
+// normalizeInput converts text to NFC and removes emoji.
+func normalizeInput(text string) string {
+	return norm.NFC.String(strings.Map(func(r rune) rune {
+		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || r >= 0x2600 && r <= 0x27BF {
+			return -1
+		}
+		return r
+	}, text))
+}
+
+// onKeyDown forwards Enter and Escape to the entry and leaves other keys to the HTML input.
+func (k *htmlInput) onKeyDown(e js.Value) {
+	key := e.Get("key").String()
+	if key == "Tab" && !k.composing {
+		return // Tab moves the focus as usual
+	}
+	e.Call("stopPropagation")
+	if k.composing || e.Get("isComposing").Truthy() || k.entry == nil {
+		return
+	}
+	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]
+	l := k.entry
+	if name == "" || l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool() {
+		return // Enter starts a new line
+	}
+	e.Call("preventDefault")
+	if l.MultiLine && name == fyne.KeyReturn {
+		mainthread.Do(func() { l.OnSubmitted(l.Text) })
+		return
+	}
+	mainthread.Do(func() { l.TypedKey(&fyne.KeyEvent{Name: name}) })
+}
+
+// caretOf returns the number of runes before the cursor.
+func caretOf(l *textEntry) int {
+	for _, k := range htmlInputs {
+		if k.entry == l {
+			k.saveCaret()
+		}
+	}
+	return l.caret
+}
+
+func (k *htmlInput) saveCaret() {
+	written := utf16.Encode([]rune(k.element.Get("value").String()))
+	k.entry.caret = len(utf16.Decode(written[:min(k.element.Get("selectionStart").Int(), len(written))]))
+}
+
+// insertInto inserts text after the given number of runes.
+func insertInto(l *textEntry, at int, text string) {
+	all := []rune(l.Text)
+	l.caret = at + len([]rune(text))
+	l.SetText(string(all[:at]) + text + string(all[at:]))
+}
+
+// onBlur unfocuses the entry when the user dismisses the keyboard, but not when another window comes to the front.
+func (k *htmlInput) onBlur() {
+	l := k.entry
+	if l != nil {
+		k.saveCaret()
+	}
+	if l == nil || k.refocusing || !js.Global().Get("document").Call("hasFocus").Bool() {
+		return
+	}
+	mainthread.Do(func() {
+		if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && k.entry == l && c.Focused() == fyne.Focusable(l) {
+			c.Unfocus()
+		}
+	})
+}
+
+// sync keeps the HTML input over its entry and copies programmatic text changes to it.
+func (k *htmlInput) sync(l *textEntry) {
+	if k.entry != l {
+		return
+	}
+	if fyne.CurrentApp().Driver().AbsolutePositionForObject(l).IsZero() { // it is no longer on the screen
+		k.missedLookups++
+		if k.missedLookups > 1 {
+			k.detach(l)
+		}
+		return
+	}
+	k.missedLookups = 0
+	if k.pendingChanges == 0 && !k.composing && k.element.Get("value").String() != l.Text {
+		k.element.Set("value", l.Text)
+	}
+	k.place()
+}
+
+// detach releases an entry that disappeared without losing focus, because its screen was rebuilt or its overlay
+// closed.
+func (k *htmlInput) detach(l *textEntry) {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(l); c != nil && c.Focused() == fyne.Focusable(l) {
+		c.Unfocus()
+		return
+	}
+	l.CloseKeyboard()
+}
+
+// place positions the HTML input over the entry, inside its border and beside its button.
+func (k *htmlInput) place() {
+	const border = 3
+	l := k.entry
+	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(l)
+	size := l.Size()
+	button := float32(0)
+	if l.Password || l.ActionItem != nil {
+		button = size.Height
+	}
+	above := float32(0)
+	if l.MultiLine {
+		above = fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l) - border
+	}
+	text := fynetheme.SizeForWidget(fynetheme.SizeNameText, l)
+	where := fmt.Sprintf("left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s",
+		at.X+border, at.Y+border, max(size.Width-2*border-button, 1), max(size.Height-2*border, 1),
+		max(above, 0), fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l), max(text, 16),
+		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)))
+	if where == k.appliedStyle {
+		return
+	}
+	k.appliedStyle = where
+	style := k.element.Get("style")
+	for rule := range strings.SplitSeq(where, ";") {
+		name, value, _ := strings.Cut(rule, ":")
+		style.Call("setProperty", name, value)
+	}
+	k.element.Set("className", "open")
+}
+
+func cssColor(c color.Color) string {
+	r, g, b, _ := c.RGBA()
+	return fmt.Sprintf("rgb(%d,%d,%d)", r>>8, g>>8, b>>8)
+}

@@ -1,0 +1,23 @@
+//go:build !js
+
+package input
+
+import "fyne.io/fyne/v2"
+
+// OpenKeyboard and CloseKeyboard do nothing on native platforms, where Fyne handles text input.
+func (*textEntry) OpenKeyboard()  {}
+func (*textEntry) CloseKeyboard() {}
+
+// caretOf returns the number of runes before the cursor.
+func caretOf(l *textEntry) int { return l.CursorTextOffset() }
+
+// insertInto inserts text at the cursor and moves the cursor after it.
+func insertInto(l *textEntry, _ int, text string) {
+	l.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: fixedClipboard(text)})
+}
+
+// fixedClipboard is a read-only clipboard with constant content.
+type fixedClipboard string
+
+func (s fixedClipboard) Content() string { return string(s) }
+func (fixedClipboard) SetContent(string) {}

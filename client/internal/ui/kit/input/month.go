@@ -1,0 +1,149 @@
+package input
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Day is the state of one day in a Month.
+type Day struct {
+	Off      bool // non-working day, shown dimmed
+	Today    bool
+	Selected bool
+	Disabled bool // cannot be selected
+}
+
+// Month is a calendar grid for picking a day, one week per row. If seven touch targets do not fit, it uses fewer
+// columns and hides the weekday names.
+type Month struct {
+	fynewidget.BaseWidget
+	firstWeekday int // days of the first week that belong to the previous month
+	weekdayNames []*widget.Text
+	days         []*dayCell
+}
+
+// NewMonth creates a calendar grid. names lists the weekdays in order, and before is the 0-based weekday of the first
+// day.
+func NewMonth(names []string, before int, days []Day, onPicked func(day int)) *Month {
+	m := &Month{firstWeekday: before}
+	for _, n := range names {
+		m.weekdayNames = append(m.weekdayNames, widget.NewText(n, widget.StyleSmall.Centered()))
+	}
+	for i, d := range days {
+		c := &dayCell{day: d, number: strconv.Itoa(i + 1)}
+		c.OnPress = func() { onPicked(i + 1) }
+		c.SetEnabled(!d.Disabled)
+		c.ExtendBaseWidget(c)
+		m.days = append(m.days, c)
+	}
+	m.ExtendBaseWidget(m)
+	return m
+}
+
+// minDayCellSize is the minimum touch target of a day (not scaled).
+const minDayCellSize = 41
+
+// columns returns how many days fit in a row, at most a week.
+func (m *Month) columns(width float32) int {
+	return min(max(int(width/max(minDayCellSize, m.minTextWidth())), 1), max(len(m.weekdayNames), 1))
+}
+
+// minTextWidth returns the width needed for two digits.
+func (m *Month) minTextWidth() float32 { return widget.StyleStrong.Measure("28").Width + 6 }
+
+func (m *Month) rowHeight() float32 {
+	return max(theme.MinTouchTarget, widget.StyleStrong.Measure("28").Height+10)
+}
+
+// arrange positions the weekday names and day cells and returns the total height.
+func (m *Month) arrange(width float32, put func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+	columns, y, first := m.columns(width), float32(0), 0
+	// Limit the width so that the month can be read at a glance.
+	w, h := min(width, theme.Scaled(560))/float32(columns), m.rowHeight()
+	if columns == len(m.weekdayNames) {
+		first = m.firstWeekday
+		for _, n := range m.weekdayNames {
+			y = max(y, n.HeightFor(w))
+		}
+	}
+	for i, n := range m.weekdayNames {
+		n.Hidden = columns != len(m.weekdayNames)
+		put(n, float32(i)*w, 0, w, y)
+	}
+	for i, d := range m.days {
+		at := first + i
+		put(d, float32(at%columns)*w, y+float32(at/columns)*h, w, h)
+	}
+	return y + float32((first+len(m.days)+columns-1)/columns)*h
+}
+
+// HeightFor implements Wrapping.
+func (m *Month) HeightFor(width float32) float32 {
+	return m.arrange(width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
+}
+
+// CreateRenderer implements fyne.Widget.
+func (m *Month) CreateRenderer() fyne.WidgetRenderer {
+	objects := make([]fyne.CanvasObject, 0, len(m.weekdayNames)+len(m.days))
+	for _, n := range m.weekdayNames {
+		objects = append(objects, n)
+	}
+	for _, d := range m.days {
+		objects = append(objects, d)
+	}
+	minSize := func() fyne.Size {
+		return fyne.NewSize(widget.MinWrapWidth, m.HeightFor(max(m.Size().Width, widget.MinWrapWidth)))
+	}
+	return render.NewRenderer(m, func(size fyne.Size) { m.arrange(size.Width, render.Place) }, minSize, func() {}, objects...)
+}
+
+// dayCell is a pressable day in a Month.
+type dayCell struct {
+	widget.Pressable
+	day    Day
+	number string
+}
+
+func (c *dayCell) style() widget.Style {
+	s := widget.StyleStrong.Centered()
+	switch {
+	case c.day.Selected:
+		return s.Colored(theme.OnAccent)
+	case c.day.Off, c.day.Disabled:
+		s.Bold = false
+		return s.Colored(theme.Secondary)
+	}
+	return s
+}
+
+// CreateRenderer implements fyne.Widget.
+func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
+	background, ring, word := render.NewRect(), render.NewRect(), widget.NewText(c.number, c.style())
+	layout := func(size fyne.Size) {
+		render.Place(background, 2, 2, size.Width-4, size.Height-4)
+		render.Place(ring, 0, 0, size.Width, size.Height)
+		h := word.HeightFor(size.Width)
+		render.Place(word, 0, (size.Height-h)/2, size.Width, h)
+	}
+	refresh := func() {
+		switch {
+		case c.day.Selected:
+			render.StyleRect(background, theme.Accent, "", 0, theme.RadiusSmall)
+		case c.day.Disabled:
+			render.StyleRect(background, "", "", 0, theme.RadiusSmall)
+		case c.day.Today:
+			render.StyleRect(background, theme.Surface, theme.Accent, 2, theme.RadiusSmall)
+		default:
+			render.StyleRect(background, theme.Surface, theme.Separator, 1, theme.RadiusSmall)
+		}
+		c.PaintFocus(ring, theme.RadiusSmall)
+		word.SetStyle(c.style())
+	}
+	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.NewSquareSize(minDayCellSize) }, refresh, background, ring, word)
+}

@@ -1,0 +1,91 @@
+package pageview
+
+import (
+	"image"
+	"runtime"
+)
+
+type imageKey struct {
+	page, width int
+	x, y        int // tile column and row
+}
+
+// imageCache is a size-limited LRU cache of page images and tiles. The zero value is ready to use.
+type imageCache struct {
+	entries  map[imageKey]*cacheEntry
+	bytes    int
+	maxBytes int // 0 means the default limit
+	clock    int
+}
+
+type cacheEntry struct {
+	img      *image.RGBA
+	tile     *pageTile
+	bytes    int
+	lastUsed int
+}
+
+// cacheBudget returns the default cache limit in bytes: about six large pages, or half that in a browser.
+func cacheBudget() int {
+	if runtime.GOOS == "js" {
+		return 48 << 20
+	}
+	return 96 << 20
+}
+
+func (c *imageCache) has(k imageKey) bool {
+	_, ok := c.entries[k]
+	return ok
+}
+
+func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
+	e, ok := c.entries[k]
+	if !ok {
+		return nil, false
+	}
+	c.clock++
+	e.lastUsed = c.clock
+	return e.img, true
+}
+
+func (c *imageCache) getTile(k imageKey) (*pageTile, bool) {
+	if _, ok := c.get(k); !ok {
+		return nil, false
+	}
+	return c.entries[k].tile, true
+}
+
+func (c *imageCache) put(k imageKey, img *image.RGBA) {
+	c.store(k, &cacheEntry{img: img, bytes: len(img.Pix)})
+}
+
+func (c *imageCache) putTile(k imageKey, t *pageTile) {
+	c.store(k, &cacheEntry{tile: t, bytes: t.bytes()})
+}
+
+func (c *imageCache) store(k imageKey, fresh *cacheEntry) {
+	if c.entries == nil {
+		c.entries = map[imageKey]*cacheEntry{}
+	}
+	if old, ok := c.entries[k]; ok {
+		c.bytes -= old.bytes
+	}
+	c.clock++
+	fresh.lastUsed = c.clock
+	c.entries[k] = fresh
+	c.bytes += fresh.bytes
+	limit := c.maxBytes
+	if limit == 0 {
+		limit = cacheBudget()
+	}
+	for c.bytes > limit && len(c.entries) > 1 {
+		oldest := k
+		for key, e := range c.entries {
+			if e.lastUsed < c.entries[oldest].lastUsed {
+				oldest = key
+			}
+		}
+		c.bytes -= c.entries[oldest].bytes
+		delete(c.entries, oldest)
+	}
+}

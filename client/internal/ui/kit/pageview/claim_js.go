@@ -1,0 +1,29 @@
+package pageview
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// claimPointer routes the browser's events for the pointer that just went down directly to the view.
+func claimPointer(v *PageView, at fyne.Position) bool {
+	return widget.BrowserPointers().Claim(at.X, at.Y, func(e pointer.Event) {
+		mainthread.Do(func() {
+			e = v.toViewCoords(e)
+			if e.Phase == pointer.Down {
+				v.input.startTime = v.input.startTime.Add(v.input.now() - e.At)
+			}
+			v.input.feed([]pointer.Event{e})
+		})
+	})
+}
+
+// toViewCoords converts an event from canvas coordinates to view coordinates.
+func (v *PageView) toViewCoords(e pointer.Event) pointer.Event {
+	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(v)
+	e.X, e.Y = e.X-at.X, e.Y-at.Y
+	return e
+}

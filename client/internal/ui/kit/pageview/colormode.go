@@ -1,0 +1,111 @@
+package pageview
+
+import (
+	"image"
+	"image/color"
+
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// ColorMode is a colour transformation applied to displayed pages.
+type ColorMode int
+
+// Colour modes: the original colours, a warm tint for long reading, and light text on a dark background.
+const (
+	ColorModeNormal ColorMode = iota
+	ColorModeSepia
+	ColorModeNight
+)
+
+// Page background colours of the sepia and night modes.
+var (
+	sepiaBackground = color.NRGBA{R: 0xF9, G: 0xF1, B: 0xDE, A: 0xFF}
+	nightBackground = color.NRGBA{R: nightLow, G: nightLow, B: nightLow, A: 0xFF}
+)
+
+// Night mode avoids pure black and pure white.
+const nightLow, nightHigh = 24, 226
+
+// SetColorMode changes the colour mode. The document is not modified.
+func (v *PageView) SetColorMode(p ColorMode) {
+	if v.colorMode == p || v.closed {
+		return
+	}
+	v.colorMode = p
+	for _, l := range v.subviews {
+		l.colorMode = p
+	}
+	if v.source == nil {
+		return
+	}
+	at := v.geo
+	v.SetSource(v.source, v.page)
+	v.geo = at
+	v.geometryChanged(true)
+}
+
+// ColorMode returns the colour mode.
+func (v *PageView) ColorMode() ColorMode { return v.colorMode }
+
+// colorBackground colours the blank page for the current colour mode.
+func (v *PageView) colorBackground() {
+	switch v.colorMode {
+	case ColorModeSepia:
+		v.parts.background.FillColor = sepiaBackground
+	case ColorModeNight:
+		v.parts.background.FillColor = nightBackground
+	}
+	ink := theme.OnPage
+	if v.colorMode == ColorModeNight {
+		ink = theme.PageBackground
+	}
+	v.parts.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
+}
+
+// apply returns img in this colour mode: img itself in normal mode, otherwise a copy. Night mode inverts lightness and
+// preserves hue, so a red stamp stays red.
+func (p ColorMode) apply(img *image.RGBA) *image.RGBA {
+	out, _ := p.applyCancellable(img, func() bool { return true })
+	return out
+}
+
+// applyCancellable is like apply, but calls proceed after each line and returns false if cancelled.
+func (p ColorMode) applyCancellable(img *image.RGBA, proceed func() bool) (*image.RGBA, bool) {
+	if p == ColorModeNormal || img == nil {
+		return img, true
+	}
+	b := img.Bounds()
+	out := image.NewRGBA(b)
+	for y := range b.Dy() {
+		from, to := img.Pix[y*img.Stride:y*img.Stride+4*b.Dx()], out.Pix[y*out.Stride:]
+		for i := 0; i+3 < len(from); i += 4 {
+			to[i], to[i+1], to[i+2] = p.mapColor(from[i], from[i+1], from[i+2])
+			to[i+3] = from[i+3]
+		}
+		if !proceed() {
+			return nil, false
+		}
+	}
+	return out, true
+}
+
+// MapColor converts a document colour to this colour mode.
+func (p ColorMode) MapColor(r, g, b uint8) (uint8, uint8, uint8) {
+	if p == ColorModeNormal {
+		return r, g, b
+	}
+	return p.mapColor(r, g, b)
+}
+
+func (p ColorMode) mapColor(r, g, b uint8) (uint8, uint8, uint8) {
+	if p == ColorModeSepia {
+		return multiply8(r, sepiaBackground.R), multiply8(g, sepiaBackground.G), multiply8(b, sepiaBackground.B)
+	}
+	turn := 255 - int(max(r, g, b)) - int(min(r, g, b))
+	return toNightRange(int(r) + turn), toNightRange(int(g) + turn), toNightRange(int(b) + turn)
+}
+
+func multiply8(v, by uint8) uint8 { return uint8((int(v)*int(by) + 127) / 255) } //nolint:gosec // at most 255
+
+func toNightRange(v int) uint8 { return uint8(nightLow + v*(nightHigh-nightLow)/255) } //nolint:gosec // within 0 to 255

@@ -1,0 +1,75 @@
+package pageview
+
+import "image"
+
+// Thresholds for detecting text columns, as fractions of the page size.
+const (
+	columnBand         = 0.12  // of the height; scanned above and below the given point
+	columnGutter       = 0.022 // of the width; narrower gaps are spaces between words
+	columnMinWidth     = 0.12  // of the width
+	columnInkThreshold = 30    // minimum difference from the background colour
+)
+
+// columnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
+// fractions of the page size; ok is false if there is no column.
+func columnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
+	if img == nil || img.Bounds().Empty() {
+		return 0, 0, false
+	}
+	b := img.Bounds()
+	w, h := b.Dx(), b.Dy()
+	ink := inkedColumns(img, max(int((y-columnBand)*float32(h)), 0), min(int((y+columnBand)*float32(h)), h))
+	at := min(max(int(x*float32(w)), 0), w-1)
+	gap := max(int(columnGutter*float32(w)), 2)
+	from, to := findColumnEdge(ink, at, -1, gap), findColumnEdge(ink, at, 1, gap)
+	left, right = float32(from)/float32(w), float32(to+1)/float32(w)
+	return left, right, right-left >= columnMinWidth
+}
+
+// inkedColumns reports which pixel columns contain ink between two rows.
+func inkedColumns(img *image.RGBA, top, bottom int) []bool {
+	w := img.Bounds().Dx()
+	out := make([]bool, w)
+	background := int(img.Pix[1]) // green channel of the corner pixel
+	for row := top; row < bottom; row++ {
+		line := img.Pix[row*img.Stride:]
+		for x := range w {
+			if d := int(line[4*x+1]) - background; d > columnInkThreshold || d < -columnInkThreshold {
+				out[x] = true
+			}
+		}
+	}
+	return out
+}
+
+// findColumnEdge scans in the direction step until it meets gap blank pixel columns, and returns the last column with
+// ink.
+func findColumnEdge(ink []bool, at, step, gap int) int {
+	last, white := at, 0
+	for x := at; x >= 0 && x < len(ink) && white < gap; x += step {
+		if white++; ink[x] {
+			last, white = x, 0
+		}
+	}
+	return last
+}
+
+// zoomToColumn zooms so that the text column at a view position fills the width, keeping the vertical position. It
+// returns false if there is no column or the zoom would barely change.
+func (v *PageView) zoomToColumn(x, y float32) bool {
+	const margin, minimum = 0.012, 1.15 // fraction of the page width; minimum zoom gain
+	g := &v.geo
+	px, py := (x+g.x)/g.zoom, (y+g.y)/g.zoom
+	left, right, ok := columnAt(v.previews[v.page], px/g.pageW, py/g.pageH)
+	if !ok {
+		return false
+	}
+	left, right = max(left-margin, 0), min(right+margin, 1)
+	zoom := min(g.viewW/((right-left)*g.pageW), maxZoom)
+	if zoom < g.zoom*minimum {
+		return false
+	}
+	g.fit, g.zoom = FitFree, zoom
+	g.x, g.y = left*g.pageW*zoom-(g.viewW-(right-left)*g.pageW*zoom)/2, py*zoom-y
+	return true
+}

@@ -1,0 +1,168 @@
+package pageview
+
+import (
+	"image"
+	pixels "image/draw"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// CroppedImage is a region of a rendered page with a colour mode applied.
+type CroppedImage struct {
+	img  *image.RGBA
+	W, H float32 // size of the region, in points
+}
+
+// NewCroppedImage crops a region from a page image; pageW and pageH are the page size in points. It returns nil for an
+// empty region and may be called from any goroutine.
+func NewCroppedImage(page *image.RGBA, part PageRect, pageW, pageH float32, colorMode ColorMode) *CroppedImage {
+	if page == nil || pageW <= 0 || pageH <= 0 {
+		return nil
+	}
+	b := page.Bounds()
+	sx, sy := float32(b.Dx())/pageW, float32(b.Dy())/pageH
+	area := image.Rect(floor(part.X*sx), floor(part.Y*sy), ceil((part.X+part.W)*sx), ceil((part.Y+part.H)*sy)).Add(b.Min).Intersect(b)
+	if area.Empty() {
+		return nil
+	}
+	out := image.NewRGBA(image.Rect(0, 0, area.Dx(), area.Dy()))
+	pixels.Draw(out, out.Rect, page, area.Min, pixels.Src)
+	return &CroppedImage{img: colorMode.apply(out), W: float32(area.Dx()) / sx, H: float32(area.Dy()) / sy}
+}
+
+// CropView shows a page region inside reflowed text, large enough to read, and pans horizontally if it is too wide.
+// Vertical drags are forwarded to the enclosing Scroll. It is not a fyne.Scrollable, because Fyne would then draw it
+// outside that Scroll's bounds.
+type CropView struct {
+	fynewidget.BaseWidget
+	crop     *CroppedImage
+	column   *widget.Scroll
+	onTapped func()
+	zoom     float32 // canvas units per point at 100 % scale
+	offsetX  float32 // horizontal scroll offset
+	parts    cropObjects
+}
+
+type cropObjects struct {
+	image       *canvas.Image
+	border      *canvas.Rectangle
+	track       *canvas.Rectangle
+	thumb       *canvas.Rectangle
+	firstColumn int // first pixel column that is drawn
+}
+
+var (
+	_ fyne.Draggable = (*CropView)(nil)
+	_ fyne.Tappable  = (*CropView)(nil)
+)
+
+// NewCropView creates a CropView inside column; zoom is canvas units per page point at 100 % scale.
+func NewCropView(p *CroppedImage, zoom float32, column *widget.Scroll, onTapped func()) *CropView {
+	c := &CropView{crop: p, column: column, onTapped: onTapped, zoom: zoom}
+	c.ExtendBaseWidget(c)
+	return c
+}
+
+const cropScrollbarHeight = 6 // at 100 % scale
+
+// size returns the image size for the available width. An image that is only slightly too wide is shrunk to fit.
+func (c *CropView) size(width float32) (w, h float32) {
+	const hardly = 1.25
+	z := theme.Scaled(c.zoom)
+	if full := c.crop.W * z; full > width && full < width*hardly {
+		z = width / c.crop.W
+	}
+	return c.crop.W * z, c.crop.H * z
+}
+
+// HeightFor implements Wrapping.
+func (c *CropView) HeightFor(width float32) float32 {
+	w, h := c.size(width)
+	if w > width+0.5 {
+		h += theme.Scaled(cropScrollbarHeight)
+	}
+	return h
+}
+
+// pan scrolls horizontally within the image bounds.
+func (c *CropView) pan(by float32) {
+	w, _ := c.size(c.Size().Width)
+	c.offsetX = min(max(c.offsetX+by, 0), max(w-c.Size().Width, 0))
+	c.Refresh()
+}
+
+// Dragged implements fyne.Draggable.
+func (c *CropView) Dragged(e *fyne.DragEvent) {
+	c.pan(-e.Dragged.DX)
+	if c.column != nil && e.Dragged.DY != 0 {
+		on := *e
+		on.Dragged.DX = 0
+		c.column.Dragged(&on)
+	}
+}
+
+// DragEnd implements fyne.Draggable.
+func (c *CropView) DragEnd() {
+	if c.column != nil {
+		c.column.DragEnd()
+	}
+}
+
+// Tapped implements fyne.Tappable.
+func (c *CropView) Tapped(*fyne.PointEvent) { render.CallIfSet(c.onTapped) }
+
+// CreateRenderer implements fyne.Widget.
+func (c *CropView) CreateRenderer() fyne.WidgetRenderer {
+	p := &c.parts
+	p.image = &canvas.Image{FillMode: canvas.ImageFillStretch}
+	p.border, p.track, p.thumb = render.NewRect(), render.NewRect(), render.NewRect()
+	return c.paint(p)
+}
+
+func (c *CropView) paint(p *cropObjects) fyne.WidgetRenderer {
+	layout := func(size fyne.Size) {
+		w, h := c.size(size.Width)
+		c.offsetX = min(c.offsetX, max(w-size.Width, 0))
+		c.showVisiblePart(w, size.Width)
+		render.Place(p.image, 0, 0, min(w, size.Width), h)
+		render.Place(p.border, 0, 0, min(w, size.Width), h)
+		wide := w > size.Width+0.5
+		p.track.Hidden, p.thumb.Hidden = !wide, !wide
+		if wide {
+			t := theme.Scaled(cropScrollbarHeight)
+			render.Place(p.track, 0, h, size.Width, t)
+			render.Place(p.thumb, c.offsetX/w*size.Width, h, size.Width/w*size.Width, t)
+		}
+	}
+	refresh := func() {
+		render.StyleRect(p.border, "", theme.Separator, 1, 0)
+		render.StyleRect(p.track, theme.Muted, "", 0, cropScrollbarHeight/2)
+		render.StyleRect(p.thumb, theme.Border, "", 0, cropScrollbarHeight/2)
+		layout(c.Size())
+	}
+	minSize := func() fyne.Size {
+		return fyne.NewSize(widget.MinWrapWidth, c.HeightFor(max(c.Size().Width, widget.MinWrapWidth)))
+	}
+	return render.NewRenderer(c, layout, minSize, refresh, p.image, p.border, p.track, p.thumb)
+}
+
+// showVisiblePart copies the visible pixel columns out of the image. A clip cannot be used, because a nested clip
+// would replace that of the enclosing Scroll.
+func (c *CropView) showVisiblePart(w, width float32) {
+	all := c.crop.img.Rect
+	from := floor(c.offsetX / max(w, 1) * float32(all.Dx()))
+	to := min(ceil((c.offsetX+width)/max(w, 1)*float32(all.Dx())), all.Dx())
+	if img, ok := c.parts.image.Image.(*image.RGBA); ok && c.parts.firstColumn == from && img.Rect.Dx() == to-from {
+		return
+	}
+	out := image.NewRGBA(image.Rect(0, 0, max(to-from, 1), all.Dy()))
+	pixels.Draw(out, out.Rect, c.crop.img, image.Pt(from, 0), pixels.Src)
+	c.parts.firstColumn, c.parts.image.Image = from, out
+	c.parts.image.Refresh()
+}

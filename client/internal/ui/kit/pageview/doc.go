@@ -1,0 +1,3 @@
+// Package pageview displays document pages. PageView shows the pages of a Source with zoom, rotation, text selection
+// and an optional Overlay for drawing. CropView shows one region of a page. The rules of package widget apply.
+package pageview

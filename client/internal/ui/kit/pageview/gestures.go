@@ -1,0 +1,122 @@
+package pageview
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+var _ fyne.Focusable = (*PageView)(nil)
+var _ fyne.Scrollable = (*PageView)(nil)
+
+func (v *PageView) handleGesture(g pointer.Gesture) {
+	if v.source == nil {
+		return
+	}
+	if v.handleSelectionGesture(g) {
+		return
+	}
+	switch g.Kind {
+	case pointer.Tap:
+		v.focus()
+		if v.OnTappedAt != nil && v.OnTappedAt(v.PagePoint(fyne.NewPos(g.X, g.Y))) {
+			return
+		}
+		render.CallIfSet(v.OnTapped)
+	case pointer.DoubleTap:
+		v.doubleTapped(g.X, g.Y)
+	case pointer.Pan:
+		x, y := v.geo.pan(g.DX, g.DY)
+		v.trackOverscroll(g.DY, y)
+		if x != 0 || y != 0 {
+			v.onUserMove()
+		}
+	case pointer.PanEnd:
+		v.endPan(g)
+	case pointer.Pinch:
+		v.geo.zoomAt(g.Scale, g.X, g.Y)
+		v.geo.pan(g.DX, g.DY)
+		v.onUserMove()
+	case pointer.PinchEnd:
+		v.geometryChanged(true)
+	}
+}
+
+func (v *PageView) onUserMove() {
+	v.geometryChanged(false)
+	v.trackScrolledPage()
+	if v.OnMoved != nil {
+		v.OnMoved(v.VisibleRect())
+	}
+}
+
+// doubleTapped zooms to the tapped text column, or into the tapped point if there is none. If already zoomed, it
+// returns to the whole page.
+func (v *PageView) doubleTapped(x, y float32) {
+	if v.geo.fit == FitFree {
+		v.geo.fit = FitPage
+		v.geo.clamp()
+	} else if !v.zoomToColumn(x, y) {
+		v.geo.zoomAt(max(2*v.geo.fitZoom(FitWidth)/v.geo.zoom, 1.2), x, y)
+	}
+	v.onUserMove()
+	v.geometryChanged(true)
+}
+
+// overscrollTurnDistance is how far the user must drag past the top or bottom edge to turn the page.
+const overscrollTurnDistance = 48
+
+// trackOverscroll accumulates the distance dragged past the page's edge.
+func (v *PageView) trackOverscroll(by, moved float32) {
+	if moved != 0 || v.dragOverscroll*by < 0 {
+		v.dragOverscroll = 0
+	}
+	if moved == 0 {
+		v.dragOverscroll += by
+	}
+}
+
+// endPan turns the page after a swipe on a page that cannot pan horizontally, or after an overscroll. Otherwise it
+// starts inertial scrolling.
+func (v *PageView) endPan(g pointer.Gesture) {
+	pulled := v.dragOverscroll
+	v.dragOverscroll = 0
+	if g.Swipe != pointer.NoSwipe && v.geo.spreadWidth()+2*v.geo.marginFor(v.geo.viewW) <= v.geo.viewW+1 {
+		step := 1
+		if g.Swipe == pointer.Right {
+			step = -1
+		}
+		v.requestPage(v.pageAfter(step))
+		return
+	}
+	if far := theme.Scaled(overscrollTurnDistance); v.layout != Continuous && (pulled < -far || pulled > far) {
+		step := 1
+		if pulled > 0 {
+			step = -1
+		}
+		v.requestPage(v.pageAfter(step))
+		return
+	}
+	v.input.fling(g.VX, g.VY)
+}
+
+// requestPage calls OnTurn if the page exists and is not the current one.
+func (v *PageView) requestPage(page int) {
+	if v.source == nil || v.OnTurn == nil || page == v.page || page < 1 || page > v.source.Pages() {
+		return
+	}
+	v.OnTurn(page)
+}
+
+// focus gives the view keyboard focus, except on tablets, where that would open the on-screen keyboard. There the
+// screen forwards unhandled keys to the view.
+func (v *PageView) focus() {
+	if render.IsMobileDriver() {
+		return
+	}
+	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil && c.Focused() != fyne.Focusable(v) {
+		c.Focus(v)
+	}
+}

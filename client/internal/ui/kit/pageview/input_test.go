@@ -1,0 +1,51 @@
+package pageview
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/render"
+)
+
+// After a stall, a late second tap still makes a double tap. Without one, the single tap fires shortly afterwards.
+func TestDoubleTapAfterStall(t *testing.T) {
+	for _, second := range []bool{true, false} {
+		d := newViewFixture(t, newStripedSource(800, 600), fyne.NewSize(400, 300))
+		in := &d.input
+		tapped := 0
+		d.OnTapped = func() { tapped++ }
+		touch := func(phase pointer.Phase, at time.Duration) {
+			in.feed([]pointer.Event{{ID: 1, Kind: pointer.KindFinger, Phase: phase, X: 200, Y: 150, At: at}})
+		}
+		from := in.now()
+		touch(pointer.Down, from)
+		touch(pointer.Up, from+40*time.Millisecond)
+		in.timer.Stop()
+		in.startTime = in.startTime.Add(-time.Second) // a one-second stall
+		in.tick()
+		if tapped != 0 {
+			t.Fatal("taken for a single tap before what came meanwhile was heard")
+		}
+		if second {
+			touch(pointer.Down, from+80*time.Millisecond)
+			touch(pointer.Up, from+120*time.Millisecond)
+			if tapped != 0 || d.geo.fit != FitFree {
+				t.Errorf("%d taps, fit %v", tapped, d.geo.fit)
+			}
+			continue
+		}
+		d.runUntil("the single tap is told", func() bool { return tapped == 1 })
+	}
+}
+
+// A tap focuses the page, except on tablets, where that would open the on-screen keyboard.
+func TestTapOnThePageRaisesNoKeyboard(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))
+	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})
+	if focused := d.w.Canvas().Focused() != nil; focused == render.IsMobileDriver() {
+		t.Errorf("on a tablet %t, the keyboard %t", render.IsMobileDriver(), focused)
+	}
+}

@@ -1,0 +1,331 @@
+package pageview
+
+import (
+	"context"
+	"fmt"
+	"image"
+	"math"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"pgregory.net/rapid"
+
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/mainthread"
+)
+
+// mixedSizeSource is a Source with pages of different sizes.
+type mixedSizeSource struct {
+	gradientSource
+	sizes [][2]float32
+}
+
+func (m *mixedSizeSource) PageSize(page int) (w, h float32) {
+	s := m.sizes[(page-1)%len(m.sizes)]
+	return s[0], s[1]
+}
+
+func (m *mixedSizeSource) PageImage(context.Context, int, int) (*image.RGBA, error) {
+	return image.NewRGBA(image.Rect(0, 0, 8, 8)), nil
+}
+
+func (m *mixedSizeSource) Tile(context.Context, int, int, int, int) (*image.RGBA, error) {
+	return image.NewRGBA(image.Rect(0, 0, TileSize, TileSize)), nil
+}
+
+// blockingMixedSource is a Source whose images never arrive.
+type blockingMixedSource struct{ mixedSizeSource }
+
+func (*blockingMixedSource) PageImage(ctx context.Context, _, _ int) (*image.RGBA, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+// pagePositions returns the screen rectangle of each page shown.
+func pagePositions(v *PageView) map[int]string {
+	at := func(g pageGeometry) string {
+		return fmt.Sprintf("%.0f %.0f %.0fx%.0f", -g.x, -g.y, g.width(), g.height())
+	}
+	out := map[int]string{v.page: at(v.geo)}
+	for _, l := range v.Subviews() {
+		out[l.page] = at(l.geo)
+	}
+	return out
+}
+
+// positionsWithin reports whether two positions differ by at most limit pixels, to allow for rounding.
+func positionsWithin(a, b string, limit float64) bool {
+	var p, q [4]float64
+	for i, of := range []string{a, b} {
+		to := []*[4]float64{&p, &q}[i]
+		if n, err := fmt.Sscanf(of, "%g %g %gx%g", &to[0], &to[1], &to[2], &to[3]); n != 4 || err != nil {
+			return false
+		}
+	}
+	for i := range p {
+		if math.Abs(p[i]-q[i]) > limit {
+			return false
+		}
+	}
+	return true
+}
+
+// Covers layouts with and without a cover page, and even and odd page counts.
+func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
+	turned := 0
+	d.OnTurn = func(page int) { turned = page; d.SetPage(page) }
+	walk := func() (out []string) {
+		d.SetPage(1)
+		for {
+			left, right := d.Spread()
+			out = append(out, fmt.Sprint(left, right))
+			before := d.Page()
+			turned = 0
+			d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
+			if turned == 0 || d.Page() == before {
+				return out
+			}
+		}
+	}
+	d.SetLayout(TwoPages)
+	if got := walk(); !slices.Equal(got, []string{"1 2", "3 4", "5 6"}) {
+		t.Errorf("turned %q", got)
+	}
+	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
+	if d.Page() != 3 {
+		t.Errorf("back to %d", d.Page())
+	}
+	d.SetLayout(TwoPagesCover)
+	if got := walk(); !slices.Equal(got, []string{"1 1", "2 3", "4 5", "6 6"}) {
+		t.Errorf("turned %q", got)
+	}
+	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
+	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
+	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
+	if d.Page() != 1 {
+		t.Errorf("back to %d", d.Page())
+	}
+}
+
+// Presenting the other page of a spread must not move the followers' screens.
+func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
+	d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}}, fyne.NewSize(1200, 700))
+	d.SetLayout(TwoPages)
+	for range 2 {
+		for _, zoom := range []float32{1, 1.7, 2.5} {
+			d.SetFit(FitPage)
+			d.ZoomBy(zoom)
+			d.geo.pan(-90, -120)
+			d.geometryChanged(true)
+			before := pagePositions(d.PageView)
+			if len(before) != 2 {
+				t.Fatalf("shown: %v", before)
+			}
+			other := d.partner(d.page)
+			d.SetPage(other)
+			if after := pagePositions(d.PageView); d.page != other || fmt.Sprint(after) != fmt.Sprint(before) {
+				t.Errorf("from %v to %v", before, after)
+			}
+		}
+		d.SetPage(3)
+	}
+	d.SetLastPage(3)
+	if got := pagePositions(d.PageView); len(got) != 1 {
+		t.Errorf("beyond the last page: %v", got)
+	}
+}
+
+// After any scrolling, zooming and turning, pages are stacked without overlap, the current page is visible, and
+// changing it moves nothing on screen.
+func TestContinuousLayoutInvariants(t *testing.T) {
+	restore := mainthread.Replace(func(func()) {}) // positions do not depend on images
+	defer restore()
+	rapid.Check(t, func(rt *rapid.T) {
+		side := rapid.Float32Range(28, 3000)
+		var sizes [][2]float32
+		for range rapid.IntRange(1, 5).Draw(rt, "sizes") {
+			sizes = append(sizes, [2]float32{side.Draw(rt, "w"), side.Draw(rt, "h")})
+		}
+		v := NewPageView()
+		v.buildObjects()
+		defer v.Close()
+		pages := rapid.IntRange(1, 40).Draw(rt, "pages")
+		v.geo.viewW, v.geo.viewH = 900, 700
+		v.SetLayout(Continuous)
+		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
+		var wish int
+		v.OnTurn = func(page int) { wish = page }
+		for range rapid.IntRange(1, 30).Draw(rt, "n") {
+			switch rapid.IntRange(0, 3).Draw(rt, "what") {
+			case 0:
+				v.ZoomBy(rapid.Float32Range(0.5, 2).Draw(rt, "zoom"))
+			case 1:
+				v.SetPage(rapid.IntRange(1, pages).Draw(rt, "page"))
+			default:
+				v.geo.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
+				wish = 0
+				v.onUserMove()
+				if wish == 0 {
+					break
+				}
+				before := pagePositions(v)
+				at, zoom := before[wish], v.geo.width()
+				v.SetPage(wish)
+				if v.page != wish {
+					rt.Fatalf("at %d, wished for %d", v.page, wish)
+				}
+				if after := pagePositions(v); at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geo.width()-zoom)) < 0.01 {
+					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
+				}
+			}
+			checkColumn(rt, v)
+		}
+	})
+}
+
+func checkColumn(t *rapid.T, v *PageView) {
+	all := append(v.Subviews(), v)
+	slices.SortFunc(all, func(a, b *PageView) int { return a.page - b.page })
+	if len(all) > maxSubviews+1 {
+		t.Fatalf("%d pages are shown", len(all))
+	}
+	for i := 1; i < len(all); i++ {
+		a, b := all[i-1].geo, all[i].geo
+		if gap := (-b.y) - (-a.y + a.height()); b.pageW > 0 && all[i].page == all[i-1].page+1 && (gap < 0 || gap > 0.05*a.width()+1) {
+			t.Fatalf("between page %d and %d are %.1f", all[i-1].page, all[i].page, gap)
+		}
+	}
+}
+
+func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 30, w: 600, h: 800}, fyne.NewSize(600, 400))
+	d.OnTurn = func(page int) { d.SetPage(page) }
+	d.SetLayout(Continuous)
+	d.SetLastPage(3)
+	for range 60 {
+		d.geo.pan(0, -300)
+		d.onUserMove()
+		for _, l := range d.Subviews() {
+			if l.page > 3 {
+				t.Fatalf("page %d is shown", l.page)
+			}
+		}
+	}
+	if d.Page() != 3 {
+		t.Errorf("scrolled to %d", d.Page())
+	}
+	d.SetLastPage(0)
+	for range 200 {
+		d.geo.pan(0, -300)
+		d.onUserMove()
+	}
+	if d.Page() != 30 {
+		t.Errorf("scrolled to %d", d.Page())
+	}
+}
+
+// At any zoom, visible pages above and below the current one are shown.
+func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 30, w: 960, h: 540}, fyne.NewSize(360, 520))
+	d.OnTurn = func(page int) { d.SetPage(page) }
+	d.SetLayout(Continuous)
+	d.SetPage(12)
+	d.ZoomBy(0.1)
+	for range 40 {
+		d.geo.pan(0, -29)
+		d.onUserMove()
+		shown := []int{d.page}
+		for _, l := range d.Subviews() {
+			shown = append(shown, l.page)
+		}
+		c := d.pageOffsets()
+		for n := 1; n <= 30; n++ {
+			top := d.geo.width()*float32(c[n-1]-c[d.page-1]) - d.geo.y
+			if top < 520 && top+d.geo.height() > 0 && !slices.Contains(shown, n) {
+				t.Fatalf("page %d is in view and not among %v", n, shown)
+			}
+		}
+	}
+}
+
+func TestLayoutChangeReleasesSubviews(t *testing.T) {
+	d := newViewFixture(t, blankSource{80}, fyne.NewSize(320, 200))
+	d.OnTurn = func(page int) { d.SetPage(page) }
+	d.SetLayout(Continuous)
+	d.readPages(1, 5)
+	if len(d.Subviews()) == 0 {
+		t.Fatal("no pages roll")
+	}
+	d.SetLayout(OnePage)
+	for _, l := range d.subviews {
+		if l.renderer != nil || l.sharp.img != nil || len(l.prefetched) > 0 || len(l.previews) > 0 {
+			t.Errorf("the view of page %d keeps what it had", l.page)
+		}
+	}
+	d.SetLayout(Continuous)
+	d.geo.pan(0, 100)
+	d.geometryChanged(true)
+	d.runUntil("the page before is seen again", func() bool {
+		return slices.ContainsFunc(d.Subviews(), func(l *PageView) bool { return l.page == d.page-1 && l.sharp.img != nil })
+	})
+}
+
+// fakeDrawingOverlay is an overlay that counts strokes.
+type fakeDrawingOverlay struct {
+	recordingOverlay
+	pointer.InkRouter
+	strokes int
+}
+
+func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
+	ink, page := p.Feed(e)
+	for _, i := range ink {
+		if i.Phase == pointer.Down {
+			p.strokes++
+		}
+	}
+	return page
+}
+
+// A pen on an adjacent page turns to it and draws nothing until then. A resting palm, or fingers once a pen was seen,
+// do not turn the page.
+func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
+	const here, there = 300, 900
+	at := func(kind pointer.Kind, id int, phase pointer.Phase, x float32, ms int) pointer.Event {
+		return pointer.Event{Kind: kind, ID: id, Phase: phase, X: x, Y: 300, At: time.Duration(ms) * time.Millisecond}
+	}
+	pen, finger := pointer.KindPen, pointer.KindFinger
+	for _, c := range []struct {
+		name    string
+		events  []pointer.Event
+		turns   []int
+		strokes int
+	}{
+		{"a pen", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Move, there, 10), at(pen, 1, pointer.Up, there, 20)}, []int{2}, 0},
+		{"and then again", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Up, there, 20), at(pen, 1, pointer.Down, there, 40)}, []int{2}, 1},
+		{"two fingers", []pointer.Event{at(finger, 1, pointer.Down, there, 0), at(finger, 2, pointer.Down, there, 10), at(finger, 1, pointer.Up, there, 20),
+			at(finger, 2, pointer.Up, there, 30)}, []int{2}, 0},
+		{"the hand beside the pen", []pointer.Event{at(pen, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(pen, 1, pointer.Move, here+9, 20),
+			at(finger, 2, pointer.Up, there, 30), at(pen, 1, pointer.Up, here+9, 40)}, nil, 1},
+		{"a finger once there is a pen", []pointer.Event{at(pen, 1, pointer.Hover, here, 0), at(finger, 2, pointer.Down, there, 900), at(finger, 2, pointer.Up, there, 950)}, nil, 0},
+		{"a second finger", []pointer.Event{at(finger, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(finger, 1, pointer.Up, here, 20),
+			at(finger, 2, pointer.Up, there, 30)}, nil, 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := &fakeDrawingOverlay{}
+			p.Enabled = true
+			d := newViewFixture(t, blankSource{6}, fyne.NewSize(1200, 700))
+			d.overlay = p
+			d.SetLayout(TwoPages)
+			var turns []int
+			d.OnTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
+			d.input.feed(c.events)
+			if !slices.Equal(turns, c.turns) || p.strokes != c.strokes || p.IsWriting() && len(c.events) != 3 {
+				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokes, p.IsWriting())
+			}
+		})
+	}
+}

@@ -1,0 +1,51 @@
+package pageview
+
+import (
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// pageLinks holds the link areas of a page and their underlines.
+type pageLinks struct {
+	page       int
+	rects      []PageRect
+	underlines []*canvas.Rectangle
+}
+
+// SetLinks replaces the link areas of a page. OnTappedAt is responsible for handling taps on them.
+func (v *PageView) SetLinks(page int, parts []PageRect) {
+	l := &v.links
+	if l.page == page && len(l.rects) == 0 && len(parts) == 0 {
+		return
+	}
+	l.page, l.rects = page, parts
+	v.placeObjects()
+}
+
+// placeLinks positions the link underlines on the page.
+func (v *PageView) placeLinks(shown bool) {
+	l, layer := &v.links, v.parts.links
+	var parts []PageRect
+	if shown && l.page == v.page {
+		parts = l.rects
+	}
+	for len(l.underlines) < len(parts) {
+		line := render.NewRect()
+		l.underlines = append(l.underlines, line)
+		layer.Objects = append(layer.Objects, line)
+	}
+	for i, line := range l.underlines {
+		if line.Hidden = i >= len(parts); line.Hidden {
+			continue
+		}
+		p, thick := parts[i], theme.Scaled(1.5)
+		render.StyleRect(line, theme.Accent, "", 0, 0)
+		high := thick / max(v.geo.zoom, 1e-6)
+		at, size := v.viewRect(PageRect{p.X, p.Y + p.H - high, p.W, high})
+		line.Move(at)
+		line.Resize(size)
+		canvas.Refresh(line)
+	}
+}

@@ -1,0 +1,465 @@
+package pageview
+
+import (
+	"context"
+	"errors"
+	"image"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// PageView displays a document page, sharp at any zoom, and handles gestures, keys and the mouse wheel. It never
+// changes page itself: it calls OnTurn, and the owner responds with SetPage. Images are fetched and scaled in the
+// background, while a stretched preview or a blank page is shown. During movement the existing image is stretched, and
+// it is re-rendered when movement stops. Neighbouring pages are prefetched at the current zoom.
+//
+// Close stops the background work; a closed view stays blank.
+type PageView struct {
+	fynewidget.BaseWidget
+	// OnTurn requests a page. The page always exists and differs from the current one.
+	OnTurn func(page int)
+	// OnTapped is called on a single tap, typically to toggle the controls over the page.
+	OnTapped func()
+	// OnTappedAt receives a single tap before OnTapped, in page points. Returning true consumes the tap.
+	OnTappedAt func(x, y float32) bool
+	// OnMoved is called when the user, not the owner, has changed the visible area.
+	OnMoved func(visible PageRect)
+	// OnSelectionChanged is called when the text selection changes or is cleared.
+	OnSelectionChanged func()
+	// OnFailed is called when a page cannot be fetched and there is nothing to show. The view itself displays an error
+	// and a retry button.
+	OnFailed func(page int, err error)
+
+	source   Source
+	renderer *pageRenderer
+	closed   bool
+	page     int
+	geo      pageGeometry
+
+	sharp      renderedPage         // rendering of the current page; img is nil until it is ready
+	prefetched map[int]renderedPage // neighbouring pages, best quality only
+	previews   map[int]*image.RGBA  // small images of the current page and its neighbours
+	spans      textSpans
+	failed     error
+
+	colorMode     ColorMode
+	rotation      rotation
+	highlightPage int
+	highlights    []Highlight
+	pendingReveal *PageRect // revealed as soon as the view has a size
+
+	selection       textSelection
+	links           pageLinks
+	input           pageInput
+	requestedScale  float32     // pixels per canvas unit of the last render request
+	renderTimer     *time.Timer // delays re-rendering after a zoom
+	lastWheelTurn   time.Time   // when the wheel last turned the page
+	wheelOverscroll float32     // wheel distance past the page's edge
+	dragOverscroll  float32     // drag distance past the page's edge
+
+	overlay Overlay
+	parts   pageObjects
+
+	// OnNewSubview is called with each subview before it is first drawn. OnSubviewsChanged is called when the subviews
+	// show different pages.
+	OnNewSubview      func(*PageView)
+	OnSubviewsChanged func()
+	layout            PageLayout
+	last              int         // last page to show, 0 for no limit
+	host              *PageView   // set in subviews
+	subviews          []*PageView // views of the other pages
+	handover          map[int]renderedPage
+	offsets           []float64
+	scrolledPage      int // page requested by scrolling
+	notifying         bool
+}
+
+// pageObjects holds the view's canvas objects, from bottom to top: page background, loading text, stretched preview,
+// sharp image, highlights and error panel.
+type pageObjects struct {
+	built       bool
+	background  *canvas.Rectangle
+	loadingText *widget.Text
+	preview     *canvas.Image
+	sharp       *canvas.Image
+	highlights  *fyne.Container
+	selection   *fyne.Container
+	links       *fyne.Container
+	failure     *fyne.Container
+	holder      *fyne.Container
+	clip        *container.Clip
+	subviews    *fyne.Container // the subviews' clips
+}
+
+// NewPageView creates an empty view that fits whole pages with a margin of 12.
+func NewPageView() *PageView {
+	v := &PageView{page: 1, prefetched: map[int]renderedPage{}, previews: map[int]*image.RGBA{}}
+	v.geo = pageGeometry{margin: theme.Scaled(theme.Gap), fit: FitPage}
+	v.selection.clear()
+	v.input.init(v)
+	v.ExtendBaseWidget(v)
+	return v
+}
+
+// SetSource shows a page of another document, or nothing if source is nil. The page number is clamped to the valid
+// range.
+func (v *PageView) SetSource(source Source, page int) {
+	if v.closed {
+		return
+	}
+	v.release()
+	v.source, v.failed, v.sharp, v.pendingReveal = source, nil, renderedPage{}, nil
+	v.offsets, v.handover, v.scrolledPage, v.spans = nil, nil, 0, nil
+	v.prefetched, v.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
+	if source == nil {
+		v.Refresh()
+		return
+	}
+	v.startRenderer()
+	v.page = v.clampPage(page)
+	v.geo = v.geometryFor(v.page)
+	v.requestRender()
+	v.Refresh()
+}
+
+// startRenderer starts a renderer. Its results are delivered on the main goroutine and ignored once it has been
+// replaced.
+func (v *PageView) startRenderer() {
+	var p *pageRenderer
+	p = newPageRenderer(v.source, v.colorMode, v.rotation,
+		func(done renderedPage) { mainthread.Do(func() { v.onRendered(p, done) }) },
+		func(page int, err error) { mainthread.Do(func() { v.onRenderFailed(p, page, err) }) })
+	if v.host != nil {
+		p.setCacheLimit(subviewCacheBytes)
+	}
+	v.renderer = p
+}
+
+func (v *PageView) release() {
+	if v.renderer != nil {
+		v.renderer.close()
+		v.renderer = nil
+	}
+	if v.renderTimer != nil {
+		v.renderTimer.Stop()
+	}
+	v.input.release()
+	v.closeSubviews()
+}
+
+// Close cancels the background work and waits until the source has returned.
+func (v *PageView) Close() {
+	if v.closed {
+		return
+	}
+	v.release()
+	v.closed, v.source, v.sharp = true, nil, renderedPage{}
+	v.Refresh()
+}
+
+func (v *PageView) clampPage(page int) int { return min(max(page, 1), v.source.Pages()) }
+
+// Page returns the current page number, starting at 1.
+func (v *PageView) Page() int { return v.page }
+
+// Pages returns the document's page count, or 0 if there is no document.
+func (v *PageView) Pages() int {
+	if v.source == nil {
+		return 0
+	}
+	return v.source.Pages()
+}
+
+// SetPage shows a page from its top, keeping the fit or zoom. The page number is clamped to the valid range.
+func (v *PageView) SetPage(page int) {
+	if v.source == nil {
+		return
+	}
+	page = v.clampPage(page)
+	if page == v.page {
+		return
+	}
+	if v.sharp.final && v.sharp.page == v.page {
+		v.prefetched[v.page] = v.sharp
+	}
+	v.saveHandover()
+	g, stays := v.adjacentGeometry(page)
+	if v.layout == Continuous && page != v.scrolledPage || !stays {
+		g = v.geometryFor(page)
+	}
+	v.page, v.failed, v.wheelOverscroll, v.scrolledPage = page, nil, 0, 0
+	v.geo = g
+	v.geo.clamp()
+	v.sharp = v.cachedRender(page)
+	v.evictDistantPages()
+	v.requestRender()
+	v.placeObjects()
+	v.handover = nil
+}
+
+// evictDistantPages drops the images of pages that are not adjacent to the current one.
+func (v *PageView) evictDistantPages() {
+	for n := range v.prefetched {
+		if n < v.page-1 || n > v.page+1 {
+			delete(v.prefetched, n)
+		}
+	}
+	for n := range v.previews {
+		if n < v.page-1 || n > v.page+1 {
+			delete(v.previews, n)
+		}
+	}
+}
+
+// Retry fetches the page again after a failure.
+func (v *PageView) Retry() {
+	v.failed = nil
+	v.requestRender()
+	v.placeObjects()
+}
+
+// Fit returns the fit mode.
+func (v *PageView) Fit() FitMode { return v.geo.fit }
+
+// SetFit sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
+func (v *PageView) SetFit(mode FitMode) {
+	changed := v.geo.fit != mode
+	v.geo.fit = mode
+	if changed && (mode == FitWidth || mode == FitText) {
+		v.geo.y = -v.geo.margin
+	}
+	v.geometryChanged(true)
+}
+
+// SetMargin sets the margin around the page, at 100 % scale. The projector view uses 0.
+func (v *PageView) SetMargin(margin float32) {
+	v.geo.margin = theme.Scaled(margin)
+	v.geometryChanged(true)
+}
+
+// geometryChanged moves the existing image at once and renders what is missing, immediately or once the user pauses.
+func (v *PageView) geometryChanged(immediate bool) {
+	v.geo.clamp()
+	if part := v.pendingReveal; part != nil && v.geo.valid() {
+		v.pendingReveal = nil
+		v.Reveal(*part)
+		return
+	}
+	v.placeObjects()
+	if v.needsRender() {
+		v.scheduleRender(immediate)
+	}
+}
+
+func (v *PageView) requestRenderAsync() { mainthread.Do(v.requestRender) }
+
+// requestRender asks the renderer for the current page and its neighbours.
+func (v *PageView) requestRender() {
+	if v.renderer == nil || !v.geo.valid() {
+		return
+	}
+	scale := v.scale()
+	v.requestedScale = scale
+	o := renderRequest{current: v.geo.plan(v.page, scale)}
+	if o.current.region.Empty() {
+		return
+	}
+	for _, n := range []int{v.page + 1, v.page - 1} {
+		if n < 1 || n > v.source.Pages() || v.host != nil || v.layout != OnePage {
+			continue
+		}
+		g := v.geometryFor(n)
+		plan := g.plan(n, scale)
+		if r, ok := v.prefetched[n]; !ok || !r.covers(plan, g.visiblePixels(scale)) {
+			o.prefetch = append(o.prefetch, plan)
+		}
+	}
+	v.renderer.submit(o)
+}
+
+// scale returns pixels per canvas unit.
+func (v *PageView) scale() float32 {
+	if v.host != nil {
+		return v.host.scale()
+	}
+	c := fyne.CurrentApp().Driver().CanvasForObject(v)
+	if c == nil {
+		return 1
+	}
+	const far = 1000
+	x, _ := c.PixelCoordinateForPosition(fyne.NewPos(far, 0))
+	return max(float32(x)/far, 0.1)
+}
+
+// onRendered receives a result from a renderer.
+func (v *PageView) onRendered(from *pageRenderer, done renderedPage) {
+	if from != v.renderer || v.closed {
+		return
+	}
+	if done.page < v.page-1 || done.page > v.page+1 {
+		return
+	}
+	if done.preview != nil {
+		v.previews[done.page] = done.preview
+		v.updateTextSpan(done.page)
+	}
+	if done.page != v.page {
+		if done.final || done.sourceWidth == ImageWidthLarge {
+			v.prefetched[done.page] = done
+		}
+		return
+	}
+	if done.img == nil {
+		v.failed = nil
+		v.placeObjects()
+		return
+	}
+	plan := v.geo.plan(v.page, v.scale())
+	if done.w != plan.w || done.h != plan.h {
+		v.placeObjects()
+		return
+	}
+	v.sharp, v.failed = done, nil
+	v.placeObjects()
+}
+
+func (v *PageView) onRenderFailed(from *pageRenderer, page int, err error) {
+	if from != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
+		return
+	}
+	if v.sharp.page != page && v.previews[page] == nil {
+		v.failed = err
+		v.placeObjects()
+		if v.OnFailed != nil {
+			v.OnFailed(page, err)
+		}
+	}
+}
+
+// MinSize implements fyne.CanvasObject. The page adapts to any size.
+func (v *PageView) MinSize() fyne.Size { return fyne.NewSize(120, 120) }
+
+// CreateRenderer implements fyne.Widget.
+func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
+	v.buildObjects()
+	layout := func(size fyne.Size) {
+		render.Place(v.parts.clip, 0, 0, size.Width, size.Height)
+		if v.geo.viewW == size.Width && v.geo.viewH == size.Height {
+			v.placeObjects()
+			return
+		}
+		v.geo.viewW, v.geo.viewH = size.Width, size.Height
+		v.geometryChanged(true)
+	}
+	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.parts.clip)
+}
+
+// placeObjects positions all canvas objects according to the geometry.
+func (v *PageView) placeObjects() {
+	p := &v.parts
+	if !p.built {
+		return
+	}
+	scale := v.scale()
+	if v.requestedScale != 0 && v.requestedScale != scale {
+		v.requestRender() // the window appeared, or moved to a screen with another scale
+	}
+	shown := v.source != nil && v.geo.valid() && v.page > 0
+	x, y := snapToPixel(-v.geo.x, scale), snapToPixel(-v.geo.y, scale)
+	plan := v.geo.plan(v.page, scale)
+	w, h := float32(plan.w)/scale, float32(plan.h)/scale
+	// Make the background transparent instead of hiding it: Fyne forgets the canvas of a hidden object, and repaints
+	// are requested through this one.
+	render.StyleRect(p.background, "", "", 0, 0)
+	if shown && v.failed == nil {
+		render.StyleRect(p.background, theme.PageBackground, theme.Separator, 1, 0)
+		v.colorBackground()
+	}
+	render.Place(p.background, x-1, y-1, w+2, h+2)
+	fits := shown && v.sharp.page == v.page && v.sharp.img != nil && v.sharp.w == plan.w && v.sharp.h == plan.h
+	v.placeSharp(fits, x, y, scale)
+	v.placePreview(shown && !(fits && v.sharp.covers(plan, v.geo.visiblePixels(scale))), x, y, w, h)
+	v.placeHighlights(shown && v.failed == nil)
+	v.placeSelection(shown && v.failed == nil)
+	v.placeLinks(shown && v.failed == nil)
+	v.placeStatus(shown, x, y, w, h)
+	if v.overlay != nil {
+		v.overlay.SetPlacement(v.placement(shown && v.failed == nil, x, y, scale))
+	}
+	render.Repaint(p.background)
+	v.placeSubviews()
+}
+
+// placeStatus shows the loading text or the error panel.
+func (v *PageView) placeStatus(shown bool, x, y, w, h float32) {
+	p := &v.parts
+	p.loadingText.Hidden = !shown || !p.preview.Hidden || !p.sharp.Hidden || v.failed != nil
+	if !p.loadingText.Hidden {
+		p.loadingText.SetText(i18n.T("reader.loading"))
+		ww := min(w, v.geo.viewW)
+		wh := p.loadingText.HeightFor(ww)
+		render.Place(p.loadingText, max(x, 0), max(y, 0)+(min(h, v.geo.viewH)-wh)/2, ww, wh)
+	}
+	p.failure.Hidden = v.failed == nil || v.source == nil
+	if !p.failure.Hidden {
+		fw := min(v.geo.viewW-24, theme.Scaled(560))
+		fh := widget.HeightFor(p.failure.Objects[0], fw)
+		render.Place(p.failure, (v.geo.viewW-fw)/2, max((v.geo.viewH-fh)/2, 0), fw, fh)
+	}
+}
+
+func snapToPixel(at, scale float32) float32 { return float32(round(at*scale)) / scale }
+
+func (v *PageView) placeSharp(fits bool, x, y, scale float32) {
+	img := v.parts.sharp
+	img.Hidden = !fits
+	if !fits {
+		img.Image = nil
+		return
+	}
+	r := v.sharp.region
+	at := fyne.NewPos(x+float32(r.Min.X)/scale, y+float32(r.Min.Y)/scale)
+	size := fyne.NewSize(float32(r.Dx())/scale, float32(r.Dy())/scale)
+	fresh := img.Image != image.Image(v.sharp.img)
+	img.Image = v.sharp.img
+	img.Move(at)
+	img.Resize(size)
+	if fresh {
+		img.Refresh()
+	}
+}
+
+// placePreview stretches the small image over the page or, if there is none, a whole-page rendering made for another
+// zoom.
+func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
+	img := v.parts.preview
+	var picture *image.RGBA
+	if wanted {
+		picture = v.previews[v.page]
+		if s := v.sharp; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.w, s.h) {
+			picture = s.img
+		}
+	}
+	img.Hidden = picture == nil
+	if picture == nil {
+		img.Image = nil
+		return
+	}
+	fresh := img.Image != image.Image(picture)
+	img.Image = picture
+	img.Move(fyne.NewPos(x, y))
+	img.Resize(fyne.NewSize(w, h))
+	if fresh {
+		img.Refresh()
+	}
+}

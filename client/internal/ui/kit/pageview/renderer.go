@@ -1,0 +1,309 @@
+package pageview
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"image"
+	imagedraw "image/draw"
+	"math"
+	"runtime"
+	"sync"
+	"time"
+
+	"phonghop/client/internal/platform/jsyield"
+	"phonghop/client/internal/ui/kit/resample"
+)
+
+// renderedPage is a page region rendered at exactly its screen resolution. Its image is immutable.
+type renderedPage struct {
+	renderPlan
+	sourceWidth int // width of the source image or tile grid
+	final       bool
+	img         *image.RGBA
+	preview     *image.RGBA // small whole-page image shown while moving; may be nil
+	// unrotated is img before rotation, and unrotatedRegion is its region of the page. It is nil if the page is not
+	// rotated.
+	unrotated       *image.RGBA
+	unrotatedRegion image.Rectangle
+}
+
+// covers reports whether p contains all of need, for the plan's page and size.
+func (p renderedPage) covers(plan renderPlan, need image.Rectangle) bool {
+	return p.img != nil && p.page == plan.page && p.w == plan.w && p.h == plan.h && need.In(p.region)
+}
+
+// renderRequest lists what the view wants rendered: the current page, then its neighbours.
+type renderRequest struct {
+	current  renderPlan
+	prefetch []renderPlan
+}
+
+// pageRenderer fetches and scales page images on its own goroutine until it is closed. The newest request takes
+// priority.
+type pageRenderer struct {
+	source     Source
+	colorMode  ColorMode
+	rotation   rotation
+	onRendered func(renderedPage)      // called on the renderer's goroutine
+	onFailed   func(page int, e error) // likewise
+
+	ctx   context.Context
+	stop  context.CancelFunc
+	ended chan struct{}
+	wake  chan struct{}
+	// Used only by the renderer's goroutine:
+	images imageCache
+	last   renderedPage // last unrotated tile rendering; the next one usually overlaps it
+
+	mu           sync.Mutex
+	pending      *renderRequest
+	activePage   int // page of the request being served
+	fetchingPage int // page being fetched, 0 for none
+	cancel       context.CancelFunc
+}
+
+func newPageRenderer(source Source, colorMode ColorMode, turn rotation, done func(renderedPage), failed func(int, error)) *pageRenderer {
+	ctx, stop := context.WithCancel(context.Background())
+	p := &pageRenderer{source: source, colorMode: colorMode, rotation: turn, onRendered: func(p renderedPage) { done(turn.rotateResult(p)) }, onFailed: failed, ctx: ctx, stop: stop,
+		ended: make(chan struct{}), wake: make(chan struct{}, 1)}
+	go p.run()
+	return p
+}
+
+// setCacheLimit limits the image cache, in bytes. Call it before the first request.
+func (p *pageRenderer) setCacheLimit(bytes int) { p.images.maxBytes = bytes }
+
+// submit replaces the pending request and cancels a running fetch for any other page.
+func (p *pageRenderer) submit(o renderRequest) {
+	p.mu.Lock()
+	p.pending = &o
+	if p.fetchingPage != 0 && p.fetchingPage != o.current.page {
+		p.cancel()
+	}
+	p.mu.Unlock()
+	select {
+	case p.wake <- struct{}{}:
+	default:
+	}
+}
+
+// close stops the goroutine and waits for it.
+func (p *pageRenderer) close() {
+	p.stop()
+	<-p.ended
+}
+
+func (p *pageRenderer) run() {
+	defer close(p.ended)
+	for {
+		select {
+		case <-p.ctx.Done():
+			return
+		case <-p.wake:
+		}
+		for {
+			p.mu.Lock()
+			o := p.pending
+			p.pending = nil
+			if o != nil {
+				p.activePage = o.current.page
+			}
+			p.mu.Unlock()
+			if o == nil {
+				break
+			}
+			p.serve(*o)
+		}
+	}
+}
+
+func (p *pageRenderer) superseded() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.pending != nil || p.ctx.Err() != nil
+}
+
+// yieldInterval is how long rendering may block the browser's thread: half a frame.
+const yieldInterval = 8 * time.Millisecond
+
+// continueFunc returns a function for long work on page to call between steps. That function returns false once
+// another page is requested. In a browser it also yields periodically, so that input and drawing continue.
+func (p *pageRenderer) continueFunc(page int) func() bool {
+	var from time.Time // zero, so the first call yields: earlier work has already used the time slice
+	return func() bool {
+		if time.Since(from) < yieldInterval {
+			return true
+		}
+		jsyield.Yield()
+		from = time.Now()
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		return p.ctx.Err() == nil && (p.pending == nil || p.pending.current.page == page || p.pending.current.page == p.activePage)
+	}
+}
+
+func (p *pageRenderer) serve(o renderRequest) {
+	o.current = p.rotation.unrotatePlan(o.current)
+	for i := range o.prefetch {
+		o.prefetch[i] = p.rotation.unrotatePlan(o.prefetch[i])
+	}
+	if err := p.render(o.current); err != nil && !p.superseded() {
+		p.onFailed(o.current.page, err)
+		return
+	}
+	for _, plan := range o.prefetch {
+		if p.superseded() {
+			return
+		}
+		if isDeepZoom(plan) {
+			if _, err := p.loadImage(imageKey{page: plan.page, width: ImageWidthSmall}); err == nil {
+				p.onRendered(p.preview(plan))
+			}
+			continue
+		}
+		// A neighbour that fails now is fetched again, and the error reported, when the user turns to it.
+		if ready, err := p.renderFromImage(plan, p.bestImageWidth(plan)); err == nil {
+			p.onRendered(ready)
+		}
+	}
+}
+
+// bestImageWidth returns the width of the whole-page image that suits plan best.
+func (p *pageRenderer) bestImageWidth(plan renderPlan) int {
+	if isWideEnough(plan.w, ImageWidthSmall) {
+		return ImageWidthSmall
+	}
+	return ImageWidthLarge
+}
+
+// isWideEnough reports whether have pixels can serve for want. Upscaling by 5 % is not noticeable.
+func isWideEnough(want, have int) bool { return want <= have+have/20 }
+
+// isDeepZoom reports whether the zoom is so high that rendering from a whole-page image is pointless. That image is
+// just stretched while tiles load.
+func isDeepZoom(plan renderPlan) bool { return !isWideEnough(plan.w, TiledWidthLarge) }
+
+// preview returns a result that holds only the cached small image, for the view to stretch.
+func (p *pageRenderer) preview(plan renderPlan) renderedPage {
+	out := renderedPage{renderPlan: plan, sourceWidth: ImageWidthSmall}
+	out.preview, _ = p.images.get(imageKey{page: plan.page, width: ImageWidthSmall})
+	return out
+}
+
+// renderDeepZoom shows the preview and then renders from tiles.
+func (p *pageRenderer) renderDeepZoom(plan renderPlan) error {
+	now := p.preview(plan)
+	if now.preview == nil {
+		if _, err := p.loadImage(imageKey{page: plan.page, width: ImageWidthSmall}); err != nil {
+			return err
+		}
+		now = p.preview(plan)
+	}
+	p.onRendered(now)
+	if p.superseded() {
+		return nil
+	}
+	return p.renderFromTiles(plan)
+}
+
+// render renders progressively, from the small image to the best one, and reports each result.
+func (p *pageRenderer) render(plan renderPlan) error {
+	best := p.bestImageWidth(plan)
+	switch {
+	case isWideEnough(plan.w, ImageWidthLarge):
+		p.last = renderedPage{}
+	case p.last.matches(plan):
+		return p.renderFromTiles(plan)
+	case isDeepZoom(plan):
+		return p.renderDeepZoom(plan)
+	}
+	if best != ImageWidthSmall && !p.images.has(imageKey{page: plan.page, width: best}) {
+		small, err := p.renderFromImage(plan, ImageWidthSmall)
+		if err != nil {
+			return err
+		}
+		p.onRendered(small)
+		if p.superseded() {
+			return nil
+		}
+	}
+	ready, err := p.renderFromImage(plan, best)
+	if err != nil {
+		return err
+	}
+	p.onRendered(ready)
+	if isWideEnough(plan.w, ImageWidthLarge) || p.superseded() {
+		return nil
+	}
+	return p.renderFromTiles(plan)
+}
+
+// renderFromImage renders plan from a whole-page image.
+func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage, error) {
+	img, err := p.loadImage(imageKey{page: plan.page, width: width})
+	if err != nil {
+		return renderedPage{}, err
+	}
+	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.continueFunc(plan.page) })
+	if !ok {
+		return renderedPage{}, context.Canceled
+	}
+	out := renderedPage{renderPlan: plan, sourceWidth: width, final: isWideEnough(plan.w, width), img: scaled}
+	if small, ok := p.images.get(imageKey{page: plan.page, width: ImageWidthSmall}); ok {
+		out.preview = small
+	}
+	return out, nil
+}
+
+// errNoImage is used when a source returns neither an image nor an error.
+var errNoImage = errors.New("no picture")
+
+func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
+	if img, ok := p.images.get(k); ok {
+		return img, nil
+	}
+	ctx, cancel := context.WithCancel(p.ctx)
+	defer cancel()
+	if !p.beginFetch(k.page, cancel) {
+		return nil, context.Canceled
+	}
+	defer p.endFetch()
+	img, err := p.source.PageImage(ctx, k.page, k.width)
+	if err == nil && (img == nil || img.Bounds().Empty()) {
+		err = errNoImage
+	}
+	if err != nil {
+		return nil, fmt.Errorf("page %d at %d: %w", k.page, k.width, err)
+	}
+	img, ok := p.colorMode.applyCancellable(img, p.continueFunc(k.page))
+	if !ok {
+		return nil, context.Canceled
+	}
+	p.images.put(k, img)
+	return img, nil
+}
+
+// scaleRegion renders the plan's region from a whole-page image. It returns false if cancelled through proceed (see
+// Region).
+func scaleRegion(src *image.RGBA, plan renderPlan, proceed func() func() bool) (*image.RGBA, bool) {
+	region, origin := plan.region, src.Rect.Min
+	dst := image.NewRGBA(image.Rect(0, 0, region.Dx(), region.Dy()))
+	kx, ky := float64(src.Rect.Dx())/float64(plan.w), float64(src.Rect.Dy())/float64(plan.h)
+	switch {
+	case kx == 1 && ky == 1:
+		imagedraw.Draw(dst, dst.Bounds(), src, region.Min.Add(origin), imagedraw.Src)
+		return dst, true
+	case runtime.GOOS != "js":
+		return dst, resample.Region(resample.ImageRows{Image: src}, plan.size(), region, dst, region.Min, proceed)
+	}
+	// Map whole source pixels to whole pixels of dst. This stretches the region by at most half a pixel.
+	from := image.Rect(int(float64(region.Min.X)*kx), int(float64(region.Min.Y)*ky),
+		int(math.Ceil(float64(region.Max.X)*kx)), int(math.Ceil(float64(region.Max.Y)*ky))).Add(origin).Intersect(src.Bounds())
+	local := from.Sub(origin)
+	to := image.Rect(nearestInt(float64(local.Min.X)/kx), nearestInt(float64(local.Min.Y)/ky),
+		nearestInt(float64(local.Max.X)/kx), nearestInt(float64(local.Max.Y)/ky)).Sub(region.Min)
+	return dst, resample.Linear(dst, to, src, from, proceed())
+}
+
+func nearestInt(v float64) int { return int(math.Round(v)) }

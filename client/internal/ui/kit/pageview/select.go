@@ -1,0 +1,351 @@
+package pageview
+
+import (
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/client/internal/platform/pointer"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// PageWord is a selectable word: its bounds on the page and its line number.
+type PageWord struct {
+	Rect PageRect
+	Line int
+}
+
+// textSelection is the word selection on a page. It is made by a long press, a mouse drag from a word or a double
+// click, and adjusted with handles. Words are in reading order; first to last are selected.
+type textSelection struct {
+	page        int
+	words       []PageWord
+	first, last int // both -1 if nothing is selected
+	anchor      int // the word where the selection started
+	drag        selectionDrag
+	pointerID   int // the pointer that drags a handle or continues after a long press
+
+	hover   mouseDetector
+	boxes   []*canvas.Rectangle
+	handles [2]*canvas.Circle
+}
+
+// selectionDrag is the kind of drag that is extending the selection.
+type selectionDrag int
+
+const (
+	dragNone   selectionDrag = iota
+	dragHandle               // a pointer held after a long press, or on a handle
+	dragMouse                // a mouse drag that started on a word
+)
+
+// mouseDetector distinguishes a real mouse from a touch that the system reports as one: a mouse approaches in small
+// hover steps, while a finger appears at once.
+type mouseDetector struct {
+	steps   int
+	x, y    float32
+	placed  bool
+	clicked bool // a mouse clicked and has not moved since
+}
+
+const minMouseHoverSteps = 3
+
+// observe must be called with every pointer event.
+func (h *mouseDetector) observe(e pointer.Event) {
+	switch e.Phase {
+	case pointer.Hover:
+		const nearby = 80
+		dx, dy := e.X-h.x, e.Y-h.y
+		switch {
+		case !h.placed || dx*dx+dy*dy > nearby*nearby:
+			h.steps = 1
+		case dx != 0 || dy != 0:
+			h.steps++
+		}
+		if dx != 0 || dy != 0 {
+			h.clicked = false
+		}
+		h.x, h.y, h.placed = e.X, e.Y, true
+	case pointer.Up, pointer.Cancel:
+		h.clicked = h.isMouse()
+		h.steps = 0
+	}
+}
+
+func (h *mouseDetector) isMouse() bool { return h.steps >= minMouseHoverSteps }
+
+// SetWords replaces the selectable words of a page, in reading order. nil means none.
+func (v *PageView) SetWords(page int, words []PageWord) {
+	c := &v.selection
+	if c.page == page && len(c.words) == len(words) && (len(words) == 0 || &c.words[0] == &words[0]) {
+		return
+	}
+	had := c.active()
+	c.page, c.words = page, words
+	c.clear()
+	if had {
+		v.selectionChanged()
+	}
+	v.placeObjects()
+}
+
+// Selection returns the indexes of the first and last selected word; ok is false if nothing is selected.
+func (v *PageView) Selection() (first, last int, ok bool) {
+	return v.selection.first, v.selection.last, v.selection.active()
+}
+
+// ClearSelection deselects all words.
+func (v *PageView) ClearSelection() {
+	if v.selection.active() {
+		v.selection.clear()
+		v.selectionChanged()
+	}
+}
+
+func (c *textSelection) active() bool {
+	return c.first >= 0 && c.last < len(c.words) && len(c.words) > 0
+}
+
+func (c *textSelection) clear() {
+	c.first, c.last, c.anchor, c.drag, c.pointerID = -1, -1, -1, dragNone, noPointer
+}
+
+func (v *PageView) selectionChanged() {
+	v.placeObjects()
+	v.Repaint()
+	render.CallIfSet(v.OnSelectionChanged)
+}
+
+// canSelect reports whether the current page has selectable words.
+func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v.selection.words) > 0 }
+
+// wordAt returns the word nearest to a view position, or -1 if none is within reach canvas units. A negative reach
+// means no limit.
+func (v *PageView) wordAt(x, y, reach float32) int {
+	px, py := v.PagePoint(fyne.NewPos(x, y))
+	best, at := float32(-1), -1
+	for i, w := range v.selection.words {
+		dx := max(w.Rect.X-px, px-w.Rect.X-w.Rect.W, 0)
+		dy := max(w.Rect.Y-py, py-w.Rect.Y-w.Rect.H, 0)
+		d := dx*dx + 16*dy*dy // prefer the same line over a closer word on another line
+		if reach >= 0 && max(dx, dy)*v.geo.zoom > reach {
+			continue
+		}
+		if at < 0 || d < best {
+			best, at = d, i
+		}
+	}
+	return at
+}
+
+// extendSelection selects the words between the anchor and the given word.
+func (v *PageView) extendSelection(to int) {
+	c := &v.selection
+	if to < 0 || c.anchor < 0 {
+		return
+	}
+	first, last := min(c.anchor, to), max(c.anchor, to)
+	if first == c.first && last == c.last {
+		return
+	}
+	c.first, c.last = first, last
+	v.selectionChanged()
+}
+
+func (v *PageView) startSelection(at int) {
+	v.selection.anchor, v.selection.first, v.selection.last = at, -1, -1
+	v.extendSelection(at)
+}
+
+// wordHitSlop is how far from a word a press still hits it, in canvas units.
+const wordHitSlop = 6
+
+// handleSelectionGesture reports whether it consumed the gesture for text selection.
+func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
+	c := &v.selection
+	if c.drag == dragMouse {
+		if g.Kind == pointer.Pan {
+			v.extendSelection(v.wordAt(g.X, g.Y, -1))
+			return true
+		}
+		c.drag = dragNone
+		return g.Kind == pointer.PanEnd
+	}
+	if !v.canSelect() {
+		return false
+	}
+	mouse := g.By == pointer.KindMouse && c.hover.isMouse()
+	switch g.Kind {
+	case pointer.Tap:
+		had := c.active()
+		v.ClearSelection()
+		return had
+	case pointer.LongPress:
+		return v.selectOnLongPress(g)
+	case pointer.DoubleTap:
+		at := v.wordAt(g.X, g.Y, wordHitSlop)
+		if !mouse && !c.hover.clicked || at < 0 {
+			return false
+		}
+		v.startSelection(at)
+		v.focus()
+		return true
+	case pointer.PanStart:
+		at := v.wordAt(g.X, g.Y, wordHitSlop)
+		if !mouse || at < 0 {
+			return false
+		}
+		v.startSelection(at)
+		v.focus()
+		c.drag = dragMouse
+		return true
+	}
+	return false
+}
+
+// selectOnLongPress starts a selection under a long press and lets that pointer extend it.
+func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
+	const fingertip = 16
+	at := v.wordAt(g.X, g.Y, fingertip)
+	if at < 0 {
+		return false
+	}
+	v.startSelection(at)
+	v.selection.drag, v.selection.pointerID = dragHandle, noPointer
+	return true
+}
+
+// handleSelectionDrag handles a pointer that moves one end of the selection. It returns false if the gesture
+// recogniser should get the event.
+func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
+	c := &v.selection
+	c.hover.observe(e)
+	if !v.canSelect() {
+		c.drag = dragNone
+		return false
+	}
+	switch e.Phase {
+	case pointer.Down:
+		if c.drag != dragNone || !c.active() {
+			return false
+		}
+		if !v.grabHandle(e.X, e.Y) {
+			return false
+		}
+		c.drag, c.pointerID = dragHandle, e.ID
+		return true
+	case pointer.Move:
+		if c.drag != dragHandle {
+			return false
+		}
+		v.extendSelection(v.wordAt(e.X, e.Y-c.handleOffset(e, v), -1))
+		return c.pointerID == e.ID
+	case pointer.Up, pointer.Cancel:
+		if c.drag != dragHandle {
+			return false
+		}
+		mine := c.pointerID == e.ID
+		c.drag, c.pointerID = dragNone, noPointer
+		return mine
+	}
+	return false
+}
+
+// noPointer matches no pointer, so the gesture recogniser sees all remaining events of a long press.
+const noPointer = -1 << 31
+
+// handleOffset returns the vertical distance from a dragged handle up to its word.
+func (c *textSelection) handleOffset(e pointer.Event, v *PageView) float32 {
+	if c.pointerID != e.ID || len(c.words) == 0 {
+		return 0
+	}
+	return theme.Scaled(handleSize)/2 + c.words[c.first].Rect.H*v.geo.zoom/2
+}
+
+const handleSize = 20 // at 100 % scale
+
+// grabHandle starts dragging the handle at a view position and reports whether there is one.
+func (v *PageView) grabHandle(x, y float32) bool {
+	c := &v.selection
+	reach := theme.Scaled(24)
+	ends := v.handlePositions()
+	for i, end := range ends {
+		if dx, dy := x-end.X, y-end.Y; dx*dx+dy*dy <= reach*reach {
+			c.anchor = c.last
+			if i == 1 {
+				c.anchor = c.first
+			}
+			return true
+		}
+	}
+	return false
+}
+
+// handlePositions returns the handle centres in the view: below the start of the first word and below the end of the
+// last.
+func (v *PageView) handlePositions() [2]fyne.Position {
+	c := &v.selection
+	a, b := c.words[c.first].Rect, c.words[c.last].Rect
+	half := theme.Scaled(handleSize) / 2
+	from, to := v.ViewPoint(a.X, a.Y+a.H), v.ViewPoint(b.X+b.W, b.Y+b.H)
+	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
+}
+
+// selectedRects returns one rectangle per line of the selection.
+func (c *textSelection) selectedRects() (out []PageRect) {
+	if !c.active() {
+		return nil
+	}
+	line := -1
+	for _, w := range c.words[c.first : c.last+1] {
+		if w.Line != line {
+			out, line = append(out, w.Rect), w.Line
+			continue
+		}
+		p := &out[len(out)-1]
+		right, bottom := max(p.X+p.W, w.Rect.X+w.Rect.W), max(p.Y+p.H, w.Rect.Y+w.Rect.H)
+		p.X, p.Y = min(p.X, w.Rect.X), min(p.Y, w.Rect.Y)
+		p.W, p.H = right-p.X, bottom-p.Y
+	}
+	return out
+}
+
+var selectionColor = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
+
+// placeSelection positions the selection and its handles on the page.
+func (v *PageView) placeSelection(shown bool) {
+	c, layer := &v.selection, v.parts.selection
+	var parts []PageRect
+	if shown && c.page == v.page {
+		parts = c.selectedRects()
+	}
+	for len(c.boxes) < len(parts) {
+		box := canvas.NewRectangle(selectionColor)
+		c.boxes = append(c.boxes, box)
+		layer.Objects = append([]fyne.CanvasObject{box}, layer.Objects...)
+	}
+	for i, box := range c.boxes {
+		if box.Hidden = i >= len(parts); box.Hidden {
+			continue
+		}
+		at, size := v.viewRect(parts[i])
+		box.Move(at)
+		box.Resize(size)
+	}
+	for i := range c.handles {
+		if c.handles[i] == nil {
+			c.handles[i] = canvas.NewCircle(theme.Color(theme.Accent))
+			layer.Objects = append(layer.Objects, c.handles[i])
+		}
+		h := c.handles[i]
+		h.Hidden = len(parts) == 0
+		if !h.Hidden {
+			h.FillColor, h.StrokeColor, h.StrokeWidth = theme.Color(theme.Accent), color.White, 2
+			at, side := v.handlePositions()[i], theme.Scaled(handleSize)
+			h.Move(at.SubtractXY(side/2, side/2))
+			h.Resize(fyne.NewSquareSize(side))
+		}
+	}
+}

@@ -1,0 +1,55 @@
+package pageview
+
+import (
+	"context"
+	"image"
+)
+
+// Page widths in pixels at which a Source renders: whole pages at ImageWidthSmall and ImageWidthLarge, and tiles of
+// TileSize at the two tiled widths. A HighResSource also offers doublings of TiledWidthLargest.
+const (
+	ImageWidthSmall   = 800
+	ImageWidthLarge   = 1600
+	TiledWidthLarge   = 3200
+	TiledWidthLargest = 6400
+	TileSize          = 512
+)
+
+// Source provides the pages of one document to a PageView. Page numbers start at 1. Methods may be called from any
+// goroutine. Those that take a context may block on network or disk and return soon after it is done. Returned images
+// are shared and must not be modified.
+type Source interface {
+	// Pages returns the page count, at least 1. It does not block.
+	Pages() int
+	// PageSize returns a page's size in points, both above 0. It does not block.
+	PageSize(page int) (width, height float32)
+	// PageImage returns the whole page rendered at ImageWidthSmall or ImageWidthLarge. A very tall page may be
+	// returned smaller.
+	PageImage(ctx context.Context, page, width int) (*image.RGBA, error)
+	// Tile returns the tile in column x and row y (from 0) of a TileSize grid over the page rendered at
+	// TiledWidthLarge, TiledWidthLargest or a width that HighResSource allows. Tiles on the right and bottom edges are
+	// smaller. An image returned with an error is a placeholder: it is shown but not cached.
+	Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error)
+}
+
+// HighResSource is a Source that has higher-resolution tiles for some pages.
+type HighResSource interface {
+	// MaxTileWidth returns the largest page width in pixels for which tiles exist: TiledWidthLargest or a doubling of
+	// it. It does not block. The value may drop after a tile was refused; the page is then rendered from coarser
+	// tiles.
+	MaxTileWidth(page int) int
+}
+
+// PageRect is a rectangle in points from the page's top-left corner. It may extend beyond the page.
+type PageRect struct{ X, Y, W, H float32 }
+
+// FitMode selects how a page is sized to the view.
+type FitMode int
+
+// Fit modes. Manual zooming switches to FitFree.
+const (
+	FitPage  FitMode = iota // the whole page
+	FitWidth                // fill the width and scroll vertically
+	FitFree
+	FitText // the text fills the width and landscape pages are shown whole; for screens read from a distance
+)

@@ -1,0 +1,90 @@
+package pageview
+
+import "image"
+
+// span is a horizontal range of a page, in points.
+type span struct{ from, to float32 }
+
+// For FitText: the margin on each side of the text, as a fraction of the page width, and the maximum ratio of text
+// width to view height, which keeps about a dozen lines visible.
+const (
+	textSideMargin    = 0.02
+	maxTextWidthRatio = 1.6
+)
+
+// textSpan returns the horizontal extent of the text plus a small margin, or the whole width if that is unknown.
+func (g pageGeometry) textSpan() span {
+	if g.text.to <= g.text.from {
+		return span{0, g.pageW}
+	}
+	free := textSideMargin * g.pageW
+	return span{max(g.text.from-free, 0), min(g.text.to+free, g.pageW)}
+}
+
+// textFitZoom returns the zoom at which the text fills the view's width, or 0 for a landscape page, which is meant to
+// be seen whole.
+func (g pageGeometry) textFitZoom() float32 {
+	if g.pageW >= g.pageH {
+		return 0
+	}
+	t := g.textSpan()
+	return min(g.viewW, maxTextWidthRatio*g.viewH) / (t.to - t.from)
+}
+
+// textSpans maps a page size to the text extent of all such pages seen so far, so that the text size stays constant
+// across pages.
+type textSpans map[[2]float32]span
+
+func (t textSpans) of(w, h float32) span { return t[[2]float32{w, h}] }
+
+// updateTextSpan measures the text extent of a page from its small image.
+func (v *PageView) updateTextSpan(page int) {
+	if v.geo.fit != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
+		return
+	}
+	w, h := v.pageSize(page)
+	found := findInkSpan(v.previews[page], w)
+	before := v.spans.of(w, h)
+	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
+		return
+	}
+	if before.to > before.from {
+		found = span{min(found.from, before.from), max(found.to, before.to)}
+	}
+	if v.spans == nil {
+		v.spans = textSpans{}
+	}
+	v.spans[[2]float32{w, h}] = found
+	top := v.geo.y / max(v.geo.zoom, 0.01)
+	v.geo = v.withPageSize(v.geo, v.page)
+	v.geo.zoom = v.geo.fitZoom(FitText)
+	v.geo.y = top * v.geo.zoom
+	v.geometryChanged(true)
+}
+
+// blankThreshold is the channel value from which a pixel counts as blank, also on scans.
+const blankThreshold = 0xE0
+
+// findInkSpan returns the horizontal range of the page that is not blank.
+func findInkSpan(img *image.RGBA, width float32) span {
+	if img == nil || img.Rect.Empty() {
+		return span{}
+	}
+	w, h := img.Rect.Dx(), img.Rect.Dy()
+	first, last := w, -1
+	for y := range h {
+		row := img.Pix[y*img.Stride : y*img.Stride+4*w]
+		for x := range w {
+			if x >= first && x <= last {
+				continue
+			}
+			if p := row[4*x : 4*x+3]; min(p[0], p[1], p[2]) < blankThreshold {
+				first, last = min(first, x), max(last, x)
+			}
+		}
+	}
+	if last < first {
+		return span{}
+	}
+	return span{float32(first) * width / float32(w), float32(last+1) * width / float32(w)}
+}

@@ -1,0 +1,49 @@
+package pageview
+
+import (
+	"image"
+	"image/color"
+	"testing"
+)
+
+// Text from 30 to 190 mm of a 210 mm page fills the projector view without clipping.
+func TestFitTextFillsView(t *testing.T) {
+	img := image.NewRGBA(image.Rect(0, 0, 210, 297))
+	for i := range img.Pix {
+		img.Pix[i] = 0xFF
+	}
+	ink := func(x, y int) { img.Set(x, y, color.Black) }
+	ink(30, 40)
+	ink(189, 200)
+	got := findInkSpan(img, 595)
+	if got.from != 30*595/210. || got.to != 190*595/210. {
+		t.Errorf("from %v to %v", got.from, got.to)
+	}
+	g := pageGeometry{viewW: 1138, viewH: 590, pageW: 595, pageH: 842, fit: FitText, text: got}
+	g.clamp()
+	if g.zoom <= g.fitZoom(FitWidth) {
+		t.Errorf("the letters are no larger than by the page's width: %v", g.zoom)
+	}
+	if v := g.visible(); v.X > got.from || v.X+v.W < got.to {
+		t.Errorf("text from %v to %v, seen %+v", got.from, got.to, v)
+	}
+	g.pageW, g.pageH = g.pageH, g.pageW
+	g.clamp()
+	if g.zoom != g.fitZoom(FitPage) {
+		t.Error("a lying page is not seen whole")
+	}
+	if findInkSpan(image.NewRGBA(image.Rect(0, 0, 0, 0)), 595) != (span{}) {
+		t.Error("text on no page")
+	}
+}
+
+// A mark in the margin widens the visible area. A uniformly grey scan is shown at full width.
+func TestFitTextKeepsMarginContent(t *testing.T) {
+	grey := image.NewRGBA(image.Rect(0, 0, 100, 140))
+	for i := range grey.Pix {
+		grey.Pix[i] = 0xC0
+	}
+	if got := findInkSpan(grey, 595); got != (span{0, 595}) {
+		t.Errorf("%+v", got)
+	}
+}

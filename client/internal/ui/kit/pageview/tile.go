@@ -1,0 +1,125 @@
+package pageview
+
+import (
+	"encoding/binary"
+	"image"
+
+	"phonghop/client/internal/ui/kit/resample"
+)
+
+// pageTile is a compactly stored tile. Most tiles are a single colour or greyscale, and need almost no memory or a
+// quarter of RGBA.
+type pageTile struct {
+	w, h  int
+	solid uint32      // colour of the whole tile (R, G, B, A from the lowest byte) if gray and img are nil
+	gray  []byte      // one byte per pixel
+	img   *image.RGBA // set for colour tiles
+}
+
+// newPageTile may retain img, which must not be modified afterwards.
+func newPageTile(img *image.RGBA) *pageTile {
+	b := img.Bounds()
+	t := &pageTile{w: b.Dx(), h: b.Dy()}
+	gray := make([]byte, 0, t.w*t.h)
+	flat := true
+	t.solid = binary.LittleEndian.Uint32(img.Pix)
+	for y := range t.h {
+		line := img.Pix[y*img.Stride : y*img.Stride+4*t.w]
+		for i := 0; i < len(line); i += 4 {
+			c := binary.LittleEndian.Uint32(line[i:])
+			if c&0xff != c>>8&0xff || c&0xff != c>>16&0xff || c>>24 != 0xff {
+				t.img = img
+				return t
+			}
+			flat = flat && c == t.solid
+			gray = append(gray, byte(c)) //nolint:gosec // the lowest byte
+		}
+	}
+	if !flat {
+		t.gray = gray
+	}
+	return t
+}
+
+// bytes returns the tile's memory use.
+func (t *pageTile) bytes() int {
+	if t.img != nil {
+		return len(t.img.Pix)
+	}
+	return cap(t.gray) + 64
+}
+
+// row fills row with the pixels of row y from column x.
+func (t *pageTile) row(y, x int, row []uint32) {
+	switch {
+	case t.img != nil:
+		pix := t.img.Pix[y*t.img.Stride+4*x:]
+		for i := range row {
+			row[i] = binary.LittleEndian.Uint32(pix[4*i:])
+		}
+	case t.gray != nil:
+		for i, v := range t.gray[y*t.w+x : y*t.w+x+len(row)] {
+			row[i] = uint32(v)*0x010101 | 0xff<<24
+		}
+	default:
+		for i := range row {
+			row[i] = t.solid
+		}
+	}
+}
+
+// tileRows is a resample.Source backed by a sparse set of tiles. Missing tiles are white.
+type tileRows struct {
+	w, h      int
+	colorMode ColorMode
+	tiles     map[image.Point]*pageTile // by column and row
+}
+
+func (s tileRows) Size() (w, h int) { return s.w, s.h }
+
+func (s tileRows) Row(y, x int, row []uint32) {
+	s.rawRow(y, x, row)
+	if s.colorMode == ColorModeNormal {
+		return
+	}
+	last, shown := uint32(0), uint32(0)
+	for i, c := range row {
+		if c != last || i == 0 {
+			r, g, b := s.colorMode.mapColor(byte(c), byte(c>>8), byte(c>>16)) //nolint:gosec // a byte each
+			last, shown = c, uint32(r)|uint32(g)<<8|uint32(b)<<16|c&(0xff<<24)
+		}
+		row[i] = shown
+	}
+}
+
+// rawRow is like row, without the colour mode.
+func (s tileRows) rawRow(y, x int, row []uint32) {
+	for len(row) > 0 {
+		n := min(TileSize-x%TileSize, len(row))
+		t := s.tiles[image.Pt(x/TileSize, y/TileSize)]
+		if t != nil && y%TileSize < t.h && x%TileSize+n <= t.w {
+			t.row(y%TileSize, x%TileSize, row[:n])
+		} else {
+			for i := range row[:n] {
+				row[i] = 0xffffffff
+			}
+		}
+		row, x = row[n:], x+n
+	}
+}
+
+// tilesFor returns the range of tile columns and rows needed to render part.
+func (s tileRows) tilesFor(plan renderPlan, part image.Rectangle) image.Rectangle {
+	if part.Empty() {
+		return image.Rectangle{}
+	}
+	r := resample.SourceBounds(image.Pt(s.w, s.h), plan.size(), part)
+	return image.Rect(r.Min.X/TileSize, r.Min.Y/TileSize, (r.Max.X-1)/TileSize+1, (r.Max.Y-1)/TileSize+1)
+}
+
+// tileBounds returns the plan pixels that a tile covers.
+func (s tileRows) tileBounds(plan renderPlan, at image.Point) image.Rectangle {
+	kx, ky := float64(plan.w)/float64(s.w), float64(plan.h)/float64(s.h)
+	return image.Rect(int(float64(at.X*TileSize)*kx), int(float64(at.Y*TileSize)*ky),
+		int(float64((at.X+1)*TileSize)*kx)+1, int(float64((at.Y+1)*TileSize)*ky)+1)
+}

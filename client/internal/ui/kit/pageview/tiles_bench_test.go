@@ -1,0 +1,143 @@
+package pageview
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"image/color"
+	"image/png"
+	"math/rand/v2"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+)
+
+// pngTileSource is an A0 drawing with locally cached tiles, each decoded from PNG.
+type pngTileSource struct {
+	stripedSource
+	file    []byte
+	decoded atomic.Int64
+}
+
+func newPNGTileSource(b *testing.B) *pngTileSource {
+	b.Helper()
+	gray := make(color.Palette, 16)
+	for i := range gray {
+		gray[i] = color.Gray{Y: uint8(i * 17)}
+	}
+	tile := image.NewPaletted(image.Rect(0, 0, TileSize, TileSize), gray)
+	random := rand.New(rand.NewPCG(1, 1))
+	for i := range tile.Pix {
+		tile.Pix[i] = 15
+	}
+	for range 150 { // lines and text cover about a tenth
+		x, y, long := random.IntN(TileSize-4), random.IntN(TileSize-4), random.IntN(60)
+		for n := range long {
+			tile.Pix[y*TileSize+min(x+n, TileSize-1)] = uint8(random.IntN(16))
+			tile.Pix[min(y+n, TileSize-1)*TileSize+x] = uint8(random.IntN(16))
+		}
+	}
+	var out bytes.Buffer
+	if err := png.Encode(&out, tile); err != nil {
+		b.Fatal(err)
+	}
+	d := &pngTileSource{file: out.Bytes()}
+	d.w, d.h = 3370, 2384
+	return d
+}
+
+func (d *pngTileSource) Tile(context.Context, int, int, int, int) (*image.RGBA, error) {
+	d.decoded.Add(1)
+	img, err := png.Decode(bytes.NewReader(d.file))
+	if err != nil {
+		return nil, err
+	}
+	p := img.(*image.Paletted)
+	out := image.NewRGBA(p.Rect)
+	for i, v := range p.Pix {
+		out.Pix[4*i], out.Pix[4*i+1], out.Pix[4*i+2], out.Pix[4*i+3] = v*17, v*17, v*17, 255
+	}
+	return out, nil
+}
+
+// drainQueue runs the work queued for the main goroutine.
+func (d *viewFixture) drainQueue() {
+	for {
+		select {
+		case f := <-d.queue:
+			f()
+		default:
+			return
+		}
+	}
+}
+
+// averageFrameTime returns the average main-goroutine time per pan step.
+func (d *viewFixture) averageFrameTime(steps int, dx float32, order int) time.Duration {
+	var spent time.Duration
+	for n := range steps {
+		began := time.Now()
+		d.geo.pan(dx, dx/3)
+		d.geometryChanged(n%order == 0)
+		d.drainQueue()
+		spent += time.Since(began)
+	}
+	return spent / time.Duration(steps)
+}
+
+// BenchmarkPanningADrawing pans an A0 drawing on a 1180 x 820 tablet at scale 2, at 600 % and at the zoom that needs
+// the most tiles. It reports the time until locally cached tiles are sharp (target: 300 ms at 600 %), also relative to
+// decoding them sequentially; the share of a frame that a pan step takes on the main goroutine while tiles load; and
+// memory use relative to its limit (the tile cache plus three viewport images).
+func BenchmarkPanningADrawing(b *testing.B) {
+	for name, zoom := range map[string]float32{"600": maxZoom, "most-tiles": 1.06 * 12800 / 2 / 3370} {
+		b.Run(name, func(b *testing.B) { panDrawing(b, zoom) })
+	}
+}
+
+func panDrawing(b *testing.B, zoom float32) {
+	before := heapMiB()
+	d := newViewFixture(b, newPNGTileSource(b), fyne.NewSize(1180, 820))
+	d.setScale(2)
+	d.geo.fit, d.geo.zoom = FitFree, zoom
+	d.geometryChanged(true)
+	d.runUntil("it is sharp", d.isSharp)
+	crisp := func(dx, dy float32) time.Duration {
+		d.geo.pan(dx, dy)
+		began := time.Now()
+		d.geometryChanged(true)
+		d.runUntil("it is sharp", d.isSharp)
+		return time.Since(began)
+	}
+	source := d.source.(*pngTileSource)
+	const frame = time.Second / 60
+	var coming, device, memory time.Duration
+	limit, rests, tiles := 0.0, 0, int64(0)
+	for b.Loop() {
+		for range 4 {
+			coming += d.averageFrameTime(40, -6, 8)
+			crisp(0, 0)
+			fetched := source.decoded.Load()
+			device += crisp(-1180, -300)
+			tiles += source.decoded.Load() - fetched
+			memory += crisp(300, 100) // pan back
+			rests++
+			limit = max(limit, heapMiB()-before)
+		}
+		crisp(9000, 9000)
+	}
+	picture := float64(len(d.PageView.sharp.img.Pix))
+	b.ReportMetric(float64(device.Milliseconds())/float64(rests), "ms-crisp-from-device")
+	b.ReportMetric(float64(memory.Milliseconds())/float64(rests), "ms-crisp-from-memory")
+	began := time.Now()
+	for range tiles {
+		_, _ = source.Tile(b.Context(), 1, TiledWidthLarge, 0, 0)
+	}
+	b.ReportMetric(float64(device)/float64(time.Since(began)), "crisp/decoding")
+	b.ReportMetric(float64(coming)/float64(rests)/float64(frame), "step/frame")
+	b.ReportMetric(limit, "MB")
+	b.ReportMetric(limit*(1<<20)/(float64(cacheBudget())+3*picture), "share-of-bound")
+	d.Close()
+}

@@ -1,0 +1,257 @@
+package pageview
+
+import (
+	"context"
+	"errors"
+	"image"
+	"image/color"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+	"pgregory.net/rapid"
+
+	"phonghop/shared/protocol"
+)
+
+// stripedSource is a Source whose tiles have one-pixel stripes, so that tests can detect scaling.
+type stripedSource struct {
+	w, h       float32
+	finest     atomic.Int32                          // maximum tiled width; 0 means protocol.MaxTileWidth
+	available  atomic.Bool                           // if false, placeholders are returned
+	beforeTile func(context.Context, imageKey) error // blocks a tile until it returns
+
+	mu       sync.Mutex
+	requests map[imageKey]int
+}
+
+func newStripedSource(w, h float32) *stripedSource {
+	l := &stripedSource{w: w, h: h, requests: map[imageKey]int{}}
+	l.available.Store(true)
+	return l
+}
+
+func (l *stripedSource) Pages() int                           { return 1 }
+func (l *stripedSource) PageSize(int) (width, height float32) { return l.w, l.h }
+func (l *stripedSource) height(width int) int                 { return max(round(float32(width)*l.h/l.w), 1) }
+func (l *stripedSource) PageImage(_ context.Context, _, width int) (*image.RGBA, error) {
+	return image.NewRGBA(image.Rect(0, 0, width, l.height(width))), nil
+}
+
+func (l *stripedSource) MaxTileWidth(int) int {
+	finest := protocol.MaxTileWidth(float64(l.w), float64(l.h))
+	if known := int(l.finest.Load()); known > 0 && known < finest && l.refusedOnce() {
+		return known
+	}
+	return finest
+}
+
+// refusedOnce reports whether a too-fine tile was requested. Until then a client does not know the limit.
+func (l *stripedSource) refusedOnce() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for k := range l.requests {
+		if k.width > int(l.finest.Load()) {
+			return true
+		}
+	}
+	return false
+}
+
+var errNotNow = errors.New("not now")
+
+func (l *stripedSource) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	if l.beforeTile != nil {
+		if err := l.beforeTile(ctx, imageKey{page, width, x, y}); err != nil {
+			return nil, err
+		}
+	}
+	l.mu.Lock()
+	l.requests[imageKey{page, width, x, y}]++
+	l.mu.Unlock()
+	if known := int(l.finest.Load()); known > 0 && width > known {
+		return nil, errors.New("too fine")
+	}
+	r := image.Rect(x*TileSize, y*TileSize, (x+1)*TileSize, (y+1)*TileSize).Intersect(image.Rect(0, 0, width, l.height(width)))
+	img := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
+	if !l.available.Load() {
+		return img, errNotNow
+	}
+	for y := range r.Dy() {
+		for x := range r.Dx() {
+			img.SetRGBA(x, y, stripe(r.Min.X+x, r.Min.Y+y))
+		}
+	}
+	return img, nil
+}
+
+// stripe returns black for every second column and for some rows.
+func stripe(x, y int) color.RGBA {
+	v := uint8(255)
+	if x%2 == 0 || y%64 == 5 {
+		v = 0
+	}
+	return color.RGBA{v, v, v, 255}
+}
+
+// maxRequestCount returns the highest request count of any tile.
+func (l *stripedSource) maxRequestCount() (limit int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, n := range l.requests {
+		limit = max(limit, n)
+	}
+	return limit
+}
+
+func (d *viewFixture) setScale(scale float32) {
+	if c, ok := d.w.Canvas().(test.WindowlessCanvas); ok {
+		c.SetScale(scale)
+	}
+	d.Refresh()
+}
+
+// For any page, view, density and zoom up to 600 %, the tiles match the screen resolution within 5 %, up to the finest
+// available, and are never finer than needed.
+func TestTileResolutionMatchesScreen(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		side := rapid.Float32Range(28, 14400)
+		l := &stripedSource{w: side.Draw(t, "w"), h: side.Draw(t, "h")}
+		g := pageGeometry{viewW: rapid.Float32Range(200, 2600).Draw(t, "vw"), viewH: rapid.Float32Range(200, 1600).Draw(t, "vh"), pageW: l.w, pageH: l.h,
+			fit: FitFree, zoom: maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom")}
+		g.clamp()
+		density := rapid.Float32Range(1, 3).Draw(t, "density")
+		plan := g.plan(1, density)
+		p := &pageRenderer{source: l}
+		if plan.w <= ImageWidthLarge {
+			return // whole pages
+		}
+		got, finest := p.tileWidth(plan), l.MaxTileWidth(1)
+		if float64(got) < float64(plan.w)/1.05-1 && got < finest {
+			t.Fatalf("tiles of %d for %d pixels; there are some of %d", got, plan.w, finest)
+		}
+		if got > TiledWidthLarge && isWideEnough(plan.w, got/2) {
+			t.Fatalf("tiles of %d for %d pixels", got, plan.w)
+		}
+		if float64(plan.w)/float64(l.w) <= protocol.TileDensity && finest < protocol.TileWidthFinest && got < plan.w*100/106 &&
+			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.MaxTiledSide {
+			t.Fatalf("a page of %v x %v has tiles up to %d and is %d wide", l.w, l.h, finest, plan.w)
+		}
+	})
+}
+
+// At 600 % on a high-density screen, tiles are shown pixel for pixel. After panning, the overlap is not fetched or
+// rendered again and joins the new area seamlessly.
+func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
+	const w, h = 800, 600 // 12,800 pixels wide at 600 % zoom and scale 2, which matches the finer tiles exactly
+	l := newStripedSource(w, h)
+	d := newViewFixture(t, l, fyne.NewSize(400, 300))
+	d.setScale(2)
+	d.SetMargin(0)
+	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	d.geometryChanged(true)
+	d.runUntil("it is sharp", d.isSharp)
+	check := func() {
+		t.Helper()
+		s := d.PageView.sharp
+		if s.sourceWidth != protocol.TileWidthFine || s.w != protocol.TileWidthFine {
+			t.Fatalf("%d pixels made of tiles of %d", s.w, s.sourceWidth)
+		}
+		for y := range s.region.Dy() {
+			for x := range s.region.Dx() {
+				if got, want := s.img.RGBAAt(x, y), stripe(s.region.Min.X+x, s.region.Min.Y+y); got != want {
+					t.Fatalf("at %d,%d of %v: %v, want %v", x, y, s.region, got, want)
+				}
+			}
+		}
+	}
+	check()
+	for range 6 {
+		d.geo.pan(-140, 90)
+		d.geometryChanged(true)
+		d.runUntil("it is sharp again", d.isSharp)
+		check()
+	}
+	if limit := l.maxRequestCount(); limit > 1 {
+		t.Errorf("a tile was fetched %d times", limit)
+	}
+}
+
+// With an older server that lacks finer tiles, the page is rendered from coarser ones without an error.
+func TestServerWithoutFinerTiles(t *testing.T) {
+	l := newStripedSource(800, 600)
+	l.finest.Store(TiledWidthLargest)
+	d := newViewFixture(t, l, fyne.NewSize(400, 300))
+	d.setScale(2)
+	d.OnFailed = func(_ int, err error) { t.Errorf("failed: %v", err) }
+	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	d.geometryChanged(true)
+	d.runUntil("it is as sharp as it can be", d.isSharp)
+	if got := d.PageView.sharp.sourceWidth; got != TiledWidthLargest {
+		t.Errorf("painted from %d", got)
+	}
+}
+
+// A placeholder is shown and then replaced once the real tile is available.
+func TestPlaceholderTilesAreNotCached(t *testing.T) {
+	l := newStripedSource(800, 600)
+	l.available.Store(false)
+	d := newViewFixture(t, l, fyne.NewSize(400, 300))
+	d.setScale(2)
+	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	d.geometryChanged(true)
+	d.runUntil("something stands in", func() bool { return d.PageView.sharp.sourceWidth == protocol.TileWidthFine })
+	if d.PageView.sharp.final || d.failed != nil {
+		t.Errorf("taken for the best; failure %v", d.failed)
+	}
+	l.available.Store(true)
+	d.geo.pan(1, 1)
+	d.geometryChanged(true)
+	d.runUntil("the tiles are there", d.isSharp)
+	if s := d.PageView.sharp; s.img.RGBAAt(0, 0) != stripe(s.region.Min.X, s.region.Min.Y) {
+		t.Error("not the page's own pixels")
+	}
+}
+
+// Slow tiles are shown as they arrive, and the central ones are requested first.
+func TestTilesAreShownProgressively(t *testing.T) {
+	l := newStripedSource(800, 600)
+	d := newViewFixture(t, l, fyne.NewSize(400, 300))
+	d.setScale(2)
+	d.geo.fit, d.geo.zoom, d.geo.x, d.geo.y = FitFree, maxZoom, 1000, 900
+	seen := d.geo.plan(1, d.scale()).visible
+	middle := seen.Min.Add(seen.Max).Div(2)
+	first := imageKey{page: 1, width: protocol.TileWidthFine, x: middle.X / TileSize, y: middle.Y / TileSize}
+	rest, asked := make(chan struct{}), make(chan imageKey, maxTiles)
+	l.beforeTile = func(ctx context.Context, tile imageKey) error {
+		asked <- tile
+		if tile == first {
+			return nil
+		}
+		select {
+		case <-rest:
+			return nil
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	d.geometryChanged(true)
+	d.runUntil("a part is shown", func() bool { s := d.PageView.sharp; return s.img != nil && s.sourceWidth == protocol.TileWidthFine })
+	s := d.PageView.sharp
+	if s.final {
+		t.Error("taken for all")
+	}
+	at := middle.Sub(s.region.Min)
+	if got, want := s.img.RGBAAt(at.X, at.Y), stripe(middle.X, middle.Y); got != want {
+		t.Errorf("in the middle %v, want %v", got, want)
+	}
+	early := []imageKey{<-asked, <-asked, <-asked, <-asked}
+	if len(early) != maxTileFetches || !slices.Contains(early, first) {
+		t.Errorf("%v is not among %v", first, early)
+	}
+	close(rest)
+	d.runUntil("all is there", d.isSharp)
+}

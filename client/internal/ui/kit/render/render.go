@@ -1,0 +1,113 @@
+package render
+
+import (
+	"image"
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Renderer is a fyne.WidgetRenderer built from a list of objects and functions for layout, minimum size and refresh.
+// Create it with NewRenderer, or set all function fields and call Init.
+type Renderer struct {
+	Children  []fyne.CanvasObject
+	OnLayout  func(size fyne.Size)
+	OnMinSize func() fyne.Size
+	OnRefresh func()
+	Size      func() fyne.Size // current size of the widget
+}
+
+// NewRenderer creates the renderer for w.
+func NewRenderer(w fyne.Widget, layout func(fyne.Size), minSize func() fyne.Size, refresh func(), objects ...fyne.CanvasObject) *Renderer {
+	d := &Renderer{Children: objects, OnLayout: layout, OnMinSize: minSize, OnRefresh: refresh, Size: w.Size}
+	return d.Init()
+}
+
+// Init completes a new renderer. Fyne discards a renderer a minute after its widget was last visible and does not pass
+// the widget's size to the next one, so it must be laid out now or it would appear empty.
+func (d *Renderer) Init() *Renderer {
+	d.OnRefresh()
+	if size := d.Size(); size.Width > 0 {
+		d.OnLayout(size)
+	}
+	return d
+}
+
+// Layout implements fyne.WidgetRenderer.
+func (d *Renderer) Layout(size fyne.Size) { d.OnLayout(size) }
+
+// MinSize implements fyne.WidgetRenderer.
+func (d *Renderer) MinSize() fyne.Size { return d.OnMinSize() }
+
+// Objects implements fyne.WidgetRenderer.
+func (d *Renderer) Objects() []fyne.CanvasObject { return d.Children }
+
+// Destroy implements fyne.WidgetRenderer.
+func (d *Renderer) Destroy() {}
+
+// Refresh implements fyne.WidgetRenderer.
+func (d *Renderer) Refresh() {
+	d.OnRefresh()
+	if size := d.Size(); size.Width > 0 { // at width 0, text would wrap after every character
+		d.OnLayout(size)
+	}
+	for _, o := range d.Children {
+		o.Refresh()
+	}
+}
+
+// Place moves and resizes an object in one call.
+func Place(o fyne.CanvasObject, x, y, w, h float32) {
+	o.Move(fyne.NewPos(x, y))
+	o.Resize(fyne.NewSize(w, h))
+}
+
+// IconRaster is an icon rasterised at its exact pixel size in a theme colour.
+type IconRaster struct {
+	*canvas.Raster
+	style *iconStyle
+}
+
+type iconStyle struct {
+	name  icons.Name
+	color fyne.ThemeColorName
+}
+
+// NewIconRaster creates an IconRaster that is empty until Set is called.
+func NewIconRaster() IconRaster {
+	look := &iconStyle{}
+	raster := canvas.NewRaster(func(w, h int) image.Image { return theme.DrawIcon(look.name, theme.Color(look.color), w, h) })
+	return IconRaster{raster, look}
+}
+
+// Set changes the icon and colour; an empty name hides it.
+func (g IconRaster) Set(name icons.Name, c fyne.ThemeColorName) {
+	g.style.name, g.style.color = name, c
+	g.Hidden = name == ""
+}
+
+// StyleRect sets a rectangle's theme colours and corner radius. An empty colour name means transparent.
+func StyleRect(r *canvas.Rectangle, fill, border fyne.ThemeColorName, stroke, radius float32) {
+	r.FillColor, r.StrokeColor, r.StrokeWidth = color.Transparent, color.Transparent, 0
+	if fill != "" {
+		r.FillColor = theme.Color(fill)
+	}
+	if border != "" {
+		r.StrokeColor, r.StrokeWidth = theme.Color(border), stroke
+	}
+	r.CornerRadius = theme.Scaled(radius)
+}
+
+// NewRect creates a transparent rectangle.
+func NewRect() *canvas.Rectangle { return canvas.NewRectangle(color.Transparent) }
+
+// CallIfSet calls an optional callback.
+func CallIfSet(f func()) {
+	if f != nil {
+		f()
+	}
+}

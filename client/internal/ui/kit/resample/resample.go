@@ -1,0 +1,271 @@
+package resample
+
+import (
+	"encoding/binary"
+	"image"
+	"math"
+	"runtime"
+	"slices"
+	"sync"
+	"sync/atomic"
+)
+
+// weightOne is 1.0 in fixed point: the filter weights of a pixel add up to it.
+const weightOne = 1 << 14
+
+// axisFilter holds, for one axis, the source pixels and weights of each output pixel.
+type axisFilter struct {
+	taps    int
+	first   []int   // first source pixel of each output pixel
+	weights []int32 // taps weights per output pixel
+}
+
+// newAxisFilter computes the weights for output pixels from..to when a source of length of is scaled to length page.
+// Weights depend only on the position on the page, so separately rendered regions join seamlessly.
+func newAxisFilter(page, of, from, to int) axisFilter {
+	step := float64(of) / float64(page)
+	stretch := max(step, 1) // upscaling needs only the neighbours; downscaling needs every covered pixel
+	reach := kernelRadius() * stretch
+	a := axisFilter{taps: min(int(math.Ceil(2*reach))+1, of), first: make([]int, to-from)}
+	a.weights = make([]int32, a.taps*(to-from))
+	for i := range a.first {
+		centre := (float64(from+i)+0.5)*step - 0.5
+		a.first[i] = min(max(int(math.Ceil(centre-reach)), 0), of-a.taps)
+		a.fillWeights(a.weights[i*a.taps:(i+1)*a.taps], float64(a.first[i])-centre, stretch)
+	}
+	return a
+}
+
+// fillWeights computes the weights of one output pixel whose first source pixel is at offset at. They always sum to
+// weightOne, so white stays white.
+func (a axisFilter) fillWeights(w []int32, at, stretch float64) {
+	sum := 0.0
+	all := make([]float64, 0, 16)
+	for k := range w {
+		v := kernelAt(math.Abs(at+float64(k)) / stretch)
+		all = append(all, v)
+		sum += v
+	}
+	left, limit := int32(weightOne), 0
+	for k, v := range all {
+		w[k] = int32(math.Round(v / sum * weightOne))
+		left -= w[k]
+		if w[k] > w[limit] {
+			limit = k
+		}
+	}
+	w[limit] += left
+}
+
+// kernelRadius returns the filter radius in pixels. It is 1 in the browser, which has only one thread.
+func kernelRadius() float64 {
+	if runtime.GOOS == "js" {
+		return 1
+	}
+	return 2
+}
+
+// kernelAt returns the filter weight at distance t: Catmull-Rom, or linear if the radius is 1.
+func kernelAt(t float64) float64 {
+	switch {
+	case t >= kernelRadius():
+		return 0
+	case kernelRadius() == 1:
+		return 1 - t
+	case t < 1:
+		return (1.5*t-2.5)*t*t + 1
+	}
+	return ((-0.5*t+2.5)*t-4)*t + 2
+}
+
+// Source is a whole-page image that is read by rows. Row fills its slice with the pixels from column x, each packed
+// as R, G, B, A from the lowest byte.
+type Source interface {
+	Size() (w, h int)
+	Row(y, x int, row []uint32)
+}
+
+// Region scales src to size and writes part of the result into dst, whose corner is at origin in the scaled image.
+// Each worker goroutine gets its own check from proceed and calls it after each line. It returns false if any worker
+// was cancelled.
+func Region(src Source, size image.Point, part image.Rectangle, dst *image.RGBA, origin image.Point, proceed func() func() bool) bool {
+	if part.Empty() {
+		return true
+	}
+	w, h := src.Size()
+	across, down := newAxisFilter(size.X, w, part.Min.X, part.Max.X), newAxisFilter(size.Y, h, part.Min.Y, part.Max.Y)
+	bands := min(runtime.GOMAXPROCS(0), 4, (part.Dy()+63)/64)
+	var wait sync.WaitGroup
+	var ended atomic.Bool
+	for b := range bands {
+		from, to := part.Dy()*b/bands, part.Dy()*(b+1)/bands
+		wait.Go(func() {
+			p, on := newBandScaler(src, across, down), proceed()
+			for y := from; y < to; y++ {
+				at := dst.PixOffset(part.Min.X-origin.X+dst.Rect.Min.X, part.Min.Y+y-origin.Y+dst.Rect.Min.Y)
+				p.renderLine(y, dst.Pix[at:at+4*part.Dx()])
+				if !on() {
+					ended.Store(true)
+					return
+				}
+			}
+		})
+	}
+	wait.Wait()
+	return !ended.Load()
+}
+
+// SourceBounds returns the pixels of a source of size src that Region reads to render part, which must not be empty.
+func SourceBounds(src, size image.Point, part image.Rectangle) image.Rectangle {
+	x, y := newAxisFilter(size.X, src.X, part.Min.X, part.Max.X), newAxisFilter(size.Y, src.Y, part.Min.Y, part.Max.Y)
+	return image.Rect(x.first[0], y.first[0], x.first[len(x.first)-1]+x.taps, y.first[len(y.first)-1]+y.taps)
+}
+
+// bandScaler renders consecutive lines and caches the source rows that the next line also needs.
+type bandScaler struct {
+	src           Source
+	across, down  axisFilter
+	left          int // first source column
+	raw, previous []uint32
+	previousY     int
+	rows          []scaledRow // ring buffer indexed by row number
+	tapRows       [][]uint32  // rows used by the current line
+}
+
+// scaledRow is a source row scaled to the output width. Identical rows have the same contentID.
+type scaledRow struct {
+	y, contentID int
+	pix          []uint32
+}
+
+func newBandScaler(src Source, across, down axisFilter) *bandScaler {
+	left, right := across.first[0], slices.Max(across.first)+across.taps
+	p := &bandScaler{src: src, across: across, down: down, left: left, previousY: -1}
+	p.raw, p.previous = make([]uint32, right-left), make([]uint32, right-left)
+	p.rows, p.tapRows = make([]scaledRow, down.taps+1), make([][]uint32, down.taps)
+	for i := range p.rows {
+		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(across.first))}
+	}
+	return p
+}
+
+func (p *bandScaler) renderLine(y int, out []byte) {
+	n := p.down.taps
+	rows, first := p.tapRows, p.down.first[y]
+	kind, same := 0, true
+	for k := range n {
+		r := p.scaledRowAt(first + k)
+		rows[k] = r.pix
+		if k == 0 {
+			kind = r.contentID
+		}
+		same = same && r.contentID == kind
+	}
+	if same {
+		for x, c := range rows[0] {
+			binary.LittleEndian.PutUint32(out[4*x:], c)
+		}
+		return
+	}
+	blendRows(rows, p.down.weights[y*n:(y+1)*n], out)
+}
+
+// blendRows computes the weighted sum of rows. The race detector is disabled because it is too slow here; no other
+// goroutine uses this output line.
+//
+//go:norace
+//go:nocheckptr
+func blendRows(rows [][]uint32, weights []int32, out []byte) {
+	for x, c := range rows[0] {
+		flat := true
+		for _, r := range rows[1:] {
+			if r[x] != c {
+				flat = false
+				break
+			}
+		}
+		if flat {
+			binary.LittleEndian.PutUint32(out[4*x:], c)
+			continue
+		}
+		var r, g, b int32
+		for k, row := range rows {
+			c, w := row[x], weights[k]
+			r += int32(c&0xff) * w
+			g += int32(c>>8&0xff) * w
+			b += int32(c>>16&0xff) * w
+		}
+		binary.LittleEndian.PutUint32(out[4*x:], packPixel(r, g, b))
+	}
+}
+
+func packPixel(r, g, b int32) uint32 {
+	return clampToByte(r) | clampToByte(g)<<8 | clampToByte(b)<<16 | 0xff<<24
+}
+
+// clampToByte rounds a weighted sum to a byte, clamping the kernel's overshoot.
+func clampToByte(v int32) uint32 { return uint32(min(max((v+weightOne/2)>>14, 0), 255)) } //nolint:gosec // 0 to 255
+
+// scaledRowAt returns source row y scaled to the output width.
+func (p *bandScaler) scaledRowAt(y int) scaledRow {
+	r := &p.rows[y%len(p.rows)]
+	if r.y == y {
+		return *r
+	}
+	p.src.Row(y, p.left, p.raw)
+	if before := &p.rows[max(p.previousY, 0)%len(p.rows)]; p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.raw, p.previous) {
+		copy(r.pix, before.pix)
+		r.contentID = before.contentID
+	} else {
+		p.scaleRow(r.pix)
+		r.contentID = y + 1
+	}
+	r.y = y
+	p.raw, p.previous, p.previousY = p.previous, p.raw, y
+	return *r
+}
+
+// scaleRow scales the current row to the output width. It uses only this goroutine's memory.
+//
+//go:norace
+//go:nocheckptr
+func (p *bandScaler) scaleRow(out []uint32) {
+	n := p.across.taps
+	for x := range out {
+		from := p.across.first[x] - p.left
+		taps := p.raw[from : from+n]
+		c, flat := taps[0], true
+		for _, other := range taps[1:] {
+			if other != c {
+				flat = false
+				break
+			}
+		}
+		if flat {
+			out[x] = c
+			continue
+		}
+		var r, g, b int32
+		for k, w := range p.across.weights[x*n : (x+1)*n] {
+			c := taps[k]
+			r += int32(c&0xff) * w
+			g += int32(c>>8&0xff) * w
+			b += int32(c>>16&0xff) * w
+		}
+		out[x] = packPixel(r, g, b)
+	}
+}
+
+// ImageRows is a Source backed by a whole-page image.
+type ImageRows struct{ Image *image.RGBA }
+
+// Size implements Source.
+func (s ImageRows) Size() (w, h int) { return s.Image.Rect.Dx(), s.Image.Rect.Dy() }
+
+// Row implements Source.
+func (s ImageRows) Row(y, x int, row []uint32) {
+	pix := s.Image.Pix[y*s.Image.Stride+4*x:]
+	for i := range row {
+		row[i] = binary.LittleEndian.Uint32(pix[4*i:])
+	}
+}

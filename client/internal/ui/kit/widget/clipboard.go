@@ -1,8 +1,0 @@
-//go:build !js
-
-package widget
-
-import "fyne.io/fyne/v2"
-
-// CopyText copies text to the clipboard.
-func CopyText(text string) { fyne.CurrentApp().Clipboard().SetContent(text) }

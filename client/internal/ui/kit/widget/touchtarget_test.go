@@ -1,0 +1,29 @@
+package widget_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Touch targets are large enough for a finger at every scale.
+func TestMinimumTouchTargets(t *testing.T) {
+	app := test.NewTempApp(t)
+	for _, scale := range []float32{1, 1.5, 2} {
+		theme.Apply(app, theme.Options{Scale: scale})
+		for name, o := range map[string]fyne.CanvasObject{
+			"button": widget.NewButton("A", widget.Outlined, nil), "icon": widget.NewIconButton("x", "", nil), "icon with word": widget.NewIconButton("x", "Xóa", nil),
+			"card": widget.NewCard(widget.CardData{Title: "A"}, nil), "compact card": widget.NewCard(widget.CardData{Title: "A", Compact: true}, nil),
+			"choice": input.NewChoice([]string{"A", "B"}, 0, nil), "field": input.NewTextField("", ""),
+		} {
+			if m := o.MinSize(); m.Height < theme.MinTouchTarget*scale || m.Width < theme.MinTouchTarget*scale {
+				t.Errorf("%s at %g: %v", name, scale, m)
+			}
+		}
+	}
+}
