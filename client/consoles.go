@@ -16,25 +16,30 @@ import (
 
 // newConsoles returns the factories for the chair's and secretary's screens.
 func newConsoles(device *controller.Controller) screen.Consoles {
+	newVotePanel := func(id string, on fyne.Window) *votescreen.Chair {
+		return votescreen.NewChair(device.VoteService, device.AnnotationService, id, votescreen.NewSaver(on))
+	}
 	return screen.Consoles{
 		Save: func(on fyne.Window, name string, data []byte, done func(string)) {
 			votescreen.NewSaver(on)(name, data, done)
 		},
 		Pick: func(on fyne.Window, chosen func([]admin.File)) { deskscreen.Dialogs{Window: on}.Pick(chosen) },
 		Ballot: func(on fyne.Window, see func(votes.BallotView)) screen.BallotOverlay {
-			b := votescreen.NewBallot(device)
+			b := votescreen.NewBallot(device.VoteService, device.AnnotationService)
 			b.OnViewDocument, b.Save = see, votescreen.NewSaver(on)
 			return b
 		},
 		Chair: func(id string, on fyne.Window, leads screen.Navigation) screen.Console {
-			return chairscreen.New(device, id, chairscreen.Options{OnLeave: leads.Leave, OnRead: func(item meeting.ItemID) { leads.Read(id, item, "") },
+			services := chairscreen.Services{Chair: device.ChairService, Reader: device.ReaderService, Conclusions: device.ConclusionService,
+				RollCall: device.RollCallService, Drafts: device.AnnotationService}
+			return chairscreen.New(services, id, chairscreen.Options{OnLeave: leads.Leave, OnRead: func(item meeting.ItemID) { leads.Read(id, item, "") },
 				OnAttendance: func() { leads.Attendance(id) },
 				OnConclusion: func(item meeting.ItemID) { leads.Conclusion(id, item) },
-				Votes:        votescreen.NewChair(device, id, votescreen.NewSaver(on)), Floor: floorscreen.NewSection(device, id)})
+				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(device.SpeakerService, id)})
 		},
 		Desk: func(id string, on fyne.Window, leads screen.Navigation) screen.Console {
 			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: leads.Leave, OnRead: leads.Read,
-				Votes: votescreen.NewDesk(device, votescreen.NewSaver(on)), Save: votescreen.NewPrintSaver(on)})
+				Votes: votescreen.NewDesk(device.VoteService, newVotePanel("", on), device.Rules), Save: votescreen.NewPrintSaver(on)})
 			takes := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { takes.drop(files) })
 			return takes

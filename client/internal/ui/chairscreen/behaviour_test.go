@@ -82,7 +82,7 @@ func withConsole(t *testing.T, view chair.ChairView, f func(t *testing.T, r *fak
 	synctest.Test(t, func(t *testing.T) {
 		uitest.App(theme.Options{Mode: theme.Light})
 		r := &fakeActions{view: view}
-		s := New(r, "m", Options{})
+		s := New(fakeServices(r), "m", Options{})
 		defer s.Close()
 		w := test.NewWindow(s.Object())
 		defer w.Close()
@@ -294,7 +294,7 @@ func TestPagesClose(t *testing.T) {
 func TestNavigationCallbacks(t *testing.T) {
 	uitest.App(theme.Options{})
 	left, read := 0, meeting.ItemID("")
-	s := New(&fakeActions{view: sittingView()}, "m", Options{OnLeave: func() { left++ }, OnRead: func(i meeting.ItemID) { read = i }})
+	s := New(fakeServices(&fakeActions{view: sittingView()}), "m", Options{OnLeave: func() { left++ }, OnRead: func(i meeting.ItemID) { read = i }})
 	defer s.Close()
 	w := test.NewTempWindow(t, s.Object())
 	w.Resize(fyne.NewSize(1280, 800))

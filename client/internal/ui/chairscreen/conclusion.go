@@ -37,14 +37,14 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApprove {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.actions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.services.Conclusions.ApproveConclusion(s.id, item, is.Number)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.actions.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.SetProjectorMode(s.id, show)) }).WithIcon(icons.Presentation))
 	}
 	if s.options.OnConclusion != nil {
 		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.Plain, func() { s.options.OnConclusion(item) }))

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
@@ -25,8 +24,9 @@ type fakeActions struct {
 	upright bool
 }
 
-var _ Actions = (*fakeActions)(nil)
-var _ Actions = (*controller.Controller)(nil)
+func fakeServices(r *fakeActions) Services {
+	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Drafts: r}
+}
 
 func (r *fakeActions) record(format string, args ...any) string {
 	r.commands = append(r.commands, fmt.Sprintf(format, args...))

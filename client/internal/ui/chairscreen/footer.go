@@ -90,7 +90,7 @@ func stepHint(v chair.ChairView) string {
 
 func (f *footer) runNextStep() {
 	s, st := f.screen, f.step
-	do := func() { s.handleResult(s.actions.PerformStep(s.id, st)) }
+	do := func() { s.handleResult(s.services.Chair.PerformStep(s.id, st)) }
 	if st.Kind == chair.StepOpen && !s.view.Quorum.Met() {
 		s.confirm(noQuorumQuestion(s.view.Quorum), do)
 		return

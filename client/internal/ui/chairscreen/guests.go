@@ -72,7 +72,7 @@ func (s *Screen) guestButton(step guestStep, in ...rollcall.GuestRow) fyne.Canva
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(i18n.T(step.buttonKey), widget.Outlined, func() { s.handleResult(s.actions.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
+	button := widget.NewButton(i18n.T(step.buttonKey), widget.Outlined, func() { s.handleResult(s.services.RollCall.SetGuestPresence(s.id, item, step.to, who...)) }).WithIcon(step.icon)
 	return widget.Flow(theme.Gap, button)
 }
 

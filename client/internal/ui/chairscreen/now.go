@@ -140,7 +140,7 @@ func reportedBy(i agenda.ItemRow) string {
 
 func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.actions.IsPresentedPagePortrait(s.id)}
+	return []any{v.Current, v.Phase, v.RestrictedNow, v.Presenting, v.Followers, v.CanRecall, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.id)}
 }
 
 // buildPresentation shows what is on the projector, who is presenting and how many people follow.
@@ -217,7 +217,7 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 		return func() {
 			at := p.Position
 			at.Place.Page = to
-			s.handleResult(s.actions.PresentPosition(s.id, at))
+			s.handleResult(s.services.Reader.PresentPosition(s.id, at))
 		}
 	}
 	page := p.Position.Place.Page
@@ -226,7 +226,7 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 	back.SetEnabled(page > 1)
 	on.SetEnabled(page < p.Pages)
 	objects := []fyne.CanvasObject{back, on}
-	if s.actions.IsPresentedPagePortrait(s.id) {
+	if s.services.Reader.IsPresentedPagePortrait(s.id) {
 		objects = append(objects, s.scrollButton())
 	}
 	return widget.Flow(10, objects...)
@@ -256,7 +256,7 @@ func (s *Screen) scrollButton() fyne.CanvasObject {
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
 		s.projectorScroll = projectorScroll{s.view.Presenting.Position, to}
-		s.actions.ScrollProjector(s.id, to)
+		s.services.Reader.ScrollProjector(s.id, to)
 		s.Refresh()
 	}).WithIcon(icon)
 }
@@ -266,14 +266,14 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.Current
 	var buttons []fyne.CanvasObject
 	if v.CanRecall {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.actions.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.services.Chair.Recall(s.id)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanHoldFollowers {
 		key := "presenter.hold"
 		if v.FollowersHeld {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.actions.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.HoldFollowers(s.id, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
 	if !v.RestrictedNow {
 		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
@@ -283,7 +283,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 		if v.HasPresented {
 			take = i18n.T("presenter.take_back")
 		}
-		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.id, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
 	if len(v.Presenters) > 0 {
 		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
@@ -314,8 +314,8 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.actions.GivePresenter(s.id, w.Person)) })
-		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.handleResult(s.actions.DeclinePresenterRequest(s.id, w.Person)) })
+		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.id, w.Person)) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.handleResult(s.services.Chair.DeclinePresenterRequest(s.id, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.Flow(8, give, decline)))

@@ -82,24 +82,24 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.Current {
-		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.actions.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
+		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.services.Chair.StartItem(s.id, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.Current {
-		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.actions.SuspendItem(s.id, i.ID)) })
+		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.services.Chair.SuspendItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.actions.EndItem(s.id, i.ID)) })
+		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.services.Chair.EndItem(s.id, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.actions.ReinstateItem(s.id, i.ID)) })
+		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.services.Chair.ReinstateItem(s.id, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
-			add(i18n.T("chair.postpone"), widget.Outlined, icons.Calendar, func() { s.askReason(i, i18n.T("chair.postpone"), s.actions.PostponeItem) })
+			add(i18n.T("chair.postpone"), widget.Outlined, icons.Calendar, func() { s.askReason(i, i18n.T("chair.postpone"), s.services.Chair.PostponeItem) })
 		}
 		if i.State != meeting.Withdrawn {
-			add(i18n.T("chair.withdraw"), widget.Danger, icons.X, func() { s.askReason(i, i18n.T("chair.withdraw"), s.actions.WithdrawItem) })
+			add(i18n.T("chair.withdraw"), widget.Danger, icons.X, func() { s.askReason(i, i18n.T("chair.withdraw"), s.services.Chair.WithdrawItem) })
 		}
 	}
 	return out
@@ -108,7 +108,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 // askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
 func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) string) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
-	typed := pane.NewDraft(s.actions, "reason/"+s.id+"/"+string(i.ID), field)
+	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.id+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
@@ -182,7 +182,7 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.Acting, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.handleResult(s.actions.AllowActing(s.id, p.ID, i == 1))
+			s.handleResult(s.services.Chair.AllowActing(s.id, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
 			widget.NewText(joinWithDot(p.Name, p.Position), widget.StyleBody), choice))
@@ -192,11 +192,11 @@ func (s *Screen) buildDelegation() fyne.CanvasObject {
 
 func (s *Screen) confirmEndSitting() {
 	s.confirm(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), Help: i18n.T("chair.end_sitting_help"), Yes: i18n.T("chair.end_sitting"), No: i18n.T("common.cancel")},
-		func() { s.closePagesWithResult(s.actions.EndSitting(s.id)) })
+		func() { s.closePagesWithResult(s.services.Chair.EndSitting(s.id)) })
 }
 
 func (s *Screen) confirmClose() {
-	s.confirm(closeQuestion(), func() { s.closePagesWithResult(s.actions.CloseMeeting(s.id)) })
+	s.confirm(closeQuestion(), func() { s.closePagesWithResult(s.services.Chair.CloseMeeting(s.id)) })
 }
 
 func (s *Screen) pickPresenter() {
@@ -205,7 +205,7 @@ func (s *Screen) pickPresenter() {
 		reporter = i.ReporterID
 	}
 	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
-		func(id meeting.PersonID) { s.closePagesWithResult(s.actions.GivePresenter(s.id, id)) })
+		func(id meeting.PersonID) { s.closePagesWithResult(s.services.Chair.GivePresenter(s.id, id)) })
 }
 
 func (s *Screen) pickChair() {
@@ -215,7 +215,7 @@ func (s *Screen) pickChair() {
 			return
 		}
 		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), Yes: i18n.T("chair.hand_over"), No: i18n.T("common.cancel")},
-			func() { s.closePagesWithResult(s.actions.PassChair(s.id, id)) })
+			func() { s.closePagesWithResult(s.services.Chair.PassChair(s.id, id)) })
 	})
 }
 

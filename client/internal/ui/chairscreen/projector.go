@@ -50,7 +50,7 @@ func (s *Screen) pickProjectorMode() {
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
-			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.actions.SetProjectorMode(s.id, c.show)) }))
+			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.services.Chair.SetProjectorMode(s.id, c.show)) }))
 		}
 		return pane.FormLayout(i18n.T("chair.wall_choose"), s.back, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
@@ -71,7 +71,7 @@ func (s *Screen) pickBreak() {
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.actions.Pause(s.id, until)) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.services.Chair.Pause(s.id, until)) }))
 		}
 		for _, n := range breakMinutes {
 			until := breakEnd(s.view.Now, n)

@@ -11,51 +11,12 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
-
-// Actions is the part of the controller that the console uses. Each returned string is a refusal code; "" means that
-// the command was accepted.
-type Actions interface {
-	pane.DraftStore
-	Chair(meeting string) chair.ChairView
-	PerformStep(meeting string, step chair.Step) string
-	// Pause starts a break that lasts until the given server time. A zero time means that the end is unknown.
-	Pause(meeting string, until time.Time) string
-	SetProjectorMode(meeting string, show meeting.ProjectorView) string
-	ApproveConclusion(meeting string, item meeting.ItemID, number int) string
-	EndSitting(meeting string) string
-	// UndoOpening reverts the opening of the sitting.
-	UndoOpening(meeting string) string
-	CloseMeeting(meeting string) string
-	PassChair(meeting string, to meeting.PersonID) string
-	AllowActing(meeting string, who meeting.PersonID, on bool) string
-	StartItem(meeting string, item meeting.ItemID) string
-	EndItem(meeting string, item meeting.ItemID) string
-	SuspendItem(meeting string, item meeting.ItemID) string
-	PostponeItem(meeting string, item meeting.ItemID, reason string) string
-	ReinstateItem(meeting string, item meeting.ItemID) string
-	// ReturnToItem returns the meeting to the item that was just left from this device.
-	ReturnToItem(meeting string) string
-	WithdrawItem(meeting string, item meeting.ItemID, reason string) string
-	PresentPosition(meeting string, at agenda.Position) string
-	// IsPresentedPagePortrait reports whether the projector shows only a part of the presented page. ScrollWall sets
-	// where that part starts.
-	IsPresentedPagePortrait(meeting string) bool
-	ScrollProjector(meeting string, top float64)
-	GivePresenter(meeting string, to meeting.PersonID) string
-	DeclinePresenterRequest(meeting string, who meeting.PersonID) string
-	Recall(meeting string) string
-	HoldFollowers(meeting string, on bool) string
-	// SetGuestPresence records the presence of an item's guests. If who is empty, it applies to all of them.
-	SetGuestPresence(meeting string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string
-}
 
 // VoteConfirmer is optionally implemented by the votes Section. It supplies the confirmation, with the current counts,
 // for the next step of a vote.
@@ -90,7 +51,7 @@ type Section interface {
 
 // Screen is the chair's console for one meeting. All methods must be called on the main goroutine.
 type Screen struct {
-	actions     Actions
+	services    Services
 	id          string
 	options     Options
 	view        chair.ChairView
@@ -117,8 +78,8 @@ type Screen struct {
 }
 
 // New creates the console for a meeting to which the controller is subscribed.
-func New(actions Actions, id string, leads Options) *Screen {
-	s := &Screen{actions: actions, id: id, options: leads, top: pane.NewComponent(), notices: pane.NewComponent(), currentPanel: pane.NewComponent(), attendance: pane.NewComponent(), guests: pane.NewComponent(), conclusion: pane.NewComponent(),
+func New(services Services, id string, leads Options) *Screen {
+	s := &Screen{services: services, id: id, options: leads, top: pane.NewComponent(), notices: pane.NewComponent(), currentPanel: pane.NewComponent(), attendance: pane.NewComponent(), guests: pane.NewComponent(), conclusion: pane.NewComponent(),
 		presentation: pane.NewComponent(), presenterRequests: pane.NewComponent(), agenda: pane.NewComponent()}
 	now, shows, wishes, agenda := s.currentPanel.Object(), s.presentation.Object(), s.presenterRequests.Object(), s.agenda.Object()
 	there, guests := s.attendance.Object(), s.guests.Object()
@@ -173,7 +134,7 @@ func (s *Screen) Back() bool { return s.stack.Escape() }
 // Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
 // the models, language or theme, and every few seconds to advance the times.
 func (s *Screen) Refresh() {
-	s.view = s.actions.Chair(s.id)
+	s.view = s.services.Chair.Chair(s.id)
 	v := s.view
 	changed := s.top.Show(s.topModel(), s.buildTop)
 	changed = s.notices.Show([]any{v.Status.Link, s.lastRefusal, v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
@@ -230,11 +191,11 @@ func (s *Screen) buildTop() fyne.CanvasObject {
 	}
 	if by := v.CoveringSecretary; by.ID != "" {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
-			func() { s.handleResult(s.actions.AllowActing(s.id, by.ID, false)) })))
+			func() { s.handleResult(s.services.Chair.AllowActing(s.id, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.Presiding), i18n.T("alone.preside"),
-			func() { s.handleResult(s.actions.PassChair(s.id, s.view.Me.Person)) })))
+			func() { s.handleResult(s.services.Chair.PassChair(s.id, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
 }
@@ -249,10 +210,10 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(s.lastRefusal), i18n.T("common.close"), func() { s.handleResult("") }))
 	}
 	if back := s.view.Undo; back.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.actions.ReturnToItem(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.ReturnToItem(s.id)) }))
 	}
 	if s.view.CanUndoOpening {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.handleResult(s.actions.UndoOpening(s.id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.UndoOpening(s.id)) }))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -272,7 +233,9 @@ func (s *Screen) openDocuments(item meeting.ItemID) {
 	}
 }
 
-func (s *Screen) stopActing() { s.handleResult(s.actions.AllowActing(s.id, s.view.Me.Person, false)) }
+func (s *Screen) stopActing() {
+	s.handleResult(s.services.Chair.AllowActing(s.id, s.view.Me.Person, false))
+}
 
 func phaseChip(v chair.ChairView) *widget.Chip {
 	switch v.Phase {

@@ -15,7 +15,7 @@ import (
 func showConsole(t *testing.T, r *fakeActions, leads Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	s := New(r, "m", leads)
+	s := New(fakeServices(r), "m", leads)
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.Object())
 	w.SetPadded(false)

@@ -10,7 +10,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -30,7 +29,7 @@ type fakeActions struct {
 	code      string
 }
 
-var _ Actions = (*controller.Controller)(nil)
+var _ Actions = (*speakers.SpeakerService)(nil)
 
 func (r *fakeActions) record(format string, args ...any) string {
 	r.commands = append(r.commands, fmt.Sprintf(format, args...))

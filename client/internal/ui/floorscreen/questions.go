@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-// QuestionActions is the part of the controller that the list of questions uses.
+// QuestionActions is the part of the speaker service that the list of questions uses.
 type QuestionActions interface {
 	Questions(meeting string) speakers.QuestionsView
 	WithdrawQuestion(meeting string, q floor.QuestionID) string

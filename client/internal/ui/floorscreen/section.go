@@ -18,7 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Actions is the part of the controller that the speaker queue uses. Each returned string is a refusal code; "" means
+// Actions is the part of the speaker service that the speaker queue uses. Each returned string is a refusal code; "" means
 // that the command was accepted.
 type Actions interface {
 	Floor(meeting string) speakers.FloorView

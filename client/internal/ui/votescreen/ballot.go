@@ -20,7 +20,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// BallotActions is the part of the controller that Ballot uses.
+// BallotActions is the part of the vote service that Ballot uses.
 type BallotActions interface {
 	// ActiveBallots returns the votes that currently need this user's attention.
 	ActiveBallots() []votes.BallotView
@@ -28,7 +28,6 @@ type BallotActions interface {
 	Ballot(at agenda.VoteRef) (votes.BallotView, bool)
 	// CastBallot casts a ballot and returns a refusal code, or "" if it was accepted.
 	CastBallot(at agenda.VoteRef, b poll.Ballot) string
-	pane.DraftStore
 	// OpinionForm downloads the form of a written opinion. An empty who means the current user.
 	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
 }
@@ -45,7 +44,8 @@ const (
 // Ballot is the overlay shown above all screens while the user is asked to vote. It preserves the user's input: other
 // votes wait, and the screen below keeps its position. All methods must be called on the main goroutine.
 type Ballot struct {
-	actions BallotActions
+	actions    BallotActions
+	draftStore pane.DraftStore
 	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
 	OnViewDocument func(at votes.BallotView)
 	// Save lets the user save the form of their written opinion. It is nil if saving is not supported.
@@ -81,8 +81,8 @@ type Ballot struct {
 }
 
 // NewBallot creates the overlay. It stays empty until Refresh finds a vote.
-func NewBallot(actions BallotActions) *Ballot {
-	b := &Ballot{actions: actions, dismissed: map[agenda.VoteRef]meeting.VoteState{}, snoozed: map[agenda.VoteRef]int{},
+func NewBallot(actions BallotActions, store pane.DraftStore) *Ballot {
+	b := &Ballot{actions: actions, draftStore: store, dismissed: map[agenda.VoteRef]meeting.VoteState{}, snoozed: map[agenda.VoteRef]int{},
 		drafts: drafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
 	b.overlay = newOverlay()
 	return b

@@ -20,10 +20,9 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// ChairActions is the part of the controller needed to run votes. A string result is a refusal code, "" if the command
-// was accepted.
+// ChairActions is the part of the vote service needed to run votes. A string result is a refusal code, "" if the
+// command was accepted.
 type ChairActions interface {
-	pane.DraftStore
 	Votes(meeting string) votes.VotesView
 	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
 	RefreshVoteStatus(at agenda.VoteRef)
@@ -56,6 +55,7 @@ const voteExtension = 2 * time.Minute
 // Chair is the panel for running the votes of the current item. All methods must be called on the main goroutine.
 type Chair struct {
 	actions     ChairActions
+	draftStore  pane.DraftStore
 	meetingID   string
 	save        Saver // nil if saving is not supported
 	lifecycle   *pane.Lifecycle
@@ -74,8 +74,8 @@ type Chair struct {
 }
 
 // NewChair creates the panel for the meeting with the given ID. save may be nil.
-func NewChair(actions ChairActions, id string, save Saver) *Chair {
-	return &Chair{actions: actions, meetingID: id, save: save, lifecycle: pane.NewLifecycle(), part: pane.NewComponent(),
+func NewChair(actions ChairActions, drafts pane.DraftStore, id string, save Saver) *Chair {
+	return &Chair{actions: actions, draftStore: drafts, meetingID: id, save: save, lifecycle: pane.NewLifecycle(), part: pane.NewComponent(),
 		voterList: newNameList(8), electorList: newNameList(4), waitingList: newNameList(4)}
 }
 
@@ -455,7 +455,7 @@ func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
 // openCancelForm asks for the required reason and cancels the vote.
 func (c *Chair) openCancelForm(r votes.VoteRow) {
 	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
-	typed := pane.NewDraft(c.actions, "reason/cancel/"+draftKey(r.VoteRef), field)
+	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+draftKey(r.VoteRef), field)
 	leave := func() { c.stack.Back() }
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())

@@ -11,7 +11,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -41,8 +40,8 @@ type fakeDeskActions struct {
 
 var (
 	_ DeskActions   = (*fakeDeskActions)(nil)
-	_ DeskActions   = (*controller.Controller)(nil)
-	_ BallotActions = (*controller.Controller)(nil)
+	_ DeskActions   = (*votes.VoteService)(nil)
+	_ BallotActions = (*votes.VoteService)(nil)
 )
 
 func (o *fakeDeskActions) record(format string, args ...any) string {
@@ -162,7 +161,7 @@ func votesView(rows ...votes.VoteRow) votes.VotesView {
 func showChair(t *testing.T, o *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	c := NewChair(o, "m", save)
+	c := NewChair(o, o, "m", save)
 	t.Cleanup(c.Close)
 	w := chairWindow(t, c, size)
 	return c, w.Canvas()
@@ -182,7 +181,7 @@ func chairWindow(t testing.TB, c *Chair, size fyne.Size) fyne.Window {
 func showDesk(t *testing.T, o *fakeDeskActions, opt theme.Options, size fyne.Size) (*Desk, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	d := NewDesk(o, nil)
+	d := NewDesk(o, NewChair(o, o, "", nil), o.Rules)
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)

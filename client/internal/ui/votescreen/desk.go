@@ -17,33 +17,31 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// DeskActions is the part of the controller that Desk uses.
+// DeskActions is the part of the vote service that prepares votes.
 type DeskActions interface {
-	ChairActions
 	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) string
 	VoteForm(at agenda.VoteRef) (votes.VoteForm, bool)
 	RemoveVote(at agenda.VoteRef) string
-	// Rules returns the committee's voting rules.
-	Rules() admin.RulesView
 	// EligibleVoters lists the people who can be given a vote on an item.
 	EligibleVoters(meeting string, item meeting.ItemID) votes.EligibleVoters
 }
 
 // Desk is the panel with an item's votes on the secretary's desk. All methods must be called on the main goroutine.
 type Desk struct {
-	actions     DeskActions
-	chair       *Chair // provides the vote pages
-	part        *pane.Component
-	stack       *pane.Stack
-	meetingID   string
-	item        agenda.ItemRow
-	view        votes.VotesView
-	refusalCode string
+	actions        DeskActions
+	committeeRules func() admin.RulesView
+	chair          *Chair // provides the vote pages
+	part           *pane.Component
+	stack          *pane.Stack
+	meetingID      string
+	item           agenda.ItemRow
+	view           votes.VotesView
+	refusalCode    string
 }
 
-// NewDesk creates the panel. save may be nil.
-func NewDesk(actions DeskActions, save Saver) *Desk {
-	return &Desk{actions: actions, chair: NewChair(actions, "", save), part: pane.NewComponent()}
+// NewDesk creates the panel. It takes over chair, whose meeting ID it sets. rules returns the committee's voting rules.
+func NewDesk(actions DeskActions, chair *Chair, rules func() admin.RulesView) *Desk {
+	return &Desk{actions: actions, chair: chair, committeeRules: rules, part: pane.NewComponent()}
 }
 
 // Attach sets the stack on which the panel opens its pages.
@@ -62,7 +60,7 @@ func (d *Desk) Close() { d.chair.Close() }
 func (d *Desk) Refresh(id string, item agenda.ItemRow) bool {
 	d.meetingID, d.item = id, item
 	d.chair.meetingID = id
-	d.view = d.actions.Votes(id)
+	d.view = d.chair.actions.Votes(id)
 	d.chair.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
@@ -128,7 +126,7 @@ func (d *Desk) edit(at agenda.VoteRef) {
 
 // defaultRule returns the rule for new votes: the committee's own if it has exactly one, and "" otherwise.
 func (d *Desk) defaultRule() roster.RuleID {
-	if own := d.actions.Rules().Custom; len(own) == 1 {
+	if own := d.committeeRules().Custom; len(own) == 1 {
 		return own[0].Rule.ID
 	}
 	return ""

@@ -209,7 +209,8 @@ func BenchmarkThousandNames(b *testing.B) {
 	uitest.App(light)
 	var show, turn []time.Duration
 	for b.Loop() {
-		c := NewChair(&fakeDeskActions{view: votesView(row)}, "m", nil)
+		fake := &fakeDeskActions{view: votesView(row)}
+		c := NewChair(fake, fake, "m", nil)
 		w := chairWindow(b, c, tablet)
 		w.Canvas().Capture() // exclude the console's own first render
 		at := time.Now()

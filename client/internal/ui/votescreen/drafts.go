@@ -73,14 +73,14 @@ func (b *Ballot) storeDraft() {
 	}
 	if text != b.storedDraft {
 		b.storedDraft = text
-		b.actions.SaveDraft(draftKey(b.view.VoteRef), text)
+		b.draftStore.SaveDraft(draftKey(b.view.VoteRef), text)
 	}
 }
 
 // restoreDraft loads the draft stored before the app restarted.
 func (b *Ballot) restoreDraft(v votes.BallotView) {
 	var o storedOpinion
-	b.storedDraft = b.actions.LoadDraft(draftKey(v.VoteRef))
+	b.storedDraft = b.draftStore.LoadDraft(draftKey(v.VoteRef))
 	if b.storedDraft == "" || json.Unmarshal([]byte(b.storedDraft), &o) != nil || !v.MayVote {
 		return
 	}

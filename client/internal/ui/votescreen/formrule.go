@@ -33,7 +33,7 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), joinLines(phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.Source()))
 		return card
 	}
-	own := v.desk.actions.Rules().Custom
+	own := v.desk.committeeRules().Custom
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
 		parts := make([]string, len(r.Examples))
@@ -52,7 +52,7 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 // standInsNote explains whether stand-ins vote, which depends on the rule.
 func (v *voteForm) standInsNote(all []votes.StandIn) fyne.CanvasObject {
 	voteData := v.form.Frozen.StandIns && v.form.Rule == roster.RuleID(v.form.Frozen.Set)
-	for _, r := range v.desk.actions.Rules().Custom {
+	for _, r := range v.desk.committeeRules().Custom {
 		if r.Rule.ID == v.form.Rule {
 			voteData = r.Rule.StandIns
 		}
@@ -72,7 +72,7 @@ func (v *voteForm) pickRule() {
 	stack := v.desk.stack
 	leave := func() { stack.Back() }
 	ids := []roster.RuleID{""}
-	for _, r := range v.desk.actions.Rules().Custom {
+	for _, r := range v.desk.committeeRules().Custom {
 		ids = append(ids, r.Rule.ID)
 	}
 	if !slices.Contains(ids, v.form.Rule) {

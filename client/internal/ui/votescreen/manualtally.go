@@ -72,7 +72,7 @@ func (c *Chair) openTallyForm(at agenda.VoteRef) {
 	}
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.leave() }), widget.NewButton(i18n.T(yes), widget.Filled, f.save))
 	f.page = pane.FormLayout(i18n.T(title), f.leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
-	f.draft = pane.NewDraft(c.actions, "figures/"+draftKey(at), f.allFields()...)
+	f.draft = pane.NewDraft(c.draftStore, "figures/"+draftKey(at), f.allFields()...)
 	f.onChanged()
 	page := pane.Page{Object: f.page, OnBack: f.leave}
 	if !fyne.CurrentDevice().IsMobile() {

@@ -11,7 +11,7 @@ import (
 // Fyne forgets the canvas of a hidden object, so the overlay is emptied instead. An empty overlay is not repainted.
 func TestEmptyOverlayIsNotHidden(t *testing.T) {
 	d := &fakeBallotActions{}
-	b := NewBallot(d)
+	b := NewBallot(d, d)
 	empty := func(when string) {
 		t.Helper()
 		b.Refresh()

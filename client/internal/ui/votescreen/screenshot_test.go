@@ -32,7 +32,7 @@ var (
 func showBallot(t *testing.T, d *fakeBallotActions, o theme.Options, size fyne.Size) (*Ballot, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
-	b := NewBallot(d)
+	b := NewBallot(d, d)
 	page := widget.Inset(24, 24, widget.NewText(strings.Repeat("Trang tài liệu đang đọc. ", 60), widget.StyleBody))
 	w := test.NewTempWindow(t, container.NewStack(container.NewClip(page), b.Object()))
 	w.SetPadded(false)

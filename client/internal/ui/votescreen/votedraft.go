@@ -25,7 +25,7 @@ func (d *Desk) draftKey(vote meeting.VoteID) string {
 func (d *Desk) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) {
 	before, _ := json.Marshal(f)
 	var stored voteDraft
-	if json.Unmarshal([]byte(d.actions.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
+	if json.Unmarshal([]byte(d.chair.draftStore.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
 		if stored.Form.Choices != nil {
 			stored.Before = before
 			return stored
@@ -52,9 +52,9 @@ func (v *voteForm) storeDraft() {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}
 	if data, err := json.Marshal(now); err == nil {
-		v.desk.actions.SaveDraft(v.desk.draftKey(v.vote), string(data))
+		v.desk.chair.draftStore.SaveDraft(v.desk.draftKey(v.vote), string(data))
 	}
 }
 
 // deleteDraft removes the draft after the form is saved or cancelled.
-func (v *voteForm) deleteDraft() { v.desk.actions.SaveDraft(v.desk.draftKey(v.vote), "") }
+func (v *voteForm) deleteDraft() { v.desk.chair.draftStore.SaveDraft(v.desk.draftKey(v.vote), "") }

@@ -18,7 +18,7 @@ func (c *Chair) openVoteOnBehalf(r votes.VoteRow, e votes.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(r.Question, widget.StyleBody)}
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
-	typed := pane.NewDraft(c.actions, "remark/"+draftKey(r.VoteRef)+"/"+string(e.ID), remark)
+	typed := pane.NewDraft(c.draftStore, "remark/"+draftKey(r.VoteRef)+"/"+string(e.ID), remark)
 	remarks := false
 	for i, choice := range r.Choices {
 		tone := toneOf(choice.Side)
