@@ -135,7 +135,7 @@ race: build-packages ## run the race detector on every package that uses gorouti
 
 .PHONY: race-core
 race-core: build-packages ## run the race detector on the most concurrent packages
-	$(RACE_TEST) ./server/internal/engine ./server/internal/web ./server/internal/cluster ./server/internal/auth/account \
+	$(RACE_TEST) ./server/internal/engine ./server/internal/web/... ./server/internal/cluster ./server/internal/auth/account \
 		./server/internal/vote/keyring ./server/internal/ops/backup ./client/internal/core/session ./client/internal/core/cache ./client/internal/controller
 
 .PHONY: window-test

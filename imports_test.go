@@ -233,6 +233,10 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 		{[]string{"client"}, []string{module + "server", "modernc.org", "github.com/klippa-app/go-pdfium", "github.com/tetratelabs/wazero"}},
 		{[]string{"server"}, []string{module + "client", "fyne.io"}},
 		{append(slices.Collect(maps.Keys(featureImports)), "client/internal/core/session", "client/internal/core/cache"), []string{"fyne.io", module + "client/internal/ui"}},
+		// The parts of the HTTP server share code only through httpx, except that the API uses the WebSocket hub.
+		{[]string{"server/internal/web/httpx", "server/internal/web/ws"}, withModulePrefix([]string{"server/internal/web/api", "server/internal/web/pages"})},
+		{[]string{"server/internal/web/pages"}, withModulePrefix([]string{"server/internal/web/api", "server/internal/web/ws"})},
+		{[]string{"server/internal/web/api"}, []string{module + "server/internal/web/pages"}},
 		// The ledger must be independent of the code that it checks.
 		{[]string{"client/chaos/ledger"}, []string{module + "server", module + "shared", module + "assets", module + "client/internal"}},
 		{[]string{"assets"}, []string{module + "server", module + "client", module + "shared", "net"}},

@@ -88,7 +88,7 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	return info, nil
 }
 
-// Annotate implements web.Annotator. It appends a newline and the strokes as JSON.
+// Annotate implements api.Annotator. It appends a newline and the strokes as JSON.
 func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annotate.Stroke) error {
 	if r.Annotating != nil {
 		r.Annotating()
@@ -107,7 +107,7 @@ func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annota
 	return os.WriteFile(out, append(append(data, '\n'), more...), 0o600) //nolint:gosec // a test file
 }
 
-// Rotate implements web.Annotator. It appends the rotation as a comment.
+// Rotate implements api.Annotator. It appends the rotation as a comment.
 func (Renderer) Rotate(_ context.Context, file, out string, pages []int, degrees int) error {
 	if _, _, err := parseFakePDF(file); err != nil {
 		return document.Refuse(document.CodeNoExport, "%v", err)

@@ -176,7 +176,7 @@ func (r *Room) Start() {
 	go func() { letters.Run(ctx); close(left) }()
 	r.stopMail = func() { cancel(); <-left }
 	r.web, err = web.New(web.Config{
-		Registry: r.services.Registry, Accounts: r.services.Accounts, SignIns: r.services.SignIns, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: letters, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.services.Ballots, Room: r.ID, Program: "test",
+		Registry: r.services.Registry, Accounts: r.services.Accounts, SignInLog: r.services.SignIns, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: letters, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.services.Ballots, Room: r.ID, Program: "test",
 		Fingerprint: identity.Fingerprint(), Code: identity.Code(), Authority: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
 		Metrics: figures, Gatherer: figures,
 		Health:            r.health,

@@ -343,12 +343,15 @@ func TestRoles(t *testing.T) { // [C8]
 
 // The routes in SPEC.md match the server's.
 func TestRoutes(t *testing.T) { // [H6]
-	data, err := os.ReadFile("../../server/internal/web/web.go")
-	if err != nil {
-		t.Fatal(err)
+	source := ""
+	for _, file := range []string{"routes.go", "api/routes.go", "pages/routes.go"} {
+		data, err := os.ReadFile("../../server/internal/web/" + file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		source += string(data)
 	}
-	source := string(data)
-	for _, m := range regexp.MustCompile(`const (doc|ofTask) = "([^"]+)"`).FindAllStringSubmatch(source, -1) {
+	for _, m := range regexp.MustCompile(`const (doc|taskDoc) = "([^"]+)"`).FindAllStringSubmatch(source, -1) {
 		source = strings.ReplaceAll(source, m[1]+`+"`, `"`+m[2])
 	}
 	var served []string

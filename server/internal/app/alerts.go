@@ -53,7 +53,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	})
 }
 
-// recovery implements web.Recovery.
+// recovery implements pages.Recovery.
 type recovery struct{ folder *DataDir }
 
 func (r recovery) Sheet() (*sheet.Sheet, error) {

@@ -8,12 +8,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"phonghop/server/internal/auth/pki"
-	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/pages"
 	"phonghop/shared/protocol"
 )
 
 // certificateStore returns the store for certificates uploaded at run time, or nil if one was given at startup.
-func (s *Server) certificateStore() web.CertificateStore {
+func (s *Server) certificateStore() pages.CertificateStore {
 	if a, ok := s.identity.(*pki.Authority); ok {
 		return &persistentAuthority{a, s.data.saveKeys}
 	}

@@ -16,6 +16,7 @@ import (
 
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/api"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
@@ -38,7 +39,7 @@ func (c Cluster) hosts() []string {
 }
 
 // webDirectory returns the directory of the cluster, or nil on a single server.
-func (s *Server) webDirectory() web.Directory {
+func (s *Server) webDirectory() api.Directory {
 	if s.data.directory == nil {
 		return nil
 	}
@@ -47,11 +48,11 @@ func (s *Server) webDirectory() web.Directory {
 
 // linkedDirectory completes the addresses in links to other rooms.
 type linkedDirectory struct {
-	web.Directory
+	api.Directory
 	opt Options
 }
 
-// RemoteMeetings implements web.Directory.
+// RemoteMeetings implements api.Directory.
 func (d linkedDirectory) RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting {
 	meetings := d.Directory.RemoteMeetings(person)
 	for i := range meetings {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/postgres"
-	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/api"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -20,7 +20,7 @@ import (
 
 // Directory is a room's access to the other rooms of its cluster.
 type Directory interface {
-	web.Directory
+	api.Directory
 	// Bring publishes the room's people to the cluster and detects ID conflicts.
 	Bring(ctx context.Context, state roster.State) error
 	// Guests returns this room's people who belong to other rooms, with their details from there.
@@ -51,7 +51,7 @@ func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
 	return before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now), nil
 }
 
-// RemoteMeetings implements web.Directory.
+// RemoteMeetings implements api.Directory.
 func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.OtherRoomMeeting) {
 	all := d.remote.Load()
 	if all == nil || d.HasIDConflict(person) {
@@ -84,7 +84,7 @@ func (d *directory) Bring(ctx context.Context, state roster.State) error {
 	return err
 }
 
-// HasIDConflict implements web.Directory.
+// HasIDConflict implements api.Directory.
 func (d *directory) HasIDConflict(person roster.PersonID) bool {
 	_, is := d.conflicts.Load(person)
 	return is

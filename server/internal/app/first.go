@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/pages"
 )
 
 // RunSetupPage serves the first-run page on the server's port, on loopback only, and passes its URL to tell. It
@@ -26,7 +27,7 @@ func RunSetupPage(ctx context.Context, f *DataDir, opt Options, tell func(url st
 	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
 		return fmt.Errorf("listen for the setup page: %w", err)
 	}
-	first := &web.Setup{Code: s.Fingerprint().Code(), Recovery: recovery{f}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
+	first := &pages.Setup{Code: s.Fingerprint().Code(), Recovery: recovery{f}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
 		_, err := f.CreateRoom(ctx, RoomSetup{Room: room, Secretary: secretary, PIN: pin})
 		return err
 	}}

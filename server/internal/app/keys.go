@@ -92,7 +92,7 @@ type persistentAuthority struct {
 	save func() error
 }
 
-// InstallInstitution implements web.CertificateStore.
+// InstallInstitution implements pages.CertificateStore.
 func (a *persistentAuthority) InstallInstitution(g *pki.Bundle) error {
 	if err := a.Authority.InstallInstitution(g); err != nil {
 		return err
@@ -100,7 +100,7 @@ func (a *persistentAuthority) InstallInstitution(g *pki.Bundle) error {
 	return a.save()
 }
 
-// RemoveInstitution implements web.CertificateStore.
+// RemoveInstitution implements pages.CertificateStore.
 func (a *persistentAuthority) RemoveInstitution() error {
 	if err := a.Authority.RemoveInstitution(); err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 	"net/url"
 	"strings"
 
-	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/pages"
 )
 
 // redirectListener wraps the TLS port's listener. It redirects plain HTTP requests, from users who omit https://, to
@@ -62,7 +62,7 @@ func (c *sniffingConn) servePlainHTTP(from io.Reader) {
 	if err != nil {
 		return
 	}
-	if !web.IsTrustBootstrap(r) {
+	if !pages.IsTrustBootstrap(r) {
 		redirectToHTTPS(c.Conn, r)
 		return
 	}

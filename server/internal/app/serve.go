@@ -32,6 +32,7 @@ import (
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/pages"
 	"phonghop/server/internal/webclient"
 	"phonghop/shared/discovery"
 	"phonghop/shared/keypin"
@@ -123,7 +124,7 @@ func New(ctx context.Context, f *DataDir, opt Options) (*Server, error) {
 		return nil, err
 	}
 	handler := web.Config{
-		Registry: f.Registry, Accounts: f.Accounts, SignIns: f.SignIns, KV: f.KV, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Mail: s.mail, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.webDirectory(),
+		Registry: f.Registry, Accounts: f.Accounts, SignInLog: f.SignIns, KV: f.KV, Documents: f.Documents, Ballots: f.Ballots, Notes: f.Notes, Mail: s.mail, Annotator: f.tools.pool, Room: f.RoomID, Program: opt.Program, Directory: s.webDirectory(),
 		Fingerprint: s.identity.Fingerprint(), Code: s.identity.Code(), Authority: s.identity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
 		Browser: client, PlainHTTPEnabled: opt.PlainHTTPListen != "", Now: time.Now, Log: opt.Log, Metrics: reg, Gatherer: reg,
 		Certificates:   s.certificateStore(),
@@ -156,7 +157,7 @@ func New(ctx context.Context, f *DataDir, opt Options) (*Server, error) {
 }
 
 // browserClient returns the browser client, or nil if it was not built in.
-func browserClient(log *slog.Logger) (web.WebClient, error) {
+func browserClient(log *slog.Logger) (pages.WebClient, error) {
 	c, err := webclient.Open()
 	if errors.Is(err, webclient.ErrNotBuilt) {
 		log.Warn("the browser client is not built in; only native apps can join", "err", err)

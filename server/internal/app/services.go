@@ -17,7 +17,7 @@ import (
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
-	"phonghop/server/internal/web"
+	"phonghop/server/internal/web/ws"
 )
 
 // Dependencies holds the stores and tools that Services are built from.
@@ -71,7 +71,7 @@ func NewServices(ctx context.Context, p Dependencies) (*Services, error) {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
 	stats, box := &engine.Stats{}, ballotbox.Open(p.Ballots)
-	hall, err := engine.Open(ctx, engine.Options{Log: p.Log, Files: documentFiles{docs}, BallotBox: box, Now: p.Now, Prepare: web.Prepare, Stats: stats})
+	hall, err := engine.Open(ctx, engine.Options{Log: p.Log, Files: documentFiles{docs}, BallotBox: box, Now: p.Now, Prepare: ws.Prepare, Stats: stats})
 	if err != nil {
 		box.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())

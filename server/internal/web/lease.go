@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 )
 
@@ -24,8 +25,8 @@ type Lease interface {
 const leaseWait = 2 * time.Second
 
 var (
-	errLeaseExpired = &problem{http.StatusServiceUnavailable, protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
-	errMisdirected  = newProblem(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
+	errLeaseExpired = &httpx.Error{Status: http.StatusServiceUnavailable, Problem: protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
+	errMisdirected  = httpx.NewError(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
 )
 
 // servedWithoutLease reports whether a route's response cannot be stale: documents are
@@ -37,27 +38,28 @@ func servedWithoutLease(pattern string) bool {
 	return pattern == "GET /{$}" || pattern == "GET /client/{file}" || pattern == "GET /metrics"
 }
 
-// requireLease rejects requests for another room, and requests for state that may be stale.
-func (s *Server) requireLease(mux *http.ServeMux) http.Handler {
-	if s.Lease == nil {
+// requireLease rejects requests for another room, and requests for state that may be stale. lease and
+// misdirected may be nil.
+func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Request) bool, responder *httpx.Responder) http.Handler {
+	if lease == nil {
 		return mux
 	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, r.Pattern = mux.Handler(r)
 		switch {
-		case s.Misdirected != nil && s.Misdirected(r):
+		case misdirected != nil && misdirected(r):
 			w.Header().Set("Connection", "close")
-			s.writeError(w, r, errMisdirected)
+			responder.WriteError(w, r, errMisdirected)
 		case servedWithoutLease(r.Pattern):
 			mux.ServeHTTP(w, r)
-		case waitForLease(r.Context(), s.Lease):
-			lw := &leasedWriter{ResponseWriter: w, lease: s.Lease}
+		case waitForLease(r.Context(), lease):
+			lw := &leasedWriter{ResponseWriter: w, lease: lease}
 			mux.ServeHTTP(lw, r)
 			lw.check()
 		case r.Pattern == "GET /v1/socket":
 			panic(http.ErrAbortHandler) // after a 503, clients would back off for up to 5 s
 		default:
-			s.writeError(w, r, errLeaseExpired)
+			responder.WriteError(w, r, errLeaseExpired)
 		}
 	})
 }

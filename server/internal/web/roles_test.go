@@ -447,9 +447,13 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	nested, err := filepath.Glob("*/*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
 	source := ""
-	for _, name := range files {
-		if data, err := os.ReadFile(name); err == nil && !strings.HasSuffix(name, "_test.go") && name != "first.go" { // before there is a room
+	for _, name := range append(files, nested...) {
+		if data, err := os.ReadFile(name); err == nil && !strings.HasSuffix(name, "_test.go") && filepath.Base(name) != "setup.go" { // served only before a room exists
 			source += string(data)
 		}
 	}
@@ -457,7 +461,7 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	code := strings.NewReplacer(`doc+"`, `"GET `+ofFile, `ofTask+"`, `"GET `+ofTask).Replace(source)
+	code := strings.NewReplacer(`doc+"`, `"GET `+ofFile, `taskDoc+"`, `"GET `+ofTask).Replace(source)
 	var served, told []string
 	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(code, -1) {
 		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" { // the front page and its files are public

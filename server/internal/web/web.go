@@ -1,14 +1,15 @@
-// Package web serves a room's HTTP API, WebSocket and HTML pages. Server authenticates callers and limits requests;
-// most access rules are in the packages behind it.
+// Package web is the HTTP server of one room. Server joins the REST API (package api), the WebSocket endpoint (package
+// ws) and the HTML pages (package pages) behind one router and one middleware chain. Package httpx holds what they
+// share. The tests here exercise all of them through a running server.
 package web
 
 import (
 	"context"
-	"errors"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/netip"
-	"sync"
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -16,12 +17,15 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/document/annotate"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/web/api"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/pages"
+	"phonghop/server/internal/web/ws"
 	"phonghop/shared/protocol"
 )
 
@@ -29,16 +33,16 @@ import (
 type Config struct {
 	Registry  *engine.Registry
 	Accounts  *account.Service
-	SignIns   *audit.Log
+	SignInLog *audit.Log
 	KV        kvstore.Store
 	Documents *document.Service
 	Ballots   *ballotbox.Service // nil disables secret votes
 	Notes     *privatenotes.Service
 	Mail      *mailqueue.Service
-	Annotator Annotator
+	Annotator api.Annotator
 
 	// Directory holds the people of all rooms of a cluster. It is nil on a single server.
-	Directory Directory
+	Directory api.Directory
 
 	Room        string // the room's id
 	Program     string // the program and its version
@@ -48,13 +52,13 @@ type Config struct {
 
 	// Certificates manages an institution's certificate alongside the CA. It is nil if the server was started with a
 	// certificate.
-	Certificates CertificateStore
+	Certificates pages.CertificateStore
 
 	// AdvertisedAddress returns the host:port that other devices should use, or "" if the connection's local address
 	// will do. It may be nil.
 	AdvertisedAddress func(local, remote netip.Addr) string
 
-	Browser WebClient // nil if the browser client is not built in
+	Browser pages.WebClient // nil if the browser client is not built in
 
 	// Fallback returns the host:port of another cluster node that clients try when this one
 	// is unreachable, or "" if there is none. It may be nil.
@@ -70,7 +74,7 @@ type Config struct {
 	Misdirected func(*http.Request) bool
 
 	// Recovery holds the recovery sheet for the backups; nil if there is none.
-	Recovery Recovery
+	Recovery pages.Recovery
 
 	// Alerts returns maintenance alerts for administrators. It may be nil.
 	Alerts func() *protocol.MaintenanceAlerts
@@ -95,32 +99,13 @@ type Config struct {
 	MaxUploads int
 }
 
-// Annotator writes a modified copy of a PDF, with annotations added or pages rotated. It returns a *document.Refusal
-// if the file cannot be rewritten.
-type Annotator interface {
-	Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error
-	// Rotate rotates pages (1-based; empty means all) clockwise.
-	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
-}
-
 // Server is the HTTP handler of one room. It is safe for concurrent use.
 type Server struct {
-	Config
-	translator    *translator
-	hub           *hub
-	tickets       *ticketStore
-	uploadSlots   chan struct{}
-	exportSlots   chan struct{} // one at a time: exports share workers with page rendering
-	ballotSlots   chan struct{}
-	docSlots      chan struct{} // one large generated document at a time
-	editMu        sync.Mutex    // held while a generated document is edited
-	metrics       httpMetrics
-	people        peopleCache
-	deviceTracker *deviceTracker
-	started       time.Time
-	handler       http.Handler
-
-	proxyWarnings *proxyWarnings
+	handler  http.Handler
+	hub      *ws.Hub
+	sockets  *ws.Handler
+	accounts *account.Service
+	gatherer prometheus.Gatherer
 }
 
 // New creates a Server.
@@ -128,29 +113,31 @@ func New(c Config) (*Server, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	if c.Recovery == nil {
-		c.Recovery = noRecovery{}
-	}
 	if c.MaxSockets <= 0 {
 		c.MaxSockets = 5_000
 	}
 	if c.MaxUploads <= 0 {
 		c.MaxUploads = 8
 	}
-	said, err := loadTranslator()
+	translator, err := httpx.LoadTranslator()
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Config: c, translator: said, uploadSlots: make(chan struct{}, c.MaxUploads), exportSlots: make(chan struct{}, 1), ballotSlots: make(chan struct{}, maxConcurrentBallots), docSlots: make(chan struct{}, 1)}
-	s.proxyWarnings = newProxyWarnings()
-	s.hub = newHub(c.MaxSockets)
-	s.tickets = newTicketStore(c.Now)
-	s.metrics = newHTTPMetrics(c.Metrics, s.hub.count)
-	s.deviceTracker, s.started = newDeviceTracker(c.KV, c.Now), c.Now().UTC().Truncate(time.Second)
-	c.Accounts.OnRevoked(s.hub.revoke)
-	c.Accounts.OnGuessing(s.reportGuessing)
-	c.Registry.Epoch().OnRenew(s.hub.disconnectAll)
-	s.handler = s.routes()
+	responder := &httpx.Responder{Log: c.Log, Translator: translator}
+	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, SignInLog: c.SignInLog, Directory: c.Directory}
+	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
+	s.sockets = ws.NewHandler(ws.Config{
+		Auth: auth, Hub: s.hub, Devices: ws.NewDeviceTracker(c.KV, c.Now), Registry: c.Registry, Notes: c.Notes,
+		Room: c.Room, Program: c.Program, AdvertisedAddress: c.AdvertisedAddress, Fallback: c.Fallback, Now: c.Now,
+	}, responder)
+	c.Accounts.OnRevoked(s.hub.DisconnectSession)
+	c.Registry.Epoch().OnRenew(s.hub.DisconnectAll)
+
+	metrics := newHTTPMetrics(c.Metrics, s.hub.Count)
+	handler := requireLease(s.routes(c, auth), c.Lease, c.Misdirected, responder)
+	handler = withCSRFAndRecovery(handler, responder, metrics.panics)
+	handler = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
+	s.handler = httpx.WithClientAddress(handler, c.TrustedProxies, c.Log)
 	return s, nil
 }
 
@@ -158,239 +145,26 @@ func New(c Config) (*Server, error) {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.handler.ServeHTTP(w, r) }
 
 // Close closes all WebSockets with a restart code and waits for them until ctx ends.
-func (s *Server) Close(ctx context.Context) error {
-	err := s.hub.close(ctx)
-	s.saveDevices(true)
-	return err
-}
+func (s *Server) Close(ctx context.Context) error { return s.sockets.Close(ctx) }
 
-// Request limits.
-const (
-	bodyTimeout     = 15 * time.Second // for reading a JSON request body
-	responseTimeout = 30 * time.Second // for writing a response
-	bodyIdleTimeout = 30 * time.Second // between chunks of a long body
-	maxBody         = 128 << 10        // bytes of a JSON request
-)
+// PlainHTTPHandler returns the handler for unencrypted connections.
+func (s *Server) PlainHTTPHandler() http.Handler { return httpx.MarkPlainHTTP(s.handler) }
 
-func (s *Server) routes() http.Handler {
-	m := http.NewServeMux()
-	// No authentication.
-	s.open(m, "GET /healthz", s.health)
-	s.open(m, "GET /v1/room", s.roomInfo)
-	s.open(m, "POST /v1/sessions", s.signIn)
-	if s.Gatherer != nil {
-		m.HandleFunc("GET /metrics", s.localMetrics)
+// OpenSockets returns the number of open WebSocket connections.
+func (s *Server) OpenSockets() int { return s.hub.Count() }
+
+// NewSetupHandler initializes setup and returns its handler. Of c, only Log and TrustedProxies are used.
+func NewSetupHandler(setup *pages.Setup, c Config) (http.Handler, error) {
+	translator, err := httpx.LoadTranslator()
+	if err != nil {
+		return nil, err
 	}
-	s.pageRoutes(m)
-
-	s.open(m, "DELETE /v1/sessions/current", s.signOut)
-	s.signedIn(m, "GET /v1/me", s.me)
-	s.signedIn(m, "PUT /v1/room", s.setRoomName)
-	s.signedIn(m, "PUT /v1/lists/{list}", s.setList)
-	s.signedIn(m, "GET /v1/directory", s.searchDirectory)
-	s.signedIn(m, "POST /v1/people", s.addPerson)
-	s.signedIn(m, "PUT /v1/people/{person}", s.setPerson)
-	s.signedIn(m, "DELETE /v1/people/{person}", s.removePerson)
-	s.signedIn(m, "PUT /v1/people/{person}/pin", s.setPIN)
-	s.signedIn(m, "POST /v1/people/{person}/admission", s.issueAdmission)
-	s.signedIn(m, "GET /v1/contacts", s.contacts)
-	s.signedIn(m, "PUT /v1/people/{person}/contact", s.setContact)
-	s.signedIn(m, "POST /v1/slips", s.pinHandouts)
-	s.deviceRoutes(m)
-
-	s.signedIn(m, "PUT /v1/rules/{rule}", s.setRule)
-	s.signedIn(m, "DELETE /v1/rules/{rule}", s.removeRule)
-	s.signedIn(m, "PUT /v1/days-off/{year}", s.setDaysOff)
-	s.signedIn(m, "DELETE /v1/days-off/{year}", s.removeDaysOff)
-
-	s.signedIn(m, "GET /v1/meetings", s.meetings)
-	s.signedIn(m, "GET /v1/meetings/{meeting}", s.meetingView)
-	s.signedIn(m, "POST /v1/meetings/{meeting}/commands", s.command)
-	s.generatedDocRoutes(m)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/invitations", s.invitations)
-	s.signedIn(m, "POST /v1/meetings/{meeting}/invitations", s.sendInvitations)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/phones", s.phoneList)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/calendar", s.calendar)
-
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}", s.voteView)
-	s.signedIn(m, "POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential", s.issueCredential)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/ballots", s.ballotList)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report", s.voteReport)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions", s.opinionReport)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}", s.opinionForm)
-	s.open(m, "POST /v1/ballots", s.castSecret) // must equal castRoute
-
-	s.documentRoutes(m)
-	s.taskRoutes(m)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/search", s.search)
-	s.signedIn(m, "GET /v1/search", s.searchAllMeetings)
-
-	s.signedIn(m, "POST /v1/socket-ticket", s.socketTicket)
-	m.HandleFunc("GET /v1/socket", s.socket)
-	m.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.writeError(w, r, errNoRoute) })
-	return s.withClientAddress(s.metrics.instrument(withSecurityHeaders(s.withCSRFAndRecovery(s.requireLease(m)), s.PlainHTTPEnabled)))
+	responder := &httpx.Responder{Log: c.Log, Translator: translator}
+	handler := withCSRFAndRecovery(setup.Handler(responder), responder, newHTTPMetrics(nil, nil).panics)
+	return httpx.WithClientAddress(withSecurityHeaders(handler, true), c.TrustedProxies, c.Log), nil
 }
 
-// deviceRoutes registers the routes for devices, server health and the sign-in log.
-func (s *Server) deviceRoutes(m *http.ServeMux) {
-	s.signedIn(m, "GET /v1/sign-ins", s.signIns)
-	s.open(m, "GET /v1/health-report", s.healthReport)
-	s.signedIn(m, "GET /v1/people/{person}/devices", s.devices)
-	s.signedIn(m, "DELETE /v1/people/{person}/devices/{device}", s.reportLostDevice)
-	s.signedIn(m, "DELETE /v1/people/{person}/devices/{device}/sign-in", s.signOutDevice)
-	s.signedIn(m, "GET /v1/devices", s.allDevices)
-	s.signedIn(m, "PUT /v1/devices/current", s.deviceReport)
-	s.signedIn(m, "GET /v1/server-log", s.serverLog)
-}
-
-// generatedDocRoutes registers the routes for generated documents and their templates.
-func (s *Server) generatedDocRoutes(m *http.ServeMux) {
-	s.signedIn(m, "GET /v1/meetings/{meeting}/attendance", s.attendance)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/seat-cards", s.seatCards)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/papers/{paper}", s.meetingDoc)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/papers/{paper}/text", s.docText)
-	s.signedIn(m, "PUT /v1/meetings/{meeting}/papers/{paper}/text", s.editDocText)
-	s.signedIn(m, "GET /v1/meetings/{meeting}/papers", s.listTemplates)
-	s.signedIn(m, "PUT /v1/forms/{paper}", s.saveTemplate)
-	s.signedIn(m, "DELETE /v1/forms/{paper}", s.deleteTemplate)
-}
-
-// documentRoutes registers the routes for uploaded files and their pages.
-func (s *Server) documentRoutes(m *http.ServeMux) {
-	s.signedIn(m, "POST /v1/documents", s.upload)
-	s.signedIn(m, "GET /v1/uploads/{upload}", s.uploadProgress)
-	s.signedIn(m, "DELETE /v1/uploads/{upload}", s.cancelUpload)
-	const doc = "GET /v1/meetings/{meeting}/items/{item}/documents/{hash}"
-	s.signedIn(m, doc, s.documentFile)
-	s.signedIn(m, doc+"/info", s.documentInfo)
-	s.signedIn(m, doc+"/original", s.originalFile)
-	s.signedIn(m, "POST /v1/meetings/{meeting}/items/{item}/documents/{hash}/turned", s.rotatePages)
-	s.signedIn(m, doc+"/annotated", s.exportAnnotated)
-	s.signedIn(m, doc+"/carried", s.reanchorMap)
-	s.signedIn(m, doc+"/pages/{page}", s.pageImage)
-	s.signedIn(m, doc+"/pages/{page}/tile", s.pageTile)
-	s.signedIn(m, doc+"/pages/{page}/text", s.pageText)
-	const ofTask = "GET /v1/tasks/{task}/documents/{hash}" // the same routes for a task's files
-	s.signedIn(m, ofTask, s.documentFile)
-	s.signedIn(m, ofTask+"/info", s.documentInfo)
-	s.signedIn(m, ofTask+"/original", s.originalFile)
-	s.signedIn(m, ofTask+"/pages/{page}", s.pageImage)
-	s.signedIn(m, ofTask+"/pages/{page}/tile", s.pageTile)
-	s.signedIn(m, ofTask+"/pages/{page}/text", s.pageText)
-}
-
-// taskRoutes registers the task routes, except those for files.
-func (s *Server) taskRoutes(m *http.ServeMux) {
-	s.signedIn(m, "GET /v1/tasks", s.taskList)
-	s.signedIn(m, "GET /v1/task-figures", s.taskStats)
-	s.signedIn(m, "GET /v1/task-calendar", s.taskCalendar)
-	s.signedIn(m, "POST /v1/task-calendar", s.newTaskCalendar)
-	s.signedIn(m, "DELETE /v1/task-calendar", s.deleteTaskCalendar)
-	s.open(m, "GET /v1/calendars/{person}/{key}", s.calendarFeed)
-}
-
-// pageRoutes registers the browser client and the HTML pages.
-func (s *Server) pageRoutes(m *http.ServeMux) {
-	m.HandleFunc("GET /{$}", s.frontPage)
-	m.HandleFunc("GET /client/{file}", s.clientFile)
-	m.HandleFunc("GET /join", s.join)
-	m.HandleFunc("GET /help", s.help)
-	m.HandleFunc("GET /help.png", s.helpQRCode)
-	m.HandleFunc("GET /authority.pem", s.caCertificate)
-	m.HandleFunc("GET /phonghop.mobileconfig", s.appleProfile)
-	m.HandleFunc("GET /certificate", s.requireTLS(s.signedInPage(s.certificate)))
-	m.HandleFunc("POST /certificate", s.requireTLS(s.signedInPage(s.installCertificate)))
-	m.HandleFunc("POST /certificate/drop", s.requireTLS(s.signedInPage(s.removeCertificate)))
-	m.HandleFunc("GET /recovery", s.requireTLS(s.signedInPage(s.recovery)))
-	m.HandleFunc("POST /recovery", s.requireTLS(s.signedInPage(s.confirmRecovery)))
-	m.HandleFunc("GET /read", s.signedInPage(s.noScriptMeetings))
-	m.HandleFunc("POST /read/sign-in", s.noScriptSignIn)
-	m.HandleFunc("POST /read/sign-out", s.noScriptSignOut)
-	m.HandleFunc("GET /read/{meeting}", s.signedInPage(s.noScriptAgenda))
-	m.HandleFunc("GET /read/{meeting}/now", s.signedInPage(s.noScriptFollow))
-	m.HandleFunc("GET /read/{meeting}/{item}/{hash}", s.signedInPage(s.noScriptDocument))
-}
-
-func (s *Server) fallback() string {
-	if s.Fallback == nil {
-		return ""
-	}
-	return s.Fallback()
-}
-
-// withSecurityHeaders sets the headers that every response carries.
-func withSecurityHeaders(next http.Handler, alsoInClear bool) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		h := w.Header()
-		h.Set("X-Content-Type-Options", "nosniff")
-		h.Set("Referrer-Policy", "no-referrer")
-		h.Set("X-Frame-Options", "DENY")
-		h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'")
-		h.Set("Cross-Origin-Resource-Policy", "same-origin")
-		h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")
-		if !isPlainHTTP(r) {
-			h.Set("Cross-Origin-Opener-Policy", "same-origin")
-			if !alsoInClear { // HSTS applies to all ports of the host
-				h.Set("Strict-Transport-Security", "max-age=31536000")
-			}
-		}
-		h.Set("Cache-Control", "no-store")
-		next.ServeHTTP(w, r)
-	})
-}
-
-// withCSRFAndRecovery rejects cross-origin requests and recovers from handler panics.
-func (s *Server) withCSRFAndRecovery(next http.Handler) http.Handler {
-	cross := http.NewCrossOriginProtection()
-	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.writeError(w, r, errCrossOrigin) }))
-	inner := cross.Handler(next)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		defer func() {
-			if v := recover(); v != nil {
-				if err, ok := v.(error); ok && errors.Is(err, http.ErrAbortHandler) {
-					panic(v)
-				}
-				s.logFailure(r, "panic", v)
-				s.metrics.panics.Inc()
-				s.writeError(w, r, errInternal)
-			}
-		}()
-		inner.ServeHTTP(w, r)
-	})
-}
-
-// handler returns a status and a JSON body, or an error. Status 0 means that it has written the response itself.
-type handler func(w http.ResponseWriter, r *http.Request) (status int, body any, err error)
-
-// authHandler is a handler that requires a session.
-type authHandler func(w http.ResponseWriter, r *http.Request, who caller) (status int, body any, err error)
-
-func (s *Server) open(m *http.ServeMux, pattern string, h handler) {
-	m.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
-		if r.ContentLength == 0 {
-			setDeadlines(w, bodyTimeout+responseTimeout, 0)
-		} else {
-			setDeadlines(w, bodyTimeout, responseTimeout)
-		}
-		status, body, err := h(w, r)
-		s.respond(w, r, status, body, err)
-	})
-}
-
-func (s *Server) signedIn(m *http.ServeMux, pattern string, h authHandler) {
-	s.open(m, pattern, func(w http.ResponseWriter, r *http.Request) (int, any, error) {
-		who, err := s.authenticate(r)
-		if err != nil {
-			return 0, nil, err
-		}
-		return h(w, r, who)
-	})
-}
-
-// setDeadlines allows read for reading the request from now, and a further write for the response. Over HTTP/1.1 the
-// request context ends at the read deadline, even if the body was fully read. Errors occur only with test writers.
-func setDeadlines(w http.ResponseWriter, read, write time.Duration) {
-	c := http.NewResponseController(w)
-	_ = c.SetReadDeadline(time.Now().Add(read))
-	_ = c.SetWriteDeadline(time.Now().Add(read + write))
+// RecheckSessions closes the connections of sessions that were ended in other rooms.
+func (s *Server) RecheckSessions(ctx context.Context) error {
+	return s.accounts.SyncRevocations(ctx, slices.Collect(maps.Keys(s.hub.Sessions())))
 }

@@ -1,0 +1,162 @@
+package api
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/ws"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// listPersonDevices lists a person's sessions for administrators.
+func (h *PeopleHandler) listPersonDevices(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	p, err := h.personInPath(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	sessions, err := h.Accounts.Sessions(r.Context(), p.ID)
+	if err != nil {
+		return 0, nil, err
+	}
+	out := protocol.Devices{Devices: []protocol.SignedInDevice{}}
+	for _, session := range sessions {
+		if session.Wipe == "" && !h.Now().Before(session.Expires) {
+			continue
+		}
+		out.Devices = append(out.Devices, signedInDevice(session, caller))
+	}
+	return http.StatusOK, out, nil
+}
+
+func signedInDevice(session account.Session, caller httpx.Caller) protocol.SignedInDevice {
+	return protocol.SignedInDevice{ID: session.ID, Device: session.Device, Since: session.Started, Current: session.ID == caller.Session.ID, Wipe: session.Wipe}
+}
+
+// personInPath returns the person named in the path. The caller must be an administrator.
+func (h *PeopleHandler) personInPath(r *http.Request, caller httpx.Caller) (roster.Person, error) {
+	if !caller.Person.Admin {
+		return roster.Person{}, httpx.ErrNotAllowed
+	}
+	p, ok := h.Registry.Roster().State().People[roster.PersonID(r.PathValue("person"))]
+	if !ok {
+		return roster.Person{}, httpx.ErrNotFound
+	}
+	return p, nil
+}
+
+// reportLostDevice revokes a lost device's session and orders it to wipe its data. Repeated calls are logged once.
+func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	p, err := h.personInPath(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	if err := h.requireHomeRoom(r, p.ID); err != nil { // the wipe would remove the person's data of all rooms
+		return 0, nil, err
+	}
+	session, err := h.Accounts.RevokeAndWipe(r.Context(), p.ID, r.PathValue("device"))
+	if errors.Is(err, account.ErrNoSession) {
+		return 0, nil, httpx.ErrNotFound
+	}
+	if err != nil || session.Wipe == protocol.WipeAll {
+		return http.StatusNoContent, nil, err
+	}
+	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
+	return http.StatusNoContent, nil, h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+}
+
+// logWiped logs that a lost device has confirmed its wipe.
+func (h *PeopleHandler) logWiped(r *http.Request, lost account.Session) error {
+	if lost.Wipe != protocol.WipeAll {
+		return nil
+	}
+	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r)}
+	record.Name = h.Registry.Roster().State().People[lost.Person].Name
+	return h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+}
+
+// listAllDevices lists all signed-in devices for administrators: connected ones first, then by last contact.
+func (h *PeopleHandler) listAllDevices(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	records, err := h.Devices.All(r.Context())
+	if err != nil {
+		return 0, nil, err
+	}
+	online := h.Hub.Sessions()
+	out := protocol.AllDevices{Program: h.Program, Devices: []protocol.DeviceState{}}
+	for id := range h.Registry.Roster().State().People {
+		sessions, err := h.Accounts.Sessions(r.Context(), id)
+		if err != nil {
+			return 0, nil, err
+		}
+		for _, session := range sessions {
+			if session.Wipe == "" && !h.Now().Before(session.Expires) {
+				continue
+			}
+			record := records[session.ID]
+			out.Devices = append(out.Devices, protocol.DeviceState{
+				SignedInDevice: signedInDevice(session, caller), Person: string(id), Online: online[session.ID],
+				Seen: record.Seen, Program: record.Program, System: record.System, Browser: record.Browser, DeviceReport: record.Report,
+			})
+		}
+	}
+	slices.SortFunc(out.Devices, compareLastSeen)
+	if omitted := len(out.Devices) - protocol.MaxDevices; omitted > 0 {
+		out.Devices, out.More = out.Devices[:protocol.MaxDevices], omitted
+	}
+	return http.StatusOK, out, nil
+}
+
+func compareLastSeen(a, b protocol.DeviceState) int {
+	if a.Online != b.Online {
+		if a.Online {
+			return -1
+		}
+		return 1
+	}
+	return lastSeen(b).Compare(lastSeen(a))
+}
+
+// lastSeen returns the later of a device's last contact and its sign-in time.
+func lastSeen(d protocol.DeviceState) time.Time {
+	if d.Seen.After(d.Since) {
+		return d.Seen
+	}
+	return d.Since
+}
+
+// signOutDevice ends a person's session on one device. The device keeps its data, as when a session expires.
+func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	p, err := h.personInPath(r, caller)
+	if err == nil {
+		err = h.requireHomeRoom(r, p.ID) // a session is valid in all rooms
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	session, err := h.Accounts.EndSession(r.Context(), p.ID, r.PathValue("device"))
+	if errors.Is(err, account.ErrNoSession) {
+		return 0, nil, httpx.ErrNotFound
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	record := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: session.Device, By: caller.Person.Name}
+	return http.StatusNoContent, nil, h.SignInLog.Record(r.Context(), record, r.RemoteAddr)
+}
+
+// saveDeviceReport records a device's report of its downloaded documents.
+func (h *PeopleHandler) saveDeviceReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.DeviceReport](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	if body.Documents < 0 || body.Documents > protocol.MaxReported || body.Ready < 0 || body.Ready > body.Documents {
+		return 0, nil, httpx.Invalid("documents")
+	}
+	h.Devices.Touch(caller.Session.ID, func(c *ws.DeviceRecord) { c.Report = body })
+	return http.StatusNoContent, nil, nil
+}

@@ -1,0 +1,97 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Directory is one room's view of the people shared by all rooms of a cluster.
+type Directory interface {
+	// Claim reserves a person ID for this room. It returns false if another room owns it.
+	Claim(ctx context.Context, person roster.PersonID) (bool, error)
+	// HasIDConflict reports whether a local person has the same ID as a different person of another room. Sessions for
+	// that ID are not valid here.
+	HasIDConflict(person roster.PersonID) bool
+	// HomeRoom returns the display name of a person's home room, and whether that is another room.
+	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
+	// AdmitGuest registers another room's person as a guest here and returns their details from the home room. It
+	// returns false if there is no such person.
+	AdmitGuest(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
+	// Find returns up to protocol.MaxDirectory people whose name, position or unit has words with the given prefixes.
+	// words must be without diacritics.
+	Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error)
+	// RemoteMeetings lists a person's meetings in other rooms, earliest first.
+	RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting
+}
+
+// searchDirectory searches the people of all rooms, for administrators.
+func (h *PeopleHandler) searchDirectory(_ http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+	if h.Directory == nil {
+		return 0, nil, httpx.ErrNoRoute
+	}
+	query, ok := text.CleanLine(r.URL.Query().Get("q"), 0, text.MaxQuery)
+	if !ok {
+		return 0, nil, httpx.Invalid("q")
+	}
+	out := protocol.Directory{People: []protocol.DirectoryPerson{}}
+	if words := text.Tokens(text.Fold(query)); len(words) > 0 {
+		found, err := h.Directory.Find(r.Context(), words)
+		if err != nil {
+			return 0, nil, err
+		}
+		out.People = append(out.People, found...)
+	}
+	return http.StatusOK, out, nil
+}
+
+// addFromDirectory adds a person from the directory to the roster. Their permissions and order of precedence are local
+// to this room.
+func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, requested roster.Person) (int, any, error) {
+	if existing, ok := h.Registry.Roster().State().People[requested.ID]; ok {
+		return http.StatusCreated, existing, nil
+	}
+	if !text.ValidID(string(requested.ID)) {
+		return 0, nil, httpx.Invalid("person.id")
+	}
+	p, ok, err := h.Directory.AdmitGuest(r.Context(), requested.ID)
+	if err != nil {
+		return 0, nil, err
+	}
+	if !ok {
+		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person.id")
+	}
+	p.Admin = requested.Admin
+	if requested.Order != 0 {
+		p.Order = requested.Order
+	}
+	return h.savePerson(r, caller, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
+}
+
+// claimPersonID reserves a person ID, so that two rooms never use the same one.
+func (h *PeopleHandler) claimPersonID(r *http.Request, person roster.PersonID) error {
+	if h.Directory == nil {
+		return nil
+	}
+	claimed, err := h.Directory.Claim(r.Context(), person)
+	if err == nil && !claimed {
+		err = httpx.NewError(http.StatusConflict, "exists", "person.id")
+	}
+	return err
+}
+
+// requireHomeRoom returns an error if person belongs to another room.
+func (h *PeopleHandler) requireHomeRoom(r *http.Request, person roster.PersonID) error {
+	if h.Directory == nil {
+		return nil
+	}
+	home, isOtherRoom, err := h.Directory.HomeRoom(r.Context(), person)
+	if err == nil && isOtherRoom {
+		err = httpx.NewError(http.StatusForbidden, protocol.CodeOtherRoom, home)
+	}
+	return err
+}

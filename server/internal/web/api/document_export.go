@@ -1,0 +1,257 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/document/annotate"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/protocol"
+)
+
+// Annotator writes a modified copy of a PDF, with annotations added or pages rotated. It returns a *document.Refusal
+// if the file cannot be rewritten.
+type Annotator interface {
+	Annotate(ctx context.Context, file, out string, strokes []annotate.Stroke) error
+	// Rotate rotates pages (1-based; empty means all) clockwise.
+	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
+}
+
+// exportTimeout limits how long rewriting a document may take.
+const exportTimeout = 2 * time.Minute
+
+// rewriteDocument calls write to produce a modified copy of a document in a temporary file, passes that file to use,
+// and deletes it. Only one runs at a time.
+func (h *DocumentHandler) rewriteDocument(w http.ResponseWriter, r *http.Request, hash string,
+	write func(ctx context.Context, file, out string) error, use func(ctx context.Context, result *os.File) error) error {
+	httpx.SetDeadlines(w, exportTimeout, httpx.ResponseTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
+	defer cancel()
+	select {
+	case h.exportSlots <- struct{}{}:
+		defer func() { <-h.exportSlots }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	file, err := h.Documents.Open(ctx, hash)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = file.Close() }() // read-only
+	folder, err := os.MkdirTemp("", "phonghop-export-")
+	if err != nil {
+		return fmt.Errorf("create export directory: %w", err)
+	}
+	defer func() { _ = os.RemoveAll(folder) }() // the system cleans up leftovers
+	out := filepath.Join(folder, "written.pdf")
+	if err := write(ctx, file.Name(), out); err != nil {
+		return err
+	}
+	result, err := os.Open(out) //nolint:gosec // in our own temporary directory
+	if err != nil {
+		return err
+	}
+	defer func() { _ = result.Close() }() // read-only
+	return use(ctx, result)
+}
+
+// exportAnnotated sends a document with the caller's private annotations (layer=mine) or the shared ones
+// (layer=shared).
+func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, name, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	strokes, err := h.exportStrokes(r, caller, hash)
+	if err != nil {
+		return 0, nil, err
+	}
+	return 0, nil, h.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
+		return h.Annotator.Annotate(ctx, file, out, strokes)
+	}, func(_ context.Context, result *os.File) error {
+		// The export may have taken minutes, so check access again.
+		if caller, err = h.Auth.Authenticate(r); err != nil {
+			return err
+		}
+		if _, _, err := h.authorizeDocument(r, caller); err != nil {
+			return err
+		}
+		header := w.Header()
+		header.Set("Content-Type", "application/pdf")
+		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(copyName(name, "kèm ghi chú")))
+		http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, result)
+		return nil
+	})
+}
+
+// copyName returns a file name that marks the file as a copy and says how it was changed.
+func copyName(name, change string) string {
+	const copyMarker = " (bản sao "
+	name, _, _ = strings.Cut(strings.TrimSuffix(name, filepath.Ext(name)), copyMarker)
+	return name + copyMarker + change + ").pdf"
+}
+
+// exportStrokes returns the strokes of the requested layer, with their authors' names.
+func (h *DocumentHandler) exportStrokes(r *http.Request, caller httpx.Caller, hash string) ([]annotate.Stroke, error) {
+	meetingID, item := r.PathValue("meeting"), r.PathValue("item")
+	annotations, ok, err := h.Registry.SharedAnnotations(r.Context(), caller.ID(), meetingID, item, hash)
+	if err != nil {
+		return nil, err
+	}
+	if !ok {
+		return nil, httpx.ErrNotFound
+	}
+	var privateNotes notes.State
+	shared := false
+	switch r.URL.Query().Get("layer") {
+	case "shared":
+		shared = true
+	case "mine":
+		if privateNotes, err = h.Notes.Notes(r.Context(), caller.ID(), meetingID); err != nil {
+			return nil, err
+		}
+	default:
+		return nil, httpx.Invalid("layer")
+	}
+	var out []annotate.Stroke
+	for _, documentID := range annotations.Documents {
+		strokes := annotations.Strokes[documentID]
+		if !shared {
+			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).Page(0)
+		}
+		placed, err := h.reanchorStrokes(r.Context(), strokes, annotations.Files[documentID], annotations.Versions[documentID])
+		if err != nil {
+			return nil, err
+		}
+		for _, stroke := range placed {
+			if stroke.Name = caller.Person.Name; shared {
+				stroke.Name = annotations.Names[stroke.Author]
+			}
+			out = append(out, stroke)
+		}
+	}
+	if len(out) == 0 {
+		return nil, nil
+	}
+	return append(out[:min(len(out), annotate.MaxStrokes-1)], marginNote("copy", 1, 0, "Bản sao có ghi chú, không thay bản gốc")), nil
+}
+
+// marginNote returns a server-generated note at the top of the first page, moved down by lineOffset lines.
+func marginNote(id string, version, lineOffset int, text string) annotate.Stroke {
+	s := ink.Stroke{ID: id, Page: 1, Version: version, Tool: ink.Note, Colour: 1, Text: text}
+	s.Ink, _ = ink.Pack([]ink.Point{{X: 12, Y: 8 + float64(lineOffset)*s.Thickness()*ink.LineHeight}}, false) // packing a single point cannot fail
+	return annotate.Stroke{Stroke: s}
+}
+
+// reanchorStrokes maps strokes onto one version of a document and labels those from earlier versions. Strokes that
+// cannot be placed reliably are listed in a margin note. Strokes of later versions are omitted.
+func (h *DocumentHandler) reanchorStrokes(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
+	mapsByVersion, unplacedPages := map[int]reanchor.Map{}, map[int][]int{}
+	for _, stroke := range strokes {
+		if stroke.Version > version {
+			continue
+		}
+		exported := annotate.Stroke{Stroke: stroke}
+		if oldVersion := stroke.Version; oldVersion < version {
+			m, ok := mapsByVersion[oldVersion]
+			if !ok {
+				if m, err = h.Documents.ReanchorMap(ctx, files[oldVersion], files[version]); err != nil {
+					return nil, err
+				}
+				mapsByVersion[oldVersion] = m
+			}
+			var placed bool
+			if exported.Stroke, placed = m.Stroke(stroke, version); !placed {
+				unplacedPages[oldVersion] = append(unplacedPages[oldVersion], stroke.Page)
+				continue
+			}
+			exported.Subject = "phiên bản " + strconv.Itoa(oldVersion)
+		}
+		out = append(out, exported)
+	}
+	if len(unplacedPages) > 0 {
+		out = append(out, unplacedStrokesNote(unplacedPages, version))
+	}
+	return out, nil
+}
+
+// unplacedStrokesNote returns a margin note that lists the versions and pages of the strokes that could not be placed.
+func unplacedStrokesNote(unplacedPages map[int][]int, version int) annotate.Stroke {
+	var lines []string
+	for _, oldVersion := range slices.Sorted(maps.Keys(unplacedPages)) {
+		pages := unplacedPages[oldVersion]
+		slices.Sort(pages)
+		var names []string
+		for _, p := range slices.Compact(pages) {
+			names = append(names, strconv.Itoa(p))
+		}
+		if len(names) > maxNotePages {
+			names = append(names[:maxNotePages], "…")
+		}
+		lines = append(lines, fmt.Sprintf("Còn %d ghi chú trên bản %d, trang %s", len(pages), oldVersion, strings.Join(names, ", ")))
+	}
+	return marginNote("left-behind", version, 1, strings.Join(lines[:min(len(lines), maxNoteLines)], "\n"))
+}
+
+// Limits on the length of a margin note.
+const (
+	maxNotePages = 12
+	maxNoteLines = 3
+)
+
+// rotatePages creates a new document with rotated pages. Annotations stay with the original.
+func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !h.Registry.MayPrepare(caller.ID()) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	hash, name, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	name = document.PDFName(name) // the result is always a PDF
+	body, err := httpx.ReadJSON[protocol.RotatePagesRequest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	if body.Degrees%90 != 0 || body.Degrees%360 == 0 || body.Degrees < -360 || body.Degrees > 360 || len(body.Pages) > meeting.MaxPages {
+		return 0, nil, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "degrees, pages")
+	}
+	var d document.Document
+	err = h.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
+		return h.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
+	}, func(ctx context.Context, result *os.File) error {
+		signed, err := annotate.IsSigned(result)
+		if err != nil {
+			return err
+		}
+		if signed { // the signature covers only the original
+			name = copyName(name, "đã xoay trang")
+		}
+		if _, err := result.Seek(0, io.SeekStart); err != nil {
+			return err
+		}
+		if d, err = h.Documents.Upload(ctx, name, result); err != nil {
+			return err
+		}
+		return h.Documents.RecordUploader(ctx, d.Hash, caller.ID())
+	})
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes}, nil
+}

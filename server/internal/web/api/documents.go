@@ -1,0 +1,242 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"log/slog"
+	"math"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// DocumentHandler serves uploaded documents: uploads, downloads, page images, annotated copies and search.
+type DocumentHandler struct {
+	Auth       *httpx.Authenticator
+	Registry   *engine.Registry
+	Documents  *document.Service
+	Notes      *privatenotes.Service
+	Annotator  Annotator
+	MaxUploads int // concurrent uploads
+	Log        *slog.Logger
+
+	uploadSlots chan struct{} // semaphore for uploads in progress
+	exportSlots chan struct{} // one export at a time: exports share workers with page rendering
+}
+
+// authorizeDocument returns the hash and name of the document in the path, or ErrNotFound if the caller may not read
+// it.
+func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller) (hash, name string, err error) {
+	hash = r.PathValue("hash")
+	var ok bool
+	if id := r.PathValue("task"); id != "" {
+		name, ok, err = h.Registry.Tasks().MayRead(r.Context(), caller.ID(), task.ID(id), hash)
+	} else {
+		name, ok, err = h.Registry.MayRead(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), hash)
+	}
+	if err == nil && !ok {
+		err = httpx.ErrNotFound
+	}
+	return hash, name, err
+}
+
+// setImmutable lets native clients cache a content-addressed response forever. Browsers get no-store, because signing
+// out does not clear their cache; the web client has its own store.
+func setImmutable(w http.ResponseWriter, r *http.Request) {
+	if r.Header.Get("Authorization") == "" {
+		return
+	}
+	h := w.Header()
+	h.Set("Cache-Control", "private, max-age=31536000, immutable")
+	h.Add("Vary", "Authorization")
+	h.Add("Vary", "Cookie")
+}
+
+func (h *DocumentHandler) documentFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, name, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	f, err := h.Documents.Open(r.Context(), hash)
+	if err != nil {
+		return 0, nil, err
+	}
+	sendFile(w, r, f, "application/pdf", "inline", document.PDFName(name))
+	return 0, nil, nil
+}
+
+// originalFile sends the office file that a document was converted from. It may contain hidden content such as deleted
+// text, so only people who prepare meetings may get it.
+func (h *DocumentHandler) originalFile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !h.Registry.MayPrepare(caller.ID()) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	hash, _, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	f, name, err := h.Documents.OpenOriginal(r.Context(), hash)
+	if err != nil {
+		return 0, nil, err
+	}
+	sendFile(w, r, f, "application/octet-stream", "attachment", name)
+	return 0, nil, nil
+}
+
+// sendFile sends a file and closes it.
+func sendFile(w http.ResponseWriter, r *http.Request, f *document.File, contentType, disposition, name string) {
+	defer func() { _ = f.Close() }() // read-only
+	setImmutable(w, r)
+	h := w.Header()
+	h.Set("Content-Type", contentType)
+	h.Set("Content-Disposition", disposition+"; filename*=UTF-8''"+url.PathEscape(name))
+	h.Set("ETag", f.ETag)
+	http.ServeContent(&idleTimeoutWriter{ResponseWriter: w, controller: http.NewResponseController(w)}, r, "", time.Time{}, f)
+}
+
+func (h *DocumentHandler) documentInfo(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, _, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	record, err := h.Documents.Document(r.Context(), hash)
+	if err != nil {
+		return 0, nil, err
+	}
+	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.Pages(), Sizes: make([][2]float64, 0, record.Info.Pages()), NoCopy: record.Info.NoCopy,
+		Signatures: signatures(record.Info)}
+	for _, size := range record.Info.Sizes {
+		out.Sizes = append(out.Sizes, [2]float64{roundPoints(size.W), roundPoints(size.H)})
+	}
+	for _, o := range record.Info.Outline {
+		out.Outline = append(out.Outline, protocol.OutlineEntry{Title: o.Title, Page: o.Page, Level: o.Level})
+	}
+	setImmutable(w, r)
+	return http.StatusOK, out, nil
+}
+
+func signatures(info document.Info) []protocol.Signature {
+	var out []protocol.Signature
+	for _, s := range info.Signatures {
+		out = append(out, protocol.Signature{State: string(s.State), Name: s.Name, Unit: s.Unit, Issuer: s.Issuer, At: s.At, Trusted: s.Trusted, Expired: s.Expired})
+	}
+	return out
+}
+
+func (h *DocumentHandler) pageImage(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, page, err := h.authorizePage(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	width, err := intParam(r, "width")
+	if err != nil {
+		return 0, nil, err
+	}
+	image, err := h.Documents.Page(r.Context(), hash, page, width)
+	return sendImage(w, r, image, err)
+}
+
+func (h *DocumentHandler) pageTile(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, page, err := h.authorizePage(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	var params [3]int
+	for i, name := range []string{"width", "x", "y"} {
+		if params[i], err = intParam(r, name); err != nil {
+			return 0, nil, err
+		}
+	}
+	image, err := h.Documents.Tile(r.Context(), hash, page, params[0], params[1], params[2])
+	return sendImage(w, r, image, err)
+}
+
+func sendImage(w http.ResponseWriter, r *http.Request, image document.RenderedImage, err error) (int, any, error) {
+	if err != nil {
+		return 0, nil, err
+	}
+	httpx.SetDeadlines(w, httpx.ResponseTimeout, 0) // rendering used up part of the deadline
+	setImmutable(w, r)
+	w.Header().Set("Content-Type", image.ContentType)
+	w.Header().Set("ETag", image.ETag)
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(image.Data))
+	return 0, nil, nil
+}
+
+func (h *DocumentHandler) pageText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, page, err := h.authorizePage(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	found, err := h.Documents.Text(r.Context(), hash, page)
+	if err != nil {
+		return 0, nil, err
+	}
+	setImmutable(w, r)
+	return http.StatusOK, toPageText(page, found), nil
+}
+
+func (h *DocumentHandler) authorizePage(r *http.Request, caller httpx.Caller) (hash string, page int, err error) {
+	if hash, _, err = h.authorizeDocument(r, caller); err != nil {
+		return "", 0, err
+	}
+	page, err = strconv.Atoi(r.PathValue("page"))
+	if err != nil {
+		return "", 0, httpx.Invalid("page")
+	}
+	return hash, page, nil
+}
+
+func intParam(r *http.Request, name string) (int, error) {
+	n, err := strconv.Atoi(r.URL.Query().Get(name))
+	if err != nil {
+		return 0, httpx.Invalid(name)
+	}
+	return n, nil
+}
+
+// roundPoints rounds a length to a hundredth of a point.
+func roundPoints(v float32) float64 { return math.Round(float64(v)*100) / 100 }
+
+// reanchorTimeout is how long a request waits for the map between two versions. Progress is cached, so a retry
+// continues from there.
+const reanchorTimeout = 10 * time.Second
+
+// reanchorMap returns the map from positions in another version of a document to this one.
+func (h *DocumentHandler) reanchorMap(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	hash, _, err := h.authorizeDocument(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	from := r.URL.Query().Get("from")
+	_, ok, err := h.Registry.MayRead(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
+	if err == nil && !ok {
+		err = httpx.ErrNotFound
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	httpx.SetDeadlines(w, reanchorTimeout+httpx.ResponseTimeout, 0)
+	ctx, cancel := context.WithTimeout(r.Context(), reanchorTimeout)
+	defer cancel()
+	m, err := h.Documents.ReanchorMap(ctx, from, hash)
+	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {
+		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "the pages are still being read")
+		p.RetryAfter = 5
+		err = p
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	httpx.SetDeadlines(w, httpx.ResponseTimeout, 0)
+	return http.StatusOK, m, nil
+}

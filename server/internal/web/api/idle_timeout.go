@@ -1,0 +1,61 @@
+package api
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"sync"
+	"time"
+)
+
+// bodyIdleTimeout limits the pause between two chunks of a long request or response body.
+const bodyIdleTimeout = 30 * time.Second
+
+// idleTimeoutReader reads a long request body, renewing the deadline for each read.
+type idleTimeoutReader struct {
+	body       io.Reader
+	controller *http.ResponseController
+
+	mu          sync.Mutex
+	interrupted bool
+}
+
+func (r *idleTimeoutReader) Read(b []byte) (int, error) {
+	if err := r.extendDeadline(); err != nil {
+		return 0, err
+	}
+	return r.body.Read(b)
+}
+
+// extendDeadline renews the deadlines, or fails if the reader was interrupted.
+func (r *idleTimeoutReader) extendDeadline() error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.interrupted {
+		return os.ErrDeadlineExceeded
+	}
+	now := time.Now()
+	_ = r.controller.SetReadDeadline(now.Add(bodyIdleTimeout))
+	// The response is written only after the whole file is received and inspected.
+	_ = r.controller.SetWriteDeadline(now.Add(bodyIdleTimeout + 5*time.Minute))
+	return nil
+}
+
+// interrupt aborts the current and all later reads.
+func (r *idleTimeoutReader) interrupt() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.interrupted = true
+	_ = r.controller.SetReadDeadline(time.Now())
+}
+
+// idleTimeoutWriter writes a long response, renewing the deadline for each write.
+type idleTimeoutWriter struct {
+	http.ResponseWriter
+	controller *http.ResponseController
+}
+
+func (w *idleTimeoutWriter) Write(b []byte) (int, error) {
+	_ = w.controller.SetWriteDeadline(time.Now().Add(bodyIdleTimeout))
+	return w.ResponseWriter.Write(b)
+}

@@ -1,0 +1,34 @@
+package api
+
+import (
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"strings"
+	"testing"
+	"time"
+)
+
+// deadlines is a response writer that records the read deadline.
+type deadlines struct {
+	http.ResponseWriter
+	read time.Time
+}
+
+func (d *deadlines) SetReadDeadline(at time.Time) error { d.read = at; return nil }
+
+func (d *deadlines) SetWriteDeadline(at time.Time) error { return nil }
+
+func TestInterruptedReaderFailsImmediately(t *testing.T) {
+	w := &deadlines{ResponseWriter: httptest.NewRecorder()}
+	p := &idleTimeoutReader{body: strings.NewReader("0123456789"), controller: http.NewResponseController(w)}
+	b := make([]byte, 4)
+	if n, err := p.Read(b); n != 4 || err != nil || !w.read.After(time.Now()) {
+		t.Fatalf("%d bytes, %v, until %v", n, err, w.read)
+	}
+	p.interrupt()
+	if n, err := p.Read(b); n != 0 || !errors.Is(err, os.ErrDeadlineExceeded) || w.read.After(time.Now()) {
+		t.Errorf("%d bytes, %v, until %v", n, err, w.read)
+	}
+}

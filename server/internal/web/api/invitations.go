@@ -1,0 +1,184 @@
+package api
+
+import (
+	"bytes"
+	"net/http"
+	"slices"
+
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/notify/invite"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// invitationState is a meeting with the invitation emails sent for it so far.
+type invitationState struct {
+	invite.Invitation
+	people   []invite.Status
+	emails   []mailqueue.Delivery
+	contacts map[roster.PersonID]roster.Contact
+}
+
+// loadInvitationState loads the invitation state. The caller must be a secretary of the meeting.
+func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller) (inv invitationState, err error) {
+	id := r.PathValue("meeting")
+	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	if err != nil {
+		return inv, err
+	}
+	if !state.People[caller.Person.ID].Has(meeting.Secretary) {
+		return inv, httpx.ErrNotAllowed
+	}
+	if inv.emails, err = h.Mail.Deliveries(r.Context(), id); err != nil {
+		return inv, err
+	}
+	if inv.contacts, err = h.Mail.Store.Contacts(r.Context()); err != nil {
+		return inv, err
+	}
+	edits, err := h.invitationEdits(r, state, caller)
+	if err != nil {
+		return inv, err
+	}
+	inv.Invitation = invite.Invitation{Data: h.meetingData(state), Edits: edits, Meeting: id, At: h.Now()}
+	if inv.people, inv.Previous, err = invite.Statuses(state, inv.contacts, inv.emails); err != nil {
+		return inv, err
+	}
+	inv.Revision = inv.Previous.Next(state.Description, false)
+	return inv, nil
+}
+
+// listInvitations reports who was invited by email, and why others were not.
+func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	inv, err := h.loadInvitationState(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, h.invitationStatus(inv), nil
+}
+
+func (h *ReportHandler) invitationStatus(inv invitationState) protocol.Invitations {
+	shown := inv.Invitation
+	if inv.Previous.Cancelled { // show the cancellation until new invitations are sent
+		shown.Revision = inv.Previous
+	}
+	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: shown.ShortText(), People: []protocol.Invitee{}}
+	for _, p := range inv.people {
+		if p.NeedsEmail(inv.Revision) {
+			out.Due++
+		}
+		invitee := protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Address, Phone: inv.contacts[p.Person].Phone,
+			State: string(p.Last.State), At: p.Last.At, Code: p.Last.Code, ServerReply: p.Last.ServerReply}
+		if p.Last.State != "" {
+			invitee.Outdated = p.LastRevision.Sequence != inv.Revision.Sequence && !p.LastRevision.Cancelled
+		}
+		if p.Last.State == mailqueue.Sent && p.LastRevision.Cancelled {
+			invitee.State = protocol.EmailWithdrawn
+		}
+		out.People = append(out.People, invitee)
+	}
+	return out
+}
+
+// sendInvitations queues invitation emails. They are durable when it responds, and are sent in the background.
+func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.SendInvitations](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	release, err := h.acquireRenderSlot(r) // also prevents two secretaries from sending duplicate invitations
+	if err != nil {
+		return 0, nil, err
+	}
+	defer release()
+	inv, err := h.loadInvitationState(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	switch phase := inv.Data.Meeting.Phase; {
+	case !h.Mail.Enabled():
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
+	case phase == meeting.Draft, phase == meeting.Closed:
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
+	case !text.ValidID(body.ID):
+		return 0, nil, httpx.Invalid("id")
+	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.Mailing == body.ID }):
+		return http.StatusOK, h.invitationStatus(inv), nil // a retry of the same request
+	}
+	if body.Withdraw {
+		inv.Revision = inv.Previous.Next(inv.Data.Meeting.Description, true)
+	}
+	recipients, err := inv.recipients(body.People)
+	if err != nil {
+		return 0, nil, err
+	}
+	if len(recipients) > 0 {
+		mailing, err := inv.Mailing(body.ID, h.Mail.From, recipients)
+		if err != nil {
+			return 0, nil, err
+		}
+		if err := h.Mail.Send(r.Context(), mailing); err != nil {
+			return 0, nil, err
+		}
+	}
+	return h.listInvitations(w, r, caller)
+}
+
+// recipients returns the people in selected or, if it is empty, everyone who lacks the current invitation.
+func (inv invitationState) recipients(selected []roster.PersonID) (recipients []invite.Status, err error) {
+	for _, p := range inv.people {
+		if len(selected) == 0 && p.NeedsEmail(inv.Revision) || slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != "" {
+			recipients = append(recipients, p)
+		}
+	}
+	for _, id := range selected {
+		if !slices.ContainsFunc(recipients, func(p invite.Status) bool { return p.Person == id }) {
+			return nil, httpx.Invalid("people")
+		}
+	}
+	return recipients, nil
+}
+
+// phoneList sends the participants' phone list to the meeting's secretaries.
+func (h *ReportHandler) phoneList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	inv, err := h.loadInvitationState(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	var out bytes.Buffer
+	if err := (report.ContactList{Meeting: inv.Data.Meeting, Contacts: inv.contacts}).XLSX(&out); err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "Danh bạ đại biểu.xlsx", out.Bytes())
+	return 0, nil, nil
+}
+
+// meetingCalendar sends the meeting as an iCalendar file to its participants.
+func (h *ReportHandler) meetingCalendar(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	id := r.PathValue("meeting")
+	state, err := h.mainStreamState(r, caller, id)
+	if err != nil {
+		return 0, nil, err
+	}
+	emails, err := h.Mail.Store.Deliveries(r.Context(), id)
+	if err != nil {
+		return 0, nil, err
+	}
+	invitation := invite.Invitation{Data: h.meetingData(state), Meeting: id, At: h.Now()}
+	if _, invitation.Previous, err = invite.Statuses(state, nil, emails); err != nil {
+		return 0, nil, err
+	}
+	invitation.Revision = invitation.Previous.Next(state.Description, false)
+	entry, err := invitation.Calendar()
+	if err != nil {
+		return 0, nil, err
+	}
+	if entry == nil {
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "starts")
+	}
+	sendDownload(w, "text/calendar; charset=utf-8", "Lịch họp.ics", entry)
+	return 0, nil, nil
+}

@@ -1,0 +1,113 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// MeetingHandler serves meetings, their commands and their votes.
+type MeetingHandler struct {
+	Registry  *engine.Registry
+	Accounts  *account.Service
+	Ballots   *ballotbox.Service                 // nil disables secret votes
+	Directory Directory                          // nil on a single server
+	Alerts    func() *protocol.MaintenanceAlerts // may be nil
+
+	ballotSlots chan struct{} // semaphore for secret ballots in progress
+}
+
+// withGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
+func (h *MeetingHandler) withGuessingAlerts(alerts *protocol.MaintenanceAlerts) *protocol.MaintenanceAlerts {
+	targets := h.Accounts.Guessing()
+	if len(targets) == 0 {
+		return alerts
+	}
+	var out protocol.MaintenanceAlerts
+	if alerts != nil {
+		out = *alerts
+	}
+	out.Guessing = true
+	for _, person := range targets {
+		if person != "" {
+			out.Guessed = append(out.Guessed, string(person))
+		}
+	}
+	return &out
+}
+
+func (h *MeetingHandler) listMeetings(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
+	out := protocol.Meetings{Meetings: h.Registry.Meetings(caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(caller.ID()), Epoch: h.Registry.Epoch().Name()}
+	if h.Directory != nil {
+		out.OtherRooms = h.Directory.RemoteMeetings(caller.Person.ID)
+	}
+	if caller.Person.Admin {
+		out.TakeoverCandidates = h.Registry.OtherMeetings(caller.ID())
+		if h.Alerts != nil {
+			out.Maintenance = h.Alerts()
+		}
+		out.Maintenance = h.withGuessingAlerts(out.Maintenance)
+	}
+	return http.StatusOK, out, nil
+}
+
+func (h *MeetingHandler) meetingView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	streams, err := h.Registry.View(r.Context(), caller.ID(), r.PathValue("meeting"))
+	if err != nil {
+		return 0, nil, err
+	}
+	if len(streams) == 0 {
+		return 0, nil, httpx.ErrNotFound
+	}
+	return http.StatusOK, protocol.MeetingView{Streams: streams}, nil
+}
+
+func (h *MeetingHandler) executeCommand(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.CommandRequest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	if !text.ValidID(body.Client) || !text.ValidID(body.Command) {
+		return 0, nil, httpx.Invalid("client, command")
+	}
+	cmd, err := meeting.DecodeCommand(body.Body)
+	if err != nil {
+		return 0, nil, err
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
+	defer cancel()
+	res, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
+		Key:     engine.CommandKey{Person: caller.ID(), Client: body.Client, Command: body.Command},
+		Actor:   meeting.Actor{Person: caller.Person.ID},
+		Payload: cmd,
+	})
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, protocol.CommandResponse{Positions: res.Positions}, nil
+}
+
+// submit executes a command and waits until it is durable. A refusal is returned as an error.
+func (h *MeetingHandler) submit(ctx context.Context, meetingID string, cmd engine.Command) (engine.Result, error) {
+	results := make(chan engine.Result, 1)
+	cmd.OnResult = func(res engine.Result) { results <- res }
+	if err := h.Registry.Submit(ctx, meetingID, cmd); err != nil {
+		return engine.Result{}, err
+	}
+	select {
+	case res := <-results:
+		if res.Code != "" {
+			return res, httpx.NewError(httpx.StatusOf(res.Code), res.Code, res.What)
+		}
+		return res, nil
+	case <-ctx.Done():
+		return engine.Result{}, ctx.Err()
+	}
+}

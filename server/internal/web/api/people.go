@@ -1,0 +1,193 @@
+package api
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/ws"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// PeopleHandler serves the roster, PINs, sessions, devices and the sign-in log.
+type PeopleHandler struct {
+	Auth       *httpx.Authenticator
+	Registry   *engine.Registry
+	Accounts   *account.Service
+	SignInLog  *audit.Log
+	Mail       *mailqueue.Service
+	Directory  Directory // nil on a single server
+	Hub        *ws.Hub
+	Devices    *ws.DeviceTracker
+	Translator *httpx.Translator
+	Program    string
+	Now        func() time.Time
+	Log        *slog.Logger
+}
+
+// addPerson stores the PIN before the person, so that a crash in between never leaves a person without a PIN.
+func (h *PeopleHandler) addPerson(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.CreatePersonRequest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	if body.Contact, err = body.Contact.Normalize(); err != nil {
+		return 0, nil, err
+	}
+	if h.Directory != nil && body.PIN == "" {
+		return h.addFromDirectory(r, caller, body.Person)
+	}
+	state := h.Registry.Roster().State()
+	events, err := roster.Decide(state, roster.Actor{Person: caller.Person.ID}, roster.SetPerson{Person: body.Person})
+	if err != nil {
+		return 0, nil, err
+	}
+	if existing, ok := state.People[body.Person.ID]; ok {
+		if len(events) == 0 {
+			return http.StatusCreated, existing, h.saveNewContact(r, body) // a retry of the same request
+		}
+		return 0, nil, httpx.NewError(http.StatusConflict, "exists", "person.id")
+	}
+	if err := h.claimPersonID(r, body.Person.ID); err != nil {
+		return 0, nil, err
+	}
+	if err := h.Accounts.SetSecret(r.Context(), body.Person.ID, body.PIN); err != nil {
+		return 0, nil, err
+	}
+	status, added, err := h.savePerson(r, caller, roster.SetPerson{Person: body.Person}, http.StatusCreated)
+	if err == nil {
+		err = h.saveNewContact(r, body)
+	}
+	return status, added, err
+}
+
+// saveNewContact stores a new person's contact details, if given.
+func (h *PeopleHandler) saveNewContact(r *http.Request, body protocol.CreatePersonRequest) error {
+	if body.Contact == (roster.Contact{}) {
+		return nil
+	}
+	return h.Mail.Store.SetContact(r.Context(), body.Person.ID, body.Contact)
+}
+
+func (h *PeopleHandler) setPerson(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[roster.Person](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	body.ID = roster.PersonID(r.PathValue("person"))
+	existing, ok := h.Registry.Roster().State().People[body.ID]
+	if !ok {
+		return 0, nil, httpx.ErrNotFound
+	}
+	existing.Order, existing.Admin = body.Order, body.Admin // these are local to each room
+	if existing != body {
+		if err := h.requireHomeRoom(r, body.ID); err != nil {
+			return 0, nil, err
+		}
+	}
+	return h.savePerson(r, caller, roster.SetPerson{Person: body}, http.StatusOK)
+}
+
+func (h *PeopleHandler) savePerson(r *http.Request, caller httpx.Caller, c roster.SetPerson, status int) (int, any, error) {
+	err := h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, c)
+	if err != nil {
+		return 0, nil, err
+	}
+	return status, h.Registry.Roster().State().People[c.Person.ID], nil
+}
+
+// removePerson first removes the person from the roster, which revokes all access, then closes their connections and
+// deletes their PIN and sessions. Meetings left without a secretary go to the caller.
+func (h *PeopleHandler) removePerson(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	person := roster.PersonID(r.PathValue("person"))
+	if !text.ValidID(string(person)) {
+		return 0, nil, httpx.ErrNotFound
+	}
+	err := h.Registry.Roster().Do(r.Context(), roster.Actor{Person: caller.Person.ID}, roster.RemovePerson{Person: person})
+	if err != nil {
+		return 0, nil, err
+	}
+	h.Hub.DisconnectPerson(string(person))
+	if err := h.Accounts.RemoveSecret(r.Context(), person); err != nil {
+		return 0, nil, err
+	}
+	if err := h.Mail.Store.SetContact(r.Context(), person, roster.Contact{}); err != nil {
+		return 0, nil, err
+	}
+	return http.StatusNoContent, nil, h.Registry.ReassignOrphans(r.Context(), caller.Person)
+}
+
+// setPIN sets a person's PIN and ends their sessions. Changing one's own PIN requires the old one and keeps the
+// current session.
+func (h *PeopleHandler) setPIN(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	person := roster.PersonID(r.PathValue("person"))
+	body, err := httpx.ReadJSON[protocol.ChangePINRequest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	if person == caller.Person.ID {
+		return http.StatusNoContent, nil, h.changeOwnPIN(r, caller, body)
+	}
+	if !caller.Person.Admin {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	p, ok := h.Registry.Roster().State().People[person]
+	if !ok {
+		return 0, nil, httpx.ErrNotFound
+	}
+	if err := h.requireHomeRoom(r, person); err != nil {
+		return 0, nil, err
+	}
+	if err := h.Accounts.ResetSecret(r.Context(), person, body.New, caller.Person); err != nil {
+		return 0, nil, err
+	}
+	record := protocol.SignInRecord{What: protocol.PINRenewed, Person: string(person), Name: p.Name, By: caller.Person.Name}
+	return http.StatusNoContent, nil, h.logDetached(r, record)
+}
+
+func (h *PeopleHandler) changeOwnPIN(r *http.Request, caller httpx.Caller, body protocol.ChangePINRequest) error {
+	if err := h.Accounts.ChangeSecret(r.Context(), caller.Person.ID, body.Old, body.New, caller.Token); err != nil {
+		h.Auth.LogRefusal(r, caller.ID(), caller.Session.Device, err)
+		return err
+	}
+	return h.logDetached(r, protocol.SignInRecord{What: protocol.PINChanged, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: httpx.IsPlainHTTP(r)})
+}
+
+// logDetached logs something that has happened, even if the client has hung up since.
+func (h *PeopleHandler) logDetached(r *http.Request, record protocol.SignInRecord) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
+	defer cancel()
+	return h.SignInLog.Record(ctx, record, r.RemoteAddr)
+}
+
+// listContacts returns everyone's contact details to administrators.
+func (h *PeopleHandler) listContacts(_ http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+	contacts, err := h.Mail.Store.Contacts(r.Context())
+	return http.StatusOK, protocol.Contacts{Contacts: contacts}, err
+}
+
+func (h *PeopleHandler) setContact(w http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[roster.Contact](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	person := roster.PersonID(r.PathValue("person"))
+	if _, ok := h.Registry.Roster().State().People[person]; !ok {
+		return 0, nil, httpx.ErrNotFound
+	}
+	if body, err = body.Normalize(); err != nil {
+		return 0, nil, err
+	}
+	if err := h.requireHomeRoom(r, person); err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, body, h.Mail.Store.SetContact(r.Context(), person, body)
+}

@@ -1,0 +1,293 @@
+package api
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// passageEdit is a manual replacement of a passage, with the generated text that it replaced.
+type passageEdit struct {
+	Text   string    `json:"text"`
+	Source string    `json:"source"`
+	Style  string    `json:"as"`
+	By     string    `json:"by"`
+	At     time.Time `json:"at"`
+}
+
+// passageEdits holds a document's edits by passage ID. Other passages keep the generated text.
+type passageEdits map[string]passageEdit
+
+func (e passageEdits) texts() map[string]string {
+	out := make(map[string]string, len(e))
+	for id, edit := range e {
+		out[id] = edit.Text
+	}
+	return out
+}
+
+// editsKey returns the storage key of a document's edits.
+func editsKey(meetingID, kind string, item meeting.ItemID) string {
+	return kvstore.PassagePrefix + meetingID + "/" + kind + "/" + string(item)
+}
+
+func (h *ReportHandler) loadEdits(r *http.Request, kind string, item meeting.ItemID) (passageEdits, error) {
+	f, ok, err := h.KV.Open(r.Context(), editsKey(r.PathValue("meeting"), kind, item))
+	if err != nil || !ok {
+		return passageEdits{}, err
+	}
+	out := passageEdits{}
+	if err := json.Unmarshal(f.Data, &out); err != nil {
+		return nil, fmt.Errorf("decode edits in %s: %w", f.Name, err)
+	}
+	return out, nil
+}
+
+// reportText returns a generated document's passages with manual edits applied.
+func (h *ReportHandler) reportText(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	doc, err := h.buildReport(r, caller, r.PathValue("paper"))
+	if err != nil {
+		return 0, nil, err
+	}
+	edits, _, err := h.editsFor(r, doc, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, h.reportTextOf(doc, edits, caller), nil
+}
+
+func (h *ReportHandler) reportTextOf(doc requestedReport, edits passageEdits, caller httpx.Caller) protocol.ReportText {
+	out := protocol.ReportText{Passages: []protocol.Passage{}, MayChange: doc.canEdit(caller)}
+	people, remaining := h.Registry.Roster().State().People, maps.Clone(edits)
+	addPassage := func(id string, style decree30.PassageKind, source string) {
+		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
+		if edit, changed := remaining[id]; changed {
+			p.Text, p.Source, p.SourceChanged, p.At, p.By = edit.Text, source, edit.Source != source, edit.At, people[roster.PersonID(edit.By)].Name
+			delete(remaining, id)
+		}
+		p.ETag = passageETag(p.Text, source)
+		out.Passages = append(out.Passages, p)
+	}
+	for _, passage := range doc.Passages() {
+		addPassage(passage.ID, passage.Kind, passage.Text)
+		if appendedID := protocol.AppendedPassageID(passage.ID); remaining[appendedID].Text != "" {
+			addPassage(appendedID, decree30.KindText, "")
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(remaining)) {
+		if edit := remaining[id]; edit.Text != "" {
+			out.Orphaned = append(out.Orphaned, protocol.Passage{ID: id, Style: edit.Style, Text: edit.Text, ETag: passageETag(edit.Text, ""), At: edit.At, By: people[roster.PersonID(edit.By)].Name})
+		}
+	}
+	return out
+}
+
+// canEdit reports whether the caller is a secretary of the meeting.
+func (d requestedReport) canEdit(caller httpx.Caller) bool {
+	return d.state.People[meeting.PersonID(caller.ID())].Has(meeting.Secretary)
+}
+
+// passageETag returns a hash of a passage's text and source, used to detect concurrent edits.
+func passageETag(text, source string) string {
+	sum := sha256.Sum256([]byte(text + "\x00" + source))
+	return hex.EncodeToString(sum[:8])
+}
+
+// editReportText edits one passage and returns the whole text. It refuses the edit if the passage changed since the
+// client read it.
+func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	body, err := httpx.ReadJSON[protocol.PassageChange](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	h.editMu.Lock()
+	defer h.editMu.Unlock()
+	doc, err := h.buildReport(r, caller, r.PathValue("paper"))
+	if err != nil {
+		return 0, nil, err
+	}
+	if !doc.canEdit(caller) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	edits, stored, err := h.editsFor(r, doc, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	next, err := h.applyEdit(doc, edits, caller, body)
+	if err != nil {
+		return 0, nil, err
+	}
+	if !maps.Equal(next, edits) {
+		maps.Copy(stored, next)
+		data, err := json.Marshal(stored)
+		if err != nil {
+			return 0, nil, err
+		}
+		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedSize {
+			return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
+		}
+		err = h.KV.Put(r.Context(), kvstore.File{Name: editsKey(r.PathValue("meeting"), doc.kind, doc.item), By: caller.ID(), At: h.Now(), Data: data})
+		if err != nil {
+			return 0, nil, err
+		}
+	}
+	return http.StatusOK, h.reportTextOf(doc, next, caller), nil
+}
+
+// applyEdit returns the document's edits with change applied.
+func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, caller httpx.Caller, change protocol.PassageChange) (passageEdits, error) {
+	body, ok := text.CleanParagraphs(change.Text, 0, protocol.MaxPassage)
+	if !ok {
+		return nil, httpx.Invalid("text")
+	}
+	next, old := maps.Clone(edits), edits[change.ID]
+	p, found := findPassage(h.reportTextOf(doc, edits, caller).Passages, change.ID)
+	source := p.Text
+	if !p.At.IsZero() {
+		source = p.Source
+	}
+	switch {
+	case change.Undo && (!found || old.At.IsZero()):
+		delete(next, change.ID) // also removes orphaned edits
+		return next, nil
+	case !found:
+		return nil, httpx.ErrNotFound
+	case !change.Undo && !old.At.IsZero() && old.Text == body && old.Source == source:
+		return edits, nil // already applied
+	case change.ETag != p.ETag:
+		return nil, httpx.NewError(http.StatusConflict, string(meeting.Changed), "passage")
+	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":
+		return nil, httpx.Invalid("id") // a table can only be omitted
+	case change.Undo || body == source:
+		delete(next, change.ID)
+	default:
+		next[change.ID] = passageEdit{Text: body, Source: source, Style: p.Style, By: caller.ID(), At: h.Now().UTC().Truncate(time.Millisecond)}
+	}
+	return next, nil
+}
+
+// findPassage finds a passage, or the empty slot after a body passage where text can be added.
+func findPassage(passages []protocol.Passage, id string) (protocol.Passage, bool) {
+	if i := slices.IndexFunc(passages, func(p protocol.Passage) bool { return p.ID == id }); i >= 0 {
+		return passages[i], true
+	}
+	previousID, isAppended := strings.CutSuffix(id, protocol.AppendedPassageID(""))
+	i := slices.IndexFunc(passages, func(p protocol.Passage) bool { return p.ID == previousID })
+	if !isAppended || i < 0 || !passages[i].CanAppend {
+		return protocol.Passage{}, false
+	}
+	return protocol.Passage{ID: id, Style: string(decree30.KindText)}, true
+}
+
+// editsFor splits a document's manual edits into those the caller may see, moved to their passages' current IDs, and
+// the rest.
+func (h *ReportHandler) editsFor(r *http.Request, doc requestedReport, caller httpx.Caller) (visible, hidden passageEdits, err error) {
+	edits, err := h.loadEdits(r, doc.kind, doc.item)
+	if err != nil {
+		return nil, nil, err
+	}
+	visible, hidden = passageEdits{}, passageEdits{}
+	for id, edit := range edits {
+		if doc.isVisible(id, caller) {
+			visible[id] = edit
+		} else {
+			hidden[id] = edit
+		}
+	}
+	return visible.reanchored(doc.Passages()), hidden, nil
+}
+
+// isVisible reports whether the caller may see the edit of a passage. Text of a restricted item appears only in that
+// item's own documents, and secretaries' notes only to secretaries.
+func (d requestedReport) isVisible(id string, caller httpx.Caller) bool {
+	if strings.Contains(id, "/said ") && !d.canEdit(caller) {
+		return false
+	}
+	if vote, isVote := strings.CutPrefix(id, "vote "); isVote {
+		vote, _, _ = strings.Cut(vote, "/")
+		for item, content := range d.state.Contents {
+			if slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return string(v.ID) == vote }) {
+				return !d.state.Items[item].Restricted
+			}
+		}
+		return false
+	}
+	for item, details := range d.state.Items {
+		prefix := "item " + string(item) + "/"
+		if details.Restricted && item != d.item && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
+			return false
+		}
+	}
+	return true
+}
+
+// reanchored moves each edit to the passage that now has its source text. Passage IDs are positional, so inserting a
+// paragraph changes them.
+func (e passageEdits) reanchored(passages []decree30.Passage) passageEdits {
+	textByID := map[string]string{}
+	for _, p := range passages {
+		textByID[p.ID] = p.Text
+	}
+	out, displaced := passageEdits{}, []string{}
+	for _, id := range slices.Sorted(maps.Keys(e)) {
+		if e[id].Source == textByID[id] {
+			out[id] = e[id]
+		} else {
+			displaced = append(displaced, id)
+		}
+	}
+	for _, id := range displaced {
+		newID := id
+		for _, p := range passages {
+			if _, taken := out[p.ID]; !taken && p.Text == e[id].Source && sectionOf(p.ID) == sectionOf(id) {
+				newID = p.ID
+				break
+			}
+		}
+		for _, taken := out[newID]; taken; _, taken = out[newID] {
+			newID += "'" // matches no passage, so it is reported as orphaned
+		}
+		out[newID] = e[id]
+	}
+	return out
+}
+
+// sectionOf returns the section prefix of a passage ID.
+func sectionOf(id string) string { return id[:strings.LastIndexByte(id, '/')+1] }
+
+// withoutOutdated returns the edits whose source text is unchanged.
+func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits {
+	out := maps.Clone(e)
+	for _, p := range passages {
+		if edit, changed := out[p.ID]; changed && edit.Source != p.Text {
+			delete(out, p.ID)
+		}
+	}
+	return out
+}
+
+// invitationEdits returns the manual edits for the invitation attached to emails. Outdated edits are omitted, so that
+// the attachment agrees with the email on time and place.
+func (h *ReportHandler) invitationEdits(r *http.Request, state meeting.State, caller httpx.Caller) (map[string]string, error) {
+	invitation, err := h.meetingData(state).Invitation()
+	if err != nil {
+		return nil, err
+	}
+	doc := requestedReport{Document: invitation, state: state, kind: protocol.ReportInvitation}
+	edits, _, err := h.editsFor(r, doc, caller)
+	return edits.withoutOutdated(invitation.Passages()).texts(), err
+}

@@ -1,0 +1,17 @@
+package api
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"phonghop/server/internal/docgen/decree30"
+)
+
+func TestOutdatedEditsAreOmittedFromEmails(t *testing.T) {
+	c := passageEdits{"time.0": {Text: "8 giờ đúng", Source: "8 giờ"}, "place.0": {Text: "Tầng 2", Source: "Phòng 2"}, "place.0+": {Text: "Có chỗ để xe."}}
+	now := []decree30.Passage{{ID: "time.0", Text: "14 giờ"}, {ID: "place.0", Text: "Phòng 2"}}
+	if got := slices.Sorted(maps.Keys(c.reanchored(now).withoutOutdated(now))); !slices.Equal(got, []string{"place.0", "place.0+"}) {
+		t.Errorf("left are %v", got)
+	}
+}

@@ -1,0 +1,157 @@
+package api
+
+import (
+	"bytes"
+	"errors"
+	"net/http"
+	"slices"
+
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// voteReport sends the official record of a vote, as PDF, DOCX, CSV or JSON, to those who may see its result. It is in
+// Vietnamese.
+func (h *ReportHandler) voteReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	voteReport, ok, err := h.Registry.VoteReport(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+	if err != nil {
+		return 0, nil, err
+	}
+	if !ok {
+		return 0, nil, httpx.ErrNotFound
+	}
+	if voteReport.Result == nil {
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+	}
+	format := r.URL.Query().Get("form")
+	var out bytes.Buffer
+	vote := h.voteData(voteReport)
+	var contentType string
+	switch format {
+	case "", "pdf":
+		format, contentType, err = "pdf", "application/pdf", vote.PDF(&out)
+	case "docx":
+		contentType, err = decree30.ContentType, vote.DOCX(&out)
+	case "csv":
+		contentType, err = "text/csv; charset=utf-8", vote.CSV(&out)
+	case "json":
+		contentType, err = "application/json", vote.JSON(&out)
+	default:
+		return 0, nil, httpx.Invalid("form")
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, contentType, "Biểu quyết nội dung "+voteReport.Number+"."+format, out.Bytes())
+	return 0, nil, nil
+}
+
+// voteData builds the input for a vote's record.
+func (h *ReportHandler) voteData(voteReport engine.VoteReport) report.Vote {
+	personOf := func(id meeting.PersonID) report.Person {
+		p := voteReport.People[id]
+		return report.Person{Name: p.Name, Position: p.Position}
+	}
+	return report.Vote{Room: voteReport.Room, Meeting: voteReport.Title, Place: voteReport.Place, Number: voteReport.Number, Item: voteReport.Item,
+		Presiding: personOf(voteReport.Presiding), Secretary: personOf(voteReport.Secretary), Voting: voteReport.Voting, Result: *voteReport.Result, Digest: voteReport.Digest, People: voteReport.People,
+		Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
+}
+
+// errNotOpened reports that the poll has not been opened.
+var errNotOpened = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Prepared))
+
+// loadOpinionPoll returns the data for the documents of a written opinion poll.
+func (h *ReportHandler) loadOpinionPoll(r *http.Request, caller httpx.Caller) (engine.VoteReport, error) {
+	voteReport, ok, err := h.Registry.VoteReport(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+	if err != nil {
+		return voteReport, err
+	}
+	v := voteReport.Voting
+	if !ok || !v.Plan.InAdvance || v.Plan.Poll.Mode == poll.Secret {
+		return voteReport, httpx.ErrNotFound
+	}
+	if v.State == meeting.Prepared || v.State == meeting.Posed {
+		return voteReport, errNotOpened
+	}
+	return voteReport, nil
+}
+
+func (h *ReportHandler) opinionData(voteReport engine.VoteReport) report.Opinion {
+	if voteReport.Result == nil {
+		voteReport.Result = &poll.Result{}
+	}
+	return report.Opinion{Vote: h.voteData(voteReport), Document: voteReport.About, Times: voteReport.Times}
+}
+
+// opinionReport sends the summary of all opinions to those who may see the result, or all completed forms to the
+// person who runs the poll.
+func (h *ReportHandler) opinionReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	voteReport, err := h.loadOpinionPoll(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	form := r.URL.Query().Get("form")
+	switch {
+	case form != "" && form != protocol.OpinionSummary && form != protocol.OpinionForms:
+		return 0, nil, httpx.Invalid("form")
+	case form == protocol.OpinionForms && !voteReport.CanManage:
+		return 0, nil, httpx.ErrNotAllowed
+	case voteReport.Result == nil:
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+	}
+	var out bytes.Buffer
+	name := "Bảng tổng hợp ý kiến nội dung "
+	if form == protocol.OpinionForms {
+		release, slotErr := h.acquireRenderSlot(r)
+		if slotErr != nil {
+			return 0, nil, slotErr
+		}
+		defer release()
+		name, err = "Phiếu lấy ý kiến nội dung ", h.opinionData(voteReport).Forms(&out)
+	} else {
+		err = h.opinionData(voteReport).Summary(&out)
+	}
+	if errors.Is(err, report.ErrNoResult) {
+		return 0, nil, httpx.ErrNotFound // nobody has answered in writing
+	}
+	if err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, "application/pdf", name+voteReport.Number+".pdf", out.Bytes())
+	return 0, nil, nil
+}
+
+// opinionForm sends one person's form: to that person once they were asked, and to the person who runs the poll after
+// the count.
+func (h *ReportHandler) opinionForm(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	voteReport, err := h.loadOpinionPoll(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	person := meeting.PersonID(r.PathValue("person"))
+	isOwn := string(person) == caller.ID()
+	wasAsked := slices.Contains(voteReport.Voting.Roll.Voters, person) || slices.Contains(voteReport.Voting.Roll.Late, person) || isOwn && voteReport.MayVote
+	if !wasAsked || !isOwn && !voteReport.CanManage {
+		return 0, nil, httpx.ErrNotFound
+	}
+	if isOwn {
+		voteReport.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
+		if voteReport.OwnBallot != nil {
+			voteReport.Voting.Choices = voteReport.Voting.Choices.With(person, *voteReport.OwnBallot)
+		}
+	} else if voteReport.Result == nil {
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
+	}
+	var out bytes.Buffer
+	if err := h.opinionData(voteReport).Form(&out, person); err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, "application/pdf", "Phiếu lấy ý kiến nội dung "+voteReport.Number+", "+voteReport.People[person].Name+".pdf", out.Bytes())
+	return 0, nil, nil
+}

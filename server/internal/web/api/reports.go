@@ -1,0 +1,270 @@
+package api
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/assets/lists"
+	"phonghop/server/internal/docgen/decree30"
+	"phonghop/server/internal/docgen/report"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// ReportHandler serves generated documents (minutes, invitations, vote records, lists and handouts), their manual edits
+// and templates, and sends invitations by email.
+type ReportHandler struct {
+	Registry                *engine.Registry
+	KV                      kvstore.Store
+	Mail                    *mailqueue.Service
+	Translator              *httpx.Translator
+	Room, Fingerprint, Code string // for join links and handouts
+	Now                     func() time.Time
+
+	renderSlots chan struct{} // one large document is rendered at a time
+	editMu      sync.Mutex    // held while a generated document is edited
+}
+
+// reportKinds lists the generated documents of a meeting, with their file names.
+var reportKinds = map[string]struct {
+	fileName string
+	build    func(report.MeetingData) (decree30.Document, error)
+}{
+	protocol.ReportMinutes:     {"Biên bản", report.MeetingData.Minutes},
+	protocol.ReportConclusions: {"Thông báo kết luận", report.MeetingData.ConclusionNotice},
+	protocol.ReportResolution:  {"Dự thảo nghị quyết", report.MeetingData.Resolution},
+	protocol.ReportInvitation:  {"Giấy mời", report.MeetingData.Invitation},
+	protocol.ReportAttendance:  {"Danh sách điểm danh", report.MeetingData.AttendanceList},
+}
+
+// meetingForReports returns the meeting in the path. The caller must be one of its secretaries or chairs.
+func (h *ReportHandler) meetingForReports(r *http.Request, caller httpx.Caller) (meeting.State, error) {
+	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, r.PathValue("meeting"))
+	if p := state.People[meeting.PersonID(caller.ID())]; err == nil && !p.Has(meeting.Secretary) && !p.Has(meeting.Chair) {
+		err = httpx.ErrNotAllowed
+	}
+	return state, err
+}
+
+// requestedReport is a generated document before manual edits, with the parameters it was requested with.
+type requestedReport struct {
+	decree30.Document
+	state          meeting.State
+	kind, fileName string // document kind and file name
+	item           meeting.ItemID
+}
+
+// buildReport builds the named document. The caller must be a secretary or chair of the meeting.
+func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind string) (requestedReport, error) {
+	state, err := h.meetingForReports(r, caller)
+	if err != nil {
+		return requestedReport{}, err
+	}
+	generator, known := reportKinds[kind]
+	out := requestedReport{state: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.URL.Query().Get("item"))}
+	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySee(meeting.PersonID(caller.ID()), out.item)) {
+		return out, httpx.ErrNotFound
+	}
+	data := h.meetingData(state)
+	data.Item = out.item
+	out.Document, err = generator.build(data)
+	if errors.Is(err, report.ErrNotHeld) {
+		err = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(state.Phase))
+	}
+	return out, err
+}
+
+// acquireRenderSlot waits until no other large document is being generated. Call release when finished.
+func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err error) {
+	select {
+	case h.renderSlots <- struct{}{}:
+		return func() { <-h.renderSlots }, nil
+	case <-r.Context().Done():
+		return nil, r.Context().Err()
+	}
+}
+
+// meetingReport sends a generated document as PDF, as DOCX, or in the custom template.
+func (h *ReportHandler) meetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	kind, format, _ := strings.Cut(r.PathValue("paper"), ".")
+	if format != "pdf" && format != "docx" {
+		kind = "" // results in ErrNotFound
+	}
+	requested, err := h.buildReport(r, caller, kind)
+	if err != nil {
+		return 0, nil, err
+	}
+	edits, _, err := h.editsFor(r, requested, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	doc := requested.WithEdits(edits.texts())
+	write, contentType := doc.PDF, "application/pdf"
+	if format == "docx" {
+		write, contentType = doc.DOCX, decree30.ContentType
+	}
+	if r.URL.Query().Has("own") {
+		template, ok, err := h.KV.Open(r.Context(), templateKeyPrefix+kind)
+		if err != nil {
+			return 0, nil, err
+		}
+		if !ok || format != "docx" {
+			return 0, nil, httpx.ErrNotFound
+		}
+		write = func(w io.Writer) error { return decree30.Fill(w, template.Data, doc.Fields()) }
+	}
+	release, err := h.acquireRenderSlot(r)
+	if err != nil {
+		return 0, nil, err
+	}
+	defer release()
+	var out bytes.Buffer
+	if err := write(&out); errors.Is(err, decree30.ErrTemplate) {
+		return 0, nil, httpx.Invalid("form") // the template has no field of this document
+	} else if err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, contentType, requested.fileName+"."+format, out.Bytes())
+	return 0, nil, nil
+}
+
+// templateKeyPrefix plus the document kind is the key of a custom DOCX template.
+const templateKeyPrefix = kvstore.TemplatePrefix
+
+// listTemplates lists the document kinds that have a custom template.
+func (h *ReportHandler) listTemplates(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if _, err := h.meetingForReports(r, caller); err != nil {
+		return 0, nil, err
+	}
+	templates, err := h.KV.List(r.Context(), templateKeyPrefix)
+	if err != nil {
+		return 0, nil, err
+	}
+	out, people := protocol.ReportTemplates{Templates: []protocol.ReportTemplate{}}, h.Registry.Roster().State().People
+	for _, f := range templates {
+		out.Templates = append(out.Templates, protocol.ReportTemplate{Report: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, At: f.At, By: people[roster.PersonID(f.By)].Name})
+	}
+	return http.StatusOK, out, nil
+}
+
+// templateKey returns the key of the template in the path. The caller must be an administrator.
+func templateKey(r *http.Request, caller httpx.Caller) (string, error) {
+	if !caller.Person.Admin {
+		return "", httpx.ErrNotAllowed
+	}
+	kind := r.PathValue("paper")
+	if _, known := reportKinds[kind]; !known {
+		return "", httpx.ErrNotFound
+	}
+	return templateKeyPrefix + kind, nil
+}
+
+// saveTemplate stores or replaces the custom template of a document kind.
+func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	name, err := templateKey(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	title, ok := text.CleanLine(r.URL.Query().Get("name"), 1, protocol.MaxTemplateName)
+	if !ok {
+		return 0, nil, httpx.Invalid("name")
+	}
+	data, err := io.ReadAll(http.MaxBytesReader(w, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}), protocol.MaxTemplate))
+	if err != nil {
+		return 0, nil, err
+	}
+	if decree30.ValidateTemplate(data) != nil {
+		return 0, nil, httpx.Invalid("form")
+	}
+	return http.StatusNoContent, nil, h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: caller.ID(), At: h.Now(), Data: data})
+}
+
+// deleteTemplate removes a custom template, leaving only the standard layout.
+func (h *ReportHandler) deleteTemplate(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	name, err := templateKey(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), name)
+}
+
+// mainStreamState returns the state of a meeting's main stream, if the caller may read it.
+func (h *ReportHandler) mainStreamState(r *http.Request, caller httpx.Caller, id string) (meeting.State, error) {
+	views, err := h.Registry.View(r.Context(), caller.ID(), id)
+	if err != nil {
+		return meeting.State{}, err
+	}
+	for _, v := range views {
+		if v.Stream == protocol.MeetingStream(id) {
+			return meeting.State{}.RestoreMeeting(v.Snapshot)
+		}
+	}
+	return meeting.State{}, httpx.ErrNotFound
+}
+
+// sendDownload sends data as an attachment that must not be cached.
+func sendDownload(w http.ResponseWriter, contentType, name string, data []byte) {
+	h := w.Header()
+	h.Set("Content-Type", contentType)
+	h.Set("Content-Length", strconv.Itoa(len(data)))
+	h.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
+	h.Set("Cache-Control", "no-store")
+	_, _ = w.Write(data) //nolint:gosec // the content type is explicit and nosniff is set
+}
+
+// meetingData returns the input for a meeting's generated documents.
+func (h *ReportHandler) meetingData(state meeting.State) report.MeetingData {
+	room := h.Registry.Roster().State()
+	recipients, customized := room.Lists[roster.ListRecipients]
+	if !customized {
+		recipients = lists.Recipients()
+	}
+	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: state, Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
+}
+
+// taskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
+func (h *ReportHandler) taskList(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	tasks, err := h.Registry.Tasks().Board(r.Context(), caller.Person.ID, parseTaskQuery(r))
+	if err != nil {
+		return 0, nil, err
+	}
+	state := h.Registry.Roster().State()
+	list := report.TaskList{Room: state.Name, All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
+	format := r.URL.Query().Get("form")
+	write, contentType := list.XLSX, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+	switch format {
+	case "xlsx":
+	case "pdf":
+		write, contentType = list.Document().PDF, "application/pdf"
+	case "docx":
+		write, contentType = list.Document().DOCX, decree30.ContentType
+	default:
+		return 0, nil, httpx.Invalid("form")
+	}
+	release, err := h.acquireRenderSlot(r)
+	if err != nil {
+		return 0, nil, err
+	}
+	defer release()
+	var out bytes.Buffer
+	if err := write(&out); err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, contentType, task.ReviewTitle+"."+format, out.Bytes())
+	return 0, nil, nil
+}

@@ -1,0 +1,125 @@
+package api
+
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/binary"
+	"encoding/json"
+	"hash/crc32"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// compressedSuffix is the common end of a frequently requested response, compressed once. The part that varies comes
+// before it.
+type compressedSuffix struct{ uncompressed, deflated []byte }
+
+func compressSuffix(plain []byte) (compressedSuffix, error) {
+	var out bytes.Buffer
+	w, err := flate.NewWriter(&out, flate.BestCompression)
+	if err != nil {
+		return compressedSuffix{}, err
+	}
+	if _, err := w.Write(plain); err != nil {
+		return compressedSuffix{}, err
+	}
+	if err := w.Close(); err != nil {
+		return compressedSuffix{}, err
+	}
+	return compressedSuffix{plain, out.Bytes()}, nil
+}
+
+// gzip returns a gzip stream (RFC 1952) of the uncompressed head followed by the suffix.
+func (p compressedSuffix) gzip(head []byte) []byte {
+	out := make([]byte, 0, len(head)+len(p.deflated)+32)
+	out = append(out, 0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff) // deflate; no time, no system
+	sum := crc32.Update(crc32.ChecksumIEEE(head), crc32.IEEETable, p.uncompressed)
+	size := uint32(len(head) + len(p.uncompressed)) //nolint:gosec // the format stores the size modulo 2^32
+	for len(head) > 0 {
+		part := head[:min(len(head), 0xffff)]
+		head = head[len(part):]
+		n := uint16(len(part)) //nolint:gosec // at most 0xffff
+		out = append(out, 0)   // a stored block, and not the last
+		out = binary.LittleEndian.AppendUint16(out, n)
+		out = binary.LittleEndian.AppendUint16(out, ^n)
+		out = append(out, part...)
+	}
+	out = append(out, p.deflated...)
+	out = binary.LittleEndian.AppendUint32(out, sum)
+	return binary.LittleEndian.AppendUint32(out, size)
+}
+
+// acceptsGzip reports whether the client accepts gzip encoding.
+func acceptsGzip(r *http.Request) bool {
+	for part := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
+		name, weight, _ := strings.Cut(part, ";")
+		if strings.EqualFold(strings.TrimSpace(name), "gzip") {
+			value, weighted := strings.CutPrefix(strings.ReplaceAll(strings.ToLower(weight), " ", ""), "q=")
+			q, err := strconv.ParseFloat(value, 64)
+			return !weighted || err == nil && q > 0
+		}
+	}
+	return false
+}
+
+// peopleCache caches the encoded list of people for one roster state.
+type peopleCache struct {
+	mu    sync.Mutex
+	state *roster.State
+	compressedSuffix
+	builds int // for tests
+}
+
+func (p *peopleCache) get(state *roster.State) (compressedSuffix, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.state == state {
+		return p.compressedSuffix, nil
+	}
+	list, err := json.Marshal(state.Sorted())
+	if err != nil {
+		return compressedSuffix{}, err
+	}
+	if p.compressedSuffix, err = compressSuffix(append(list, '}')); err != nil {
+		return compressedSuffix{}, err
+	}
+	p.state = state
+	p.builds++
+	return p.compressedSuffix, nil
+}
+
+// roomInfo returns the room's details and people. Every device calls it when connecting, so it must be cheap.
+func (h *RoomHandler) roomInfo(w http.ResponseWriter, r *http.Request) (int, any, error) {
+	state := h.Registry.Roster().StatePointer()
+	suffix, err := h.people.get(state)
+	if err != nil {
+		return 0, nil, err
+	}
+	head, err := json.Marshal(protocol.RoomInfo{
+		Room: h.Room, Name: state.Name, Protocol: protocol.Version, Program: h.Program, Fingerprint: h.Fingerprint, Now: h.Now(),
+	})
+	if err != nil {
+		return 0, nil, err
+	}
+	head = bytes.TrimSuffix(head, []byte("null}")) // the people come last
+	header := w.Header()
+	header.Set("Content-Type", "application/json")
+	header.Set("Vary", "Accept-Encoding")
+	var body []byte
+	if acceptsGzip(r) {
+		header.Set("Content-Encoding", "gzip")
+		body = suffix.gzip(head)
+	} else {
+		body = slices.Concat(head, suffix.uncompressed)
+	}
+	header.Set("Content-Length", strconv.Itoa(len(body)))
+	w.WriteHeader(http.StatusOK)
+	_, _ = w.Write(body) // a disconnected client will retry
+	return 0, nil, nil
+}

@@ -1,0 +1,126 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/subtle"
+	"errors"
+	"net/http"
+	"strconv"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/notify/invite"
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// TaskHandler serves task statistics and the calendar feed of task deadlines.
+type TaskHandler struct {
+	Registry *engine.Registry
+	Accounts *account.Service
+	KV       kvstore.Store
+	Now      func() time.Time
+}
+
+// parseTaskQuery reads the task query from the URL.
+func parseTaskQuery(r *http.Request) engine.TaskQuery {
+	q := r.URL.Query()
+	return engine.TaskQuery{Meeting: q.Get("meeting"), IncludeFinished: q.Has("over"), Review: q.Has("review"), Kind: q.Get("kind")}
+}
+
+// taskStats returns task counts for charts.
+func (h *TaskHandler) taskStats(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	query := parseTaskQuery(r)
+	query.IncludeFinished = true
+	tasks, err := h.Registry.Tasks().Board(r.Context(), caller.Person.ID, query)
+	if err != nil {
+		return 0, nil, err
+	}
+	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
+}
+
+// calendarKeyPrefix plus a person ID is the storage key of that person's calendar secret.
+const calendarKeyPrefix = "calendar/"
+
+func calendarAddress(person, key string) protocol.TaskCalendar {
+	return protocol.TaskCalendar{Path: "/v1/calendars/" + person + "/" + key}
+}
+
+// generationTag is stored as the Title of a calendar key, and ties the key to
+// the PIN under which it was made. It is "" for generation 0, as in the keys of
+// earlier versions.
+func generationTag(generation int64) string {
+	if generation == 0 {
+		return ""
+	}
+	return strconv.FormatInt(generation, 10)
+}
+
+// calendarKey returns the secret part of a person's calendar address. It is ""
+// if there is none, or if the PIN has changed since, in any room.
+func (h *TaskHandler) calendarKey(ctx context.Context, person roster.PersonID) (string, error) {
+	f, ok, err := h.KV.Open(ctx, calendarKeyPrefix+string(person))
+	if err != nil || !ok {
+		return "", err
+	}
+	generation, err := h.Accounts.Generation(ctx, person)
+	if errors.Is(err, account.ErrNoSecret) {
+		return "", nil
+	}
+	if err != nil || f.Title != generationTag(generation) {
+		return "", err
+	}
+	return string(f.Data), nil
+}
+
+// taskCalendar returns the caller's calendar address, if there is one.
+func (h *TaskHandler) taskCalendar(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	key, err := h.calendarKey(r.Context(), caller.Person.ID)
+	if key == "" {
+		return http.StatusOK, protocol.TaskCalendar{}, err
+	}
+	return http.StatusOK, calendarAddress(caller.ID(), key), nil
+}
+
+// newTaskCalendar replaces the caller's calendar address.
+func (h *TaskHandler) newTaskCalendar(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	generation, err := h.Accounts.SessionGeneration(r.Context(), caller.Person.ID, caller.Token)
+	if err != nil {
+		return 0, nil, err
+	}
+	key := rand.Text()
+	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarKeyPrefix + caller.ID(), Title: generationTag(generation), By: caller.ID(), At: h.Now(), Data: []byte(key)})
+	return http.StatusOK, calendarAddress(caller.ID(), key), err
+}
+
+func (h *TaskHandler) deleteTaskCalendar(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), calendarKeyPrefix+caller.ID())
+}
+
+// calendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only credential.
+func (h *TaskHandler) calendarFeed(w http.ResponseWriter, r *http.Request) (int, any, error) {
+	state := h.Registry.Roster().State()
+	person := roster.PersonID(r.PathValue("person"))
+	key, err := h.calendarKey(r.Context(), person)
+	if err != nil {
+		return 0, nil, err
+	}
+	if _, inRoster := state.People[person]; !inRoster || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
+		return 0, nil, httpx.ErrNotFound
+	}
+	tasks, err := h.Registry.Tasks().Board(r.Context(), person, engine.TaskQuery{OnlyOwn: true})
+	if err != nil {
+		return 0, nil, err
+	}
+	data, err := invite.DeadlineCalendar(state.Name, person, tasks)
+	if err != nil {
+		return 0, nil, err
+	}
+	sendDownload(w, "text/calendar; charset=utf-8", "Hạn việc.ics", data)
+	return 0, nil, nil
+}

@@ -1,0 +1,90 @@
+package api
+
+import (
+	"errors"
+	"net/http"
+	"strconv"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// upload streams an uploaded file to storage, buffering only a few kilobytes. A slow client is not cut off while it
+// keeps sending.
+func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if !h.Registry.MayUpload(caller.ID()) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	select {
+	case h.uploadSlots <- struct{}{}:
+		defer func() { <-h.uploadSlots }()
+	default:
+		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "too many uploads at a time")
+		p.RetryAfter = 5
+		return 0, nil, p
+	}
+	body := &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}
+	d, err := h.receiveUpload(r, caller, body)
+	if errors.Is(err, document.ErrOffset) {
+		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeOffset, "from")
+	}
+	if err != nil {
+		var refused *document.Refusal
+		if !errors.As(err, &refused) && !errors.Is(err, document.ErrClosed) {
+			h.Log.Warn("upload ended", "err", err)
+		}
+		return 0, nil, err
+	}
+	if err := h.Documents.RecordUploader(r.Context(), d.Hash, caller.ID()); err != nil {
+		return 0, nil, err
+	}
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.Bytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
+}
+
+// receiveUpload stores an upload, either whole or, given an upload ID, resuming at an offset.
+func (h *DocumentHandler) receiveUpload(r *http.Request, caller httpx.Caller, body *idleTimeoutReader) (document.Document, error) {
+	q := r.URL.Query()
+	id := q.Get("upload")
+	if id == "" {
+		return h.Documents.Upload(r.Context(), q.Get("name"), body)
+	}
+	offset, err := strconv.ParseInt(q.Get("from"), 10, 64)
+	size, sizeErr := int64(-1), error(nil)
+	if q.Has("size") {
+		size, sizeErr = strconv.ParseInt(q.Get("size"), 10, 64)
+	}
+	if !text.ValidID(id) || errors.Join(err, sizeErr) != nil || offset < 0 || size < -1 || size >= 0 && offset > size {
+		return document.Document{}, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
+	}
+	return h.Documents.ResumeUpload(r.Context(), uploadKey(caller, id), q.Get("name"), offset, size, body, body.interrupt)
+}
+
+// uploadKey scopes an upload ID to the caller.
+func uploadKey(caller httpx.Caller, id string) string { return caller.ID() + "/" + id }
+
+// uploadProgress reports how much of a resumable upload has arrived.
+func (h *DocumentHandler) uploadProgress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	id := r.PathValue("upload")
+	if !h.Registry.MayUpload(caller.ID()) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	if !text.ValidID(id) {
+		return 0, nil, httpx.ErrNotFound
+	}
+	progress, err := h.Documents.UploadProgress(r.Context(), uploadKey(caller, id))
+	return http.StatusOK, protocol.UploadProgress{Bytes: progress.Bytes, Hash: progress.Hash}, err
+}
+
+// cancelUpload discards a partial upload.
+func (h *DocumentHandler) cancelUpload(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	id := r.PathValue("upload")
+	if !h.Registry.MayUpload(caller.ID()) {
+		return 0, nil, httpx.ErrNotAllowed
+	}
+	if !text.ValidID(id) {
+		return 0, nil, httpx.ErrNotFound
+	}
+	return http.StatusNoContent, nil, h.Documents.AbortUpload(r.Context(), uploadKey(caller, id))
+}

@@ -1,0 +1,212 @@
+package api
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+	"encoding/hex"
+	"errors"
+	"net/http"
+	"strings"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/vote/ballotbox"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/ballot"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// errTLSRequired rejects requests that must not be sent over plain HTTP.
+var errTLSRequired = httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "needs an encrypted connection")
+
+// maxConcurrentBallots limits the secret ballots being processed. Further clients are told to retry.
+const maxConcurrentBallots = 4096
+
+// voteInPath returns the vote in the path as the caller may see it.
+func (h *MeetingHandler) voteInPath(r *http.Request, caller httpx.Caller) (engine.VoteView, error) {
+	view, ok, err := h.Registry.Vote(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+	if err == nil && !ok {
+		err = httpx.ErrNotFound
+	}
+	return view, err
+}
+
+func voteName(r *http.Request) string {
+	return engine.VoteName(r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), meeting.VoteID(r.PathValue("vote")))
+}
+
+func (h *MeetingHandler) voteView(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	view, err := h.voteInPath(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	v := view.Voting
+	out := protocol.VoteView{
+		State: string(v.State), MayVote: view.MayVote && v.State == meeting.Polling,
+		Mine: view.OwnBallot, Connected: view.Connected, Result: view.Result, Digest: view.Digest,
+	}
+	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
+		out.Choices = v.Choices.Map()
+	}
+	if view.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Polling || v.State == meeting.PollClosed) && h.Ballots != nil {
+		if out.BallotsReceived, err = h.Ballots.Count(r.Context(), voteName(r)); err != nil {
+			return 0, nil, ballotBoxError(err)
+		}
+	}
+	return http.StatusOK, out, nil
+}
+
+// issueCredential signs a blinded ballot token. It stores the token, then records the voter's participation, and only
+// then signs. After any failure in between, nobody has two credentials and ballots never outnumber participants.
+func (h *MeetingHandler) issueCredential(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	if httpx.IsPlainHTTP(r) {
+		return 0, nil, errTLSRequired
+	}
+	body, err := httpx.ReadJSON[protocol.CredentialRequest](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	view, err := h.voteInPath(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	v := view.Voting
+	// A recorded participant may fetch the signature again even after the vote has closed, because the count waits for
+	// their ballot.
+	isRetry := v.Voted.Has(caller.Person.ID)
+	switch {
+	case v.Plan.Poll.Mode != poll.Secret || h.Ballots == nil:
+		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "secret vote")
+	case v.State != meeting.Polling && !(isRetry && v.State == meeting.PollClosed):
+		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(v.State))
+	case !view.MayVote:
+		return 0, nil, httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "roll")
+	}
+	name := voteName(r)
+	voters := len(v.Roll.Voters) + len(v.Roll.Late) + 1
+	if err := h.Ballots.Claim(r.Context(), name, v.Plan.Poll, voters, caller.ID(), body.Blinded); err != nil {
+		return 0, nil, ballotBoxError(err)
+	}
+	if !isRetry {
+		if err := h.recordParticipation(r, caller); err != nil {
+			return 0, nil, err
+		}
+	}
+	signature, err := h.Ballots.Sign(r.Context(), name, caller.ID(), body.Blinded)
+	if err != nil {
+		return 0, nil, ballotBoxError(err)
+	}
+	return http.StatusOK, protocol.CredentialResponse{Signature: signature}, nil
+}
+
+// recordParticipation durably records that the caller takes part in a secret vote.
+func (h *MeetingHandler) recordParticipation(r *http.Request, caller httpx.Caller) error {
+	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
+	defer cancel()
+	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
+	_, err := h.submit(ctx, r.PathValue("meeting"), engine.Command{
+		// Each attempt has its own key; a repeated TakeBallot is a no-op.
+		Key:   engine.CommandKey{Person: caller.ID(), Client: "ballot", Command: rand.Text()},
+		Actor: meeting.Actor{Person: caller.Person.ID}, Payload: cmd,
+	})
+	return err
+}
+
+// castSecretBallot accepts an anonymous ballot.
+func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request) (int, any, error) {
+	if httpx.IsPlainHTTP(r) {
+		return 0, nil, errTLSRequired
+	}
+	if httpx.SessionToken(r) != "" {
+		// A session would identify the voter. Our clients never send one.
+		return 0, nil, httpx.Invalid("a ballot comes without session")
+	}
+	select {
+	case h.ballotSlots <- struct{}{}:
+		defer func() { <-h.ballotSlots }()
+	default:
+		p := httpx.NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
+		p.RetryAfter = 1
+		return 0, nil, p
+	}
+	body, err := httpx.ReadJSON[protocol.SecretBallot](w, r)
+	if err != nil {
+		return 0, nil, err
+	}
+	b := ballotbox.Ballot{Vote: body.Vote, Signature: body.Signature, Marks: body.Marks}
+	raw, err := hex.DecodeString(body.Token)
+	parts := strings.Split(body.Vote, "/")
+	if err != nil || len(raw) != len(b.Token) || len(parts) != 3 || !allValidIDs(parts) {
+		return 0, nil, httpx.Invalid("vote, token")
+	}
+	copy(b.Token[:], raw)
+	if h.Ballots == nil {
+		return 0, nil, httpx.ErrNotFound
+	}
+	duplicate, err := h.Ballots.Cast(r.Context(), b)
+	if err != nil {
+		return 0, nil, ballotBoxError(err)
+	}
+	// On failure the ballot still counts, but the vote may not close by itself. Nothing is logged, to keep the ballot anonymous.
+	_ = h.Registry.NotifyBallotCast(r.Context(), parts[0], parts[1], parts[2])
+	return http.StatusOK, protocol.BallotResponse{Duplicate: duplicate}, nil
+}
+
+func allValidIDs(ids []string) bool {
+	for _, id := range ids {
+		if !text.ValidID(id) {
+			return false
+		}
+	}
+	return true
+}
+
+// ballotList returns the ballots of an announced secret vote.
+func (h *MeetingHandler) ballotList(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
+	view, err := h.voteInPath(r, caller)
+	if err != nil {
+		return 0, nil, err
+	}
+	v := view.Voting
+	if v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Announced || h.Ballots == nil {
+		return 0, nil, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "list of ballots")
+	}
+	name := voteName(r)
+	ballots, err := h.Ballots.Ballots(r.Context(), name)
+	if err != nil {
+		return 0, nil, ballotBoxError(err)
+	}
+	out := protocol.BallotList{
+		Format: protocol.BallotFormat, Vote: name, Question: v.Plan.Question, Poll: v.Plan.Poll, Roll: v.Roll,
+		Taken: v.Voted.Len(), Ballots: make([]protocol.SecretBallot, len(ballots)), Digest: v.Digest, Result: v.Result,
+	}
+	if out.Key, err = base64.StdEncoding.DecodeString(v.Key); err != nil {
+		return 0, nil, err
+	}
+	for i, b := range ballots {
+		out.Ballots[i] = protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks}
+	}
+	return http.StatusOK, out, nil
+}
+
+// ballotBoxError maps a ballot box error to a client error.
+func ballotBoxError(err error) error {
+	switch {
+	case errors.Is(err, ballotbox.ErrNoVote):
+		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "vote")
+	case errors.Is(err, ballotbox.ErrSealed):
+		return httpx.NewError(http.StatusConflict, string(meeting.BadState), "closed")
+	case errors.Is(err, ballotbox.ErrAlreadyClaimed):
+		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "ballot of another device")
+	case errors.Is(err, ballotbox.ErrTokenUsed):
+		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "token")
+	case errors.Is(err, ballotbox.ErrInvalidBallot):
+		return httpx.Invalid("ballot")
+	case errors.Is(err, ballot.ErrForged):
+		return httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
+	}
+	return err
+}

@@ -1,0 +1,66 @@
+package httpx
+
+import (
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"regexp"
+
+	"phonghop/shared/text"
+)
+
+// HostPortPattern matches a host with an optional port that is safe to put in a URL unescaped.
+var HostPortPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
+
+// AddressFunc returns the host:port that other devices should use to reach the room, given the two ends of a
+// connection. It returns "" if the address that the client used will do.
+type AddressFunc func(local, remote netip.Addr) string
+
+// For returns the address for a request, taking a trusted proxy into account. f may be nil.
+func (f AddressFunc) For(r *http.Request) string {
+	if ViaTrustedProxy(r) && HostPortPattern.MatchString(r.Host) {
+		return proxyAddress(r)
+	}
+	if f == nil {
+		return ""
+	}
+	return f(LocalIP(r), parseAddress(r.RemoteAddr))
+}
+
+// LocalIP returns the server's IP address on the connection of a request. It is invalid if unknown.
+func LocalIP(r *http.Request) netip.Addr {
+	if a, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr); ok {
+		return a.AddrPort().Addr()
+	}
+	return netip.Addr{}
+}
+
+// HostOf strips the port, if any, from address.
+func HostOf(address string) string {
+	host, _, err := net.SplitHostPort(address)
+	if err != nil {
+		return address
+	}
+	return host
+}
+
+// Query parameters of a join link that checks a participant in to a meeting [J5].
+const (
+	CheckInMeetingParam = "here" // meeting ID
+	CheckInPersonParam  = "as"   // person to preselect if nobody is signed in
+)
+
+// CheckInQuery returns the check-in parameters of a join link, or "" if it has none. Only valid IDs are passed on.
+func CheckInQuery(query url.Values) string {
+	params := url.Values{}
+	for _, name := range []string{CheckInMeetingParam, CheckInPersonParam} {
+		if id := query.Get(name); text.ValidID(id) {
+			params.Set(name, id)
+		}
+	}
+	if !params.Has(CheckInMeetingParam) {
+		return ""
+	}
+	return params.Encode()
+}

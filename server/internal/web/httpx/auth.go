@@ -1,0 +1,171 @@
+package httpx
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Authenticator signs people in, writes the sign-in log and identifies the caller of a request. It is safe for
+// concurrent use.
+type Authenticator struct {
+	*Responder
+	Registry  *engine.Registry
+	Accounts  *account.Service
+	SignInLog *audit.Log
+	Directory interface{ HasIDConflict(roster.PersonID) bool } // nil on a single server
+}
+
+// cookieName names the session cookie. The __Host- prefix restricts it to TLS and to this host.
+const cookieName = "__Host-phonghop"
+
+// CookieRequestHeader is sent by the browser client to request a session cookie. Cross-site pages cannot set it.
+const CookieRequestHeader = "X-Phonghop-Cookie"
+
+// personHeader names the person that the browser client believes is signed in. All tabs share the cookie, which may
+// now belong to someone else.
+const personHeader = "X-Phonghop-Person"
+
+// Caller is the authenticated user of a request.
+type Caller struct {
+	Token   string
+	Session account.Session
+	Person  roster.Person
+}
+
+// ID returns the person's ID.
+func (c Caller) ID() string { return string(c.Person.ID) }
+
+// SessionToken returns the session token from the Authorization header or the cookie.
+func SessionToken(r *http.Request) string {
+	if h := r.Header.Get("Authorization"); h != "" {
+		scheme, value, _ := strings.Cut(h, " ")
+		if strings.EqualFold(scheme, "Bearer") {
+			return strings.TrimSpace(value)
+		}
+		return ""
+	}
+	if c, err := r.Cookie(SessionCookieName(r)); err == nil {
+		return c.Value
+	}
+	return ""
+}
+
+// Authenticate returns the caller of a request, or a 401 error if nobody is signed in.
+func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
+	token := SessionToken(r)
+	if token == "" {
+		return Caller{}, errSignIn
+	}
+	session, err := a.Accounts.Authenticate(r.Context(), token)
+	var revoked *account.SessionRevokedError
+	if errors.As(err, &revoked) {
+		session = revoked.Session
+	} else if err != nil {
+		return Caller{}, err
+	}
+	if personID := r.Header.Get(personHeader); personID != "" && personID != string(session.Person) {
+		return Caller{}, errSignIn // a wipe order applies only to the session's owner
+	}
+	if err != nil {
+		return Caller{}, err
+	}
+	return a.callerFor(token, session)
+}
+
+// AuthenticateToken is like Authenticate, for a session token that did not come in a request header.
+func (a *Authenticator) AuthenticateToken(ctx context.Context, token string) (Caller, error) {
+	session, err := a.Accounts.Authenticate(ctx, token)
+	if err != nil {
+		return Caller{}, err
+	}
+	return a.callerFor(token, session)
+}
+
+// callerFor resolves a session's person. It rejects a person removed from the roster, even if their sessions are not
+// yet revoked.
+func (a *Authenticator) callerFor(token string, session account.Session) (Caller, error) {
+	p, ok := a.Registry.Roster().State().People[session.Person]
+	if !ok {
+		return Caller{}, errRemoved
+	}
+	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) {
+		return Caller{}, errSignIn
+	}
+	return Caller{Token: token, Session: session, Person: p}, nil
+}
+
+// SetSessionCookie stores the session token in an HttpOnly cookie.
+func SetSessionCookie(w http.ResponseWriter, r *http.Request, value string, expires time.Time) {
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is set on every TLS connection
+		Name: SessionCookieName(r), Value: value, Path: "/", Expires: expires,
+		Secure: !IsPlainHTTP(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
+	})
+}
+
+// LogSignOut records a sign-out in the sign-in log. A failure does not undo the sign-out.
+func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
+	if caller.Person.ID == "" {
+		return // a wiped device: its session had already ended
+	}
+	record := protocol.SignInRecord{What: protocol.SignedOut, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: IsPlainHTTP(r)}
+	if err := a.SignInLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
+		a.Log.Error("cannot write a sign-out to the sign-in log", "err", err)
+	}
+}
+
+// SignIn signs a person in. The sign-in or the refusal is logged before the client gets its answer.
+func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Caller, error) {
+	token, session, err := a.Accounts.SignInWithKey(r.Context(), req, HostOf(r.RemoteAddr))
+	var caller Caller
+	if err == nil {
+		if caller, err = a.callerFor(token, session); err != nil {
+			err = account.ErrInvalidCredentials // the PIN of a removed person
+		}
+	}
+	if err != nil {
+		a.LogRefusal(r, req.Person, req.Device, err)
+		return Caller{}, err
+	}
+	record := protocol.SignInRecord{What: protocol.SignedIn, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
+	if err := a.SignInLog.Record(r.Context(), record, r.RemoteAddr); err != nil {
+		return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
+	}
+	return caller, nil
+}
+
+// LogRefusal logs a wrong PIN, a rate limit or a used admission code, and ignores
+// other errors. An unknown person id is left out: people type their PIN there too.
+func (a *Authenticator) LogRefusal(r *http.Request, person string, device protocol.Device, err error) {
+	record := protocol.SignInRecord{Device: device, Unencrypted: IsPlainHTTP(r)}
+	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceName)
+	if p, ok := a.Registry.Roster().State().People[roster.PersonID(person)]; ok {
+		record.Person, record.Name = person, p.Name
+	}
+	// Hanging up must not keep an attempt out of the log.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), CommandTimeout)
+	defer cancel()
+	var rateLimited *account.RateLimitError
+	switch {
+	case errors.Is(err, account.ErrAdmitted):
+		record.What = protocol.DeviceAdmitted
+		err = a.SignInLog.Record(ctx, record, r.RemoteAddr)
+	case errors.Is(err, account.ErrInvalidCredentials), errors.As(err, &rateLimited):
+		record.Code = a.Classify(r, err).Code
+		err = a.SignInLog.RecordRefusal(ctx, record, r.RemoteAddr)
+	default:
+		return
+	}
+	if err != nil {
+		a.Log.Error("cannot write a refusal to the sign-in log", "err", err)
+	}
+}

@@ -1,0 +1,244 @@
+package httpx
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"math"
+	"mime"
+	"net/http"
+	"strconv"
+	"time"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Responder writes JSON responses and turns errors into replies in the client's language. It is safe for concurrent use.
+type Responder struct {
+	Log        *slog.Logger
+	Translator *Translator
+}
+
+// Error is an error that is sent to the client, with its HTTP status.
+type Error struct {
+	Status int
+	protocol.Problem
+}
+
+// Error implements error.
+func (p *Error) Error() string { return p.Code + ": " + p.What }
+
+// NewError returns an Error with an HTTP status, a protocol error code and a detail, which may be empty.
+func NewError(status int, code, what string) *Error {
+	return &Error{status, protocol.Problem{Code: code, What: what}}
+}
+
+// Common replies. They are shared, so copy one before changing it.
+var (
+	ErrNoRoute     = NewError(http.StatusNotFound, protocol.CodeNotFound, "route")
+	ErrNotFound    = NewError(http.StatusNotFound, protocol.CodeNotFound, "")
+	ErrNotAllowed  = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "")
+	ErrCrossOrigin = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
+	errSignIn      = NewError(http.StatusUnauthorized, protocol.CodeSignIn, "")
+	// errRemoved tells the device of a removed person to wipe the room's data.
+	errRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
+	// ErrTicket does not imply that the session is invalid: the server may have stalled or restarted since it issued
+	// the ticket.
+	ErrTicket   = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
+	ErrInternal = NewError(http.StatusInternalServerError, protocol.CodeUnavailable, "")
+)
+
+// Invalid returns a 400 error. what names the invalid field or parameter.
+func Invalid(what string) *Error {
+	return NewError(http.StatusBadRequest, protocol.CodeInvalid, what)
+}
+
+// respond writes a handler's result.
+func (rs *Responder) respond(w http.ResponseWriter, r *http.Request, status int, body any, err error) {
+	switch {
+	case err != nil:
+		rs.WriteError(w, r, err)
+	case status == 0:
+	case body == nil:
+		w.WriteHeader(status)
+	default:
+		rs.writeJSON(w, r, status, body)
+	}
+}
+
+func (rs *Responder) writeJSON(w http.ResponseWriter, r *http.Request, status int, body any) {
+	data, err := json.Marshal(body)
+	if err != nil {
+		rs.Log.Error("cannot encode response", "route", r.Pattern, "err", err)
+		http.Error(w, "", http.StatusInternalServerError)
+		return
+	}
+	h := w.Header()
+	h.Set("Content-Type", "application/json")
+	h.Set("Content-Length", strconv.Itoa(len(data)))
+	w.WriteHeader(status)
+	_, _ = w.Write(data) // the client may have disconnected
+}
+
+// WriteError writes err as a protocol.Problem.
+func (rs *Responder) WriteError(w http.ResponseWriter, r *http.Request, err error) {
+	p := rs.Classify(r, err)
+	if p.RetryAfter > 0 {
+		w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
+	}
+	p.Message = rs.Message(r, p)
+	rs.writeJSON(w, r, p.Status, p.Problem)
+}
+
+// Message returns the text for an error in the request's language.
+func (rs *Responder) Message(r *http.Request, p Error) string {
+	if p.Code == protocol.CodeSlowDown && p.What == protocol.Blocked {
+		p.Code = protocol.Blocked
+	}
+	return rs.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)
+}
+
+// Classify maps any error to the reply for the client. An unexpected error is logged and becomes a 503.
+func (rs *Responder) Classify(r *http.Request, err error) Error {
+	var (
+		known           *Error
+		meetingRefusal  *meeting.Refusal
+		rosterRefusal   *roster.Refusal
+		documentRefusal *document.Refusal
+		tooLarge        *http.MaxBytesError
+		malformed       = errors.Is(err, errMalformed)
+	)
+	switch {
+	case errors.As(err, &known):
+		return *known
+	case errors.As(err, &meetingRefusal):
+		return *NewError(StatusOf(string(meetingRefusal.Code)), string(meetingRefusal.Code), meetingRefusal.What)
+	case errors.As(err, &rosterRefusal):
+		return *NewError(StatusOf(rosterRefusal.Code), rosterRefusal.Code, rosterRefusal.What)
+	case errors.As(err, &documentRefusal):
+		what := documentRefusal.Detail
+		if documentRefusal.Code == document.CodeNoSpace {
+			what = "" // the detail contains local paths
+		}
+		return *NewError(StatusOf(string(documentRefusal.Code)), string(documentRefusal.Code), what)
+	case errors.Is(err, engine.ErrStorageFull):
+		return *NewError(http.StatusInsufficientStorage, protocol.CodeStorageFull, "")
+	case errors.As(err, &tooLarge):
+		return *NewError(http.StatusRequestEntityTooLarge, protocol.CodeTooLarge, fmt.Sprintf("more than %d bytes", tooLarge.Limit))
+	case malformed:
+		return *Invalid("body")
+	}
+	if p := accountError(err); p != nil {
+		return *p
+	}
+	if r.Context().Err() == nil {
+		rs.LogFailure(r, "err", err)
+	}
+	p := NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "")
+	p.RetryAfter = 1
+	return *p
+}
+
+// secretBallotRoute takes secret ballots. Nothing is logged for it, not even a failure: the time
+// of a log line could link a ballot to its voter. The metrics count its failures.
+const secretBallotRoute = "POST /v1/ballots"
+
+// LogFailure logs a failed request with cause as the attribute key, unless the request is a secret ballot.
+func (rs *Responder) LogFailure(r *http.Request, key string, cause any) {
+	if r.Pattern != secretBallotRoute {
+		rs.Log.Error("request failed", "route", r.Pattern, key, cause)
+	}
+}
+
+// accountError maps the errors of package account, and returns nil for others.
+func accountError(err error) *Error {
+	var (
+		rateLimited *account.RateLimitError
+		revoked     *account.SessionRevokedError
+		weak        *account.WeakSecretError
+	)
+	switch {
+	case errors.As(err, &rateLimited):
+		p := NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
+		if p.RetryAfter = WholeSeconds(rateLimited.RetryAfter); rateLimited.Blocked {
+			p.What = protocol.Blocked
+		}
+		return p
+	case errors.Is(err, account.ErrAdmitted):
+		return NewError(http.StatusUnauthorized, protocol.CodeAdmitted, "")
+	case errors.As(err, &weak):
+		return NewError(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
+	case errors.Is(err, account.ErrInvalidCredentials):
+		return NewError(http.StatusUnauthorized, protocol.CodeWrongPIN, "")
+	case errors.As(err, &revoked):
+		p := *errSignIn
+		p.Wipe = revoked.Session.Wipe
+		return &p
+	case errors.Is(err, account.ErrNoSession):
+		return errSignIn
+	case errors.Is(err, account.ErrInvalidDevice):
+		return Invalid("device")
+	case errors.Is(err, account.ErrInvalidPersonID):
+		return Invalid("person")
+	}
+	return nil
+}
+
+// StatusOf maps a refusal code to an HTTP status, for clients that do not know the codes.
+func StatusOf(code string) int {
+	switch code {
+	case protocol.CodeNotAllowed:
+		return http.StatusForbidden
+	case protocol.CodeNotFound, string(document.CodeNotFound), string(document.CodeNoSuchPage):
+		return http.StatusNotFound
+	case protocol.CodeInvalid, string(document.CodeBadRequest), string(meeting.UnknownKind):
+		return http.StatusBadRequest
+	case string(meeting.Exists), string(meeting.BadState), string(meeting.InUse):
+		return http.StatusConflict
+	case protocol.CodeTooLarge, string(document.CodeTooLarge):
+		return http.StatusRequestEntityTooLarge
+	case protocol.CodeStorageFull, string(document.CodeNoSpace):
+		return http.StatusInsufficientStorage
+	case protocol.CodeUnavailable:
+		return http.StatusServiceUnavailable
+	}
+	return http.StatusUnprocessableEntity
+}
+
+// errMalformed reports that a request body is not the expected JSON.
+var errMalformed = errors.New("malformed request body")
+
+// ReadJSON decodes a JSON request body of at most MaxBody bytes. Unknown fields are ignored, for newer clients.
+func ReadJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error) {
+	mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	if mediaType != "application/json" {
+		return body, NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "Content-Type: application/json is needed")
+	}
+	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, MaxBody))
+	if err != nil {
+		var tooLarge *http.MaxBytesError
+		if errors.As(err, &tooLarge) {
+			return body, err
+		}
+		return body, fmt.Errorf("%w: %w", errMalformed, err)
+	}
+	if err := json.Unmarshal(data, &body); err != nil {
+		return body, fmt.Errorf("%w: %w", errMalformed, err)
+	}
+	return body, nil
+}
+
+// WholeSeconds converts d to seconds for Retry-After. It rounds up, so that a client never retries too early.
+func WholeSeconds(d time.Duration) int { return int(math.Ceil(d.Seconds())) }
+
+// IsSignInRequired reports whether err means that the client has no valid session.
+func (rs *Responder) IsSignInRequired(r *http.Request, err error) bool {
+	return rs.Classify(r, err).Code == protocol.CodeSignIn
+}

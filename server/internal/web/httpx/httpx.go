@@ -1,0 +1,86 @@
+// Package httpx holds what the REST API, the WebSocket endpoint and the HTML pages share: authentication
+// (Authenticator, Caller), error replies (Error, Responder), request limits, client addresses and translated texts.
+package httpx
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
+)
+
+// Router registers JSON handlers on Mux, adding deadlines, authentication and the encoding of results.
+type Router struct {
+	*Responder
+	Mux  *http.ServeMux
+	Auth *Authenticator
+}
+
+// Request limits.
+const (
+	BodyTimeout     = 15 * time.Second // for reading a JSON request body
+	ResponseTimeout = 30 * time.Second // for writing a response
+	MaxBody         = 128 << 10        // bytes of a JSON request
+)
+
+// HandlerFunc returns a status and a JSON body, or an error. Status 0 means that it has written the response itself.
+type HandlerFunc func(w http.ResponseWriter, r *http.Request) (status int, body any, err error)
+
+// SignedInHandlerFunc is a handler that requires a session.
+type SignedInHandlerFunc func(w http.ResponseWriter, r *http.Request, caller Caller) (status int, body any, err error)
+
+// Public registers a handler that needs no session. pattern is an http.ServeMux pattern.
+func (rt *Router) Public(pattern string, handle HandlerFunc) {
+	rt.Mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+		if r.ContentLength == 0 {
+			SetDeadlines(w, BodyTimeout+ResponseTimeout, 0)
+		} else {
+			SetDeadlines(w, BodyTimeout, ResponseTimeout)
+		}
+		status, body, err := handle(w, r)
+		rt.respond(w, r, status, body, err)
+	})
+}
+
+// SignedIn registers a handler that needs a session. Other requests get status 401.
+func (rt *Router) SignedIn(pattern string, handle SignedInHandlerFunc) {
+	rt.Public(pattern, func(w http.ResponseWriter, r *http.Request) (int, any, error) {
+		caller, err := rt.Auth.Authenticate(r)
+		if err != nil {
+			return 0, nil, err
+		}
+		return handle(w, r, caller)
+	})
+}
+
+// Admin registers a handler for the room's administrators. Other signed-in users get status 403.
+func (rt *Router) Admin(pattern string, handle SignedInHandlerFunc) {
+	rt.SignedIn(pattern, func(w http.ResponseWriter, r *http.Request, caller Caller) (int, any, error) {
+		if !caller.Person.Admin {
+			return 0, nil, ErrNotAllowed
+		}
+		return handle(w, r, caller)
+	})
+}
+
+// SetDeadlines allows read for reading the request from now, and a further write for the response. Over HTTP/1.1 the
+// request context ends at the read deadline, even if the body was fully read. Errors occur only with test writers.
+func SetDeadlines(w http.ResponseWriter, read, write time.Duration) {
+	c := http.NewResponseController(w)
+	_ = c.SetReadDeadline(time.Now().Add(read))
+	_ = c.SetWriteDeadline(time.Now().Add(read + write))
+}
+
+// VisibleMeeting returns the part of a meeting that the caller may see, or ErrNotFound.
+func VisibleMeeting(ctx context.Context, registry *engine.Registry, caller Caller, id string) (meeting.State, error) {
+	state, ok, err := registry.VisibleState(ctx, caller.ID(), id)
+	if err == nil && !ok {
+		err = ErrNotFound
+	}
+	return state, err
+}
+
+// CommandTimeout limits the wait for a command's result. After it, the client retries with the same ID.
+const CommandTimeout = 15 * time.Second

@@ -1,0 +1,35 @@
+package httpx
+
+import (
+	"context"
+	"net/http"
+)
+
+// On a closed network the operator may also serve plain HTTP on a separate port. An eavesdropper can read everything
+// there, including PINs, so every screen shows a warning and secret ballots are refused.
+
+// plainHTTPCookie names the session cookie for plain HTTP. Each port ignores the other's cookie.
+const plainHTTPCookie = "phonghop-clear"
+
+type plainHTTPKey struct{}
+
+// MarkPlainHTTP wraps the handler of the unencrypted port, so that IsPlainHTTP is true for its requests.
+func MarkPlainHTTP(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), plainHTTPKey{}, true)))
+	})
+}
+
+// IsPlainHTTP reports whether a request arrived without encryption.
+func IsPlainHTTP(r *http.Request) bool {
+	plain, _ := r.Context().Value(plainHTTPKey{}).(bool)
+	return plain
+}
+
+// SessionCookieName returns the name of the session cookie on the port of a request.
+func SessionCookieName(r *http.Request) string {
+	if IsPlainHTTP(r) {
+		return plainHTTPCookie
+	}
+	return cookieName
+}

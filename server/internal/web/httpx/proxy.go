@@ -1,0 +1,102 @@
+package httpx
+
+import (
+	"context"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/time/rate"
+)
+
+type viaProxyKey struct{}
+
+// ViaTrustedProxy reports whether a request came through a proxy that WithClientAddress trusts.
+func ViaTrustedProxy(r *http.Request) bool { return r.Context().Value(viaProxyKey{}) != nil }
+
+// WithClientAddress sets RemoteAddr to the client's address if the request comes from a
+// trusted proxy. It is the only code that reads the value of a forwarding header.
+func WithClientAddress(next http.Handler, proxies []netip.Prefix, log *slog.Logger) http.Handler {
+	warning := rate.Sometimes{Interval: time.Minute}
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if isTrusted(proxies, parseAddress(r.RemoteAddr)) {
+			client := forwardedClient(proxies, r.Header)
+			if !client.IsValid() {
+				client = netip.IPv4Unspecified()                                   // the proxy's own address might look local
+				if r.URL.Path == "/v1/sessions" || r.URL.Path == "/read/sign-in" { // only sign-ins: ballots have no address on purpose
+					warning.Do(func() {
+						log.Warn("the trusted proxy sends no client address, so all its clients share one sign-in limit; in nginx add: proxy_set_header X-Forwarded-For $remote_addr;")
+					})
+				}
+			}
+			r = r.WithContext(context.WithValue(r.Context(), viaProxyKey{}, true))
+			r.RemoteAddr = netip.AddrPortFrom(client, 0).String()
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+func isTrusted(proxies []netip.Prefix, addr netip.Addr) bool {
+	return slices.ContainsFunc(proxies, func(p netip.Prefix) bool { return p.Contains(addr) })
+}
+
+// forwardedClient returns the rightmost address of X-Forwarded-For that is not a trusted
+// proxy; the client can forge everything to its left. It is invalid if there is none.
+func forwardedClient(proxies []netip.Prefix, h http.Header) (client netip.Addr) {
+	for _, hop := range slices.Backward(strings.Split(strings.Join(h.Values("X-Forwarded-For"), ","), ",")) {
+		if client = parseAddress(strings.TrimSpace(hop)); !isTrusted(proxies, client) {
+			break
+		}
+	}
+	return client
+}
+
+// parseAddress parses an IP address with an optional port. It is invalid on failure.
+func parseAddress(s string) netip.Addr {
+	a, _ := netip.ParseAddr(HostOf(s))
+	return a.Unmap().WithZone("")
+}
+
+// proxyAddress returns the host:port at which the client reached the trusted proxy.
+func proxyAddress(r *http.Request) string {
+	if _, _, err := net.SplitHostPort(r.Host); err != nil {
+		return r.Host + ":443" // apps would assume discovery.DefaultPort
+	}
+	return r.Host
+}
+
+// IsLocal reports whether a request comes from a program on the server's own host.
+// A proxy there connects from a loopback address too. If it is not configured as trusted,
+// it is recognized by the headers of the request.
+func IsLocal(r *http.Request) bool {
+	host := strings.Trim(HostOf(r.Host), "[]")
+	return parseAddress(r.RemoteAddr).IsLoopback() && (host == "localhost" || parseAddress(host).IsLoopback()) &&
+		!ViaTrustedProxy(r) && !looksProxied(r)
+}
+
+// LocalOnly serves requests for which IsLocal is true with next, and all others with deny.
+func LocalOnly(next, deny http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !IsLocal(r) {
+			deny.ServeHTTP(w, r)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+func looksProxied(r *http.Request) bool {
+	for name := range r.Header {
+		if name == "Forwarded" || name == "Via" || name == "X-Real-Ip" || strings.HasPrefix(name, "X-Forwarded-") {
+			return true
+		}
+	}
+	// By default nginx adds no header, but it closes or upgrades every connection. Local
+	// tools that close connections normally offer ALPN, which nginx does not.
+	alpn := r.TLS != nil && r.TLS.NegotiatedProtocol != ""
+	return r.Close && !alpn || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
+}

@@ -1,0 +1,72 @@
+package pages
+
+import (
+	"net/http"
+
+	"phonghop/server/internal/web/httpx"
+)
+
+// WebClient serves the browser client: its start page and static files.
+type WebClient interface {
+	// Page serves the start page, with the room's name and the texts in the user's language.
+	Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string)
+	// File serves a static file. It returns false, without writing, if there is no such file.
+	File(w http.ResponseWriter, r *http.Request) bool
+}
+
+// frontPage serves the browser client at the room's root URL, or redirects to /join if there is none.
+func (h *Handler) frontPage(w http.ResponseWriter, r *http.Request) {
+	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	if h.Browser == nil {
+		http.Redirect(w, r, "/join", http.StatusFound)
+		return
+	}
+	h.Browser.Page(w, r, h.Registry.Roster().State().Name, h.Translator.Table(r.Header.Get("Accept-Language")))
+}
+
+func (h *Handler) clientFile(w http.ResponseWriter, r *http.Request) {
+	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	if h.Browser == nil || !h.Browser.File(w, r) {
+		h.WriteError(w, r, httpx.ErrNotFound)
+	}
+}
+
+// joinPage is the page that the room's QR code opens.
+var joinPage = newPageTemplate("join", `<body><main><h1>{{.Title}}</h1>
+{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}
+{{if .HasWebClient}}<p><a class="go" href="/">{{.T "web.enter"}}</a></p>{{end}}<p><a class="go plain" href="/read">{{.T "plain.title"}}</a></p>
+{{if not .Unencrypted}}<p>{{if .HasWebClient}}{{.T "web.or_app"}}{{else}}{{.T "web.open"}}{{end}}</p>
+<p><code>https://{{.Host}}</code></p><p>{{.T "web.code"}}</p><p><code>{{.Code}}</code></p>{{end}}
+{{if .HasCA}}<p class="help"><a href="/help">{{.T "web.help"}}</a></p>{{end}}
+{{if not .HasWebClient}}<p class="help">{{.T "web.no_browser"}}</p>{{end}}
+</main></body>`)
+
+type joinData struct {
+	pageBase
+	Host, Code   string
+	HasCA        bool
+	HasWebClient bool // the browser client is available
+}
+
+func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
+	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	if query := httpx.CheckInQuery(r.URL.Query()); query != "" && h.Browser != nil {
+		http.Redirect(w, r, "/?"+query, http.StatusFound) // check-in links skip the choice of client
+		return
+	}
+	h.renderPage(w, r, http.StatusOK, joinPage, joinData{
+		pageBase: h.pageBaseFor(r), Host: r.Host, Code: h.Code, HasCA: h.Authority != nil, HasWebClient: h.Browser != nil,
+	})
+}
+
+// caCertificate serves the room's CA certificate for devices to install.
+func (h *Handler) caCertificate(w http.ResponseWriter, r *http.Request) {
+	if h.Authority == nil {
+		h.WriteError(w, r, httpx.ErrNotFound)
+		return
+	}
+	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	w.Header().Set("Content-Type", "application/x-x509-ca-cert")
+	w.Header().Set("Content-Disposition", `attachment; filename="phonghop.crt"`)
+	_, _ = w.Write(h.Authority)
+}

@@ -1,0 +1,34 @@
+package pages
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"phonghop/server/internal/web/httpx"
+)
+
+// fakeWebClient is a stub browser client. The redirect only needs it to exist.
+type fakeWebClient struct{ WebClient }
+
+// A check-in link redirects to the client with only the meeting and the person.
+func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
+	s := &Handler{Browser: fakeWebClient{}}
+	for from, want := range map[string]string{
+		"fp=x&id=y&here=m1":         "/?here=m1",
+		"here=m1&as=p-an&pin=48021": "/?as=p-an&here=m1",
+		"here=m1&as=a%20b":          "/?here=m1",
+	} {
+		w := httptest.NewRecorder()
+		s.showJoin(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil))
+		if got := w.Header().Get("Location"); w.Code != http.StatusFound || got != want {
+			t.Errorf("%q leads to %q (%d), want %q", from, got, w.Code, want)
+		}
+	}
+	for _, from := range []string{"here=//evil.example", "as=p-an", ""} {
+		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil)
+		if got := httpx.CheckInQuery(r.URL.Query()); got != "" {
+			t.Errorf("%q leads to %q", from, got)
+		}
+	}
+}

@@ -1,0 +1,289 @@
+package pages
+
+import (
+	"cmp"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// No-script reader for browsers that cannot run the client. It shows the agenda and document pages using only links
+// and forms. Package engine decides access, as for every other client.
+
+// signedInPageFunc renders a page for a signed-in user. If it returns an error, the error page is shown.
+type signedInPageFunc func(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error
+
+// signedInPage wraps a page handler that needs a session. Other visitors get the sign-in page.
+func (h *Handler) signedInPage(handle signedInPageFunc) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+		caller, err := h.Auth.Authenticate(r)
+		switch {
+		case err != nil && h.IsSignInRequired(r, err):
+			h.showSignInPage(w, r, http.StatusOK, "", "")
+			return
+		case err == nil:
+			err = handle(w, r, caller)
+		}
+		if err != nil {
+			h.showErrorPage(w, r, err)
+		}
+	}
+}
+
+type signInPageData struct {
+	pageBase
+	People     []roster.Person
+	Selected   roster.PersonID
+	ErrorText  string
+	ReturnPath string // page to open after signing in; "" for the meeting list
+}
+
+// showSignInPage shows the sign-in form. errorText is the error message of the previous attempt.
+func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, status int, chosen roster.PersonID, errorText string) {
+	data := signInPageData{pageBase: h.pageBaseFor(r), Selected: chosen, ErrorText: errorText}
+	data.ReturnPath = adminReturnPath(r)
+	for _, p := range h.Registry.Roster().State().Sorted() {
+		if p.Kind != roster.KindProjector {
+			data.People = append(data.People, p)
+		}
+	}
+	h.renderPage(w, r, status, signInPage, data)
+}
+
+// maxFormBytes limits the size of a submitted form.
+const maxFormBytes = 4 << 10
+
+func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
+	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
+	if err := r.ParseForm(); err != nil {
+		h.showErrorPage(w, r, httpx.Invalid("form"))
+		return
+	}
+	person := roster.PersonID(r.PostForm.Get("person"))
+	id, key := browserDevice(r)
+	caller, err := h.Auth.SignIn(r, protocol.SignInRequest{Person: string(person), PIN: strings.TrimSpace(r.PostForm.Get("pin")),
+		Device: protocol.Device{ID: id, Name: "HTML", Shared: true}, DeviceKey: key})
+	if err != nil {
+		p := h.Classify(r, err)
+		if p.RetryAfter > 0 {
+			w.Header().Set("Retry-After", strconv.Itoa(p.RetryAfter))
+		}
+		setDeviceCookie(w, r, key)
+		h.showSignInPage(w, r, p.Status, person, h.Message(r, p))
+		return
+	}
+	httpx.SetSessionCookie(w, r, caller.Token, time.Time{}) // ends with the browser
+	setDeviceCookie(w, r, key)
+	http.Redirect(w, r, cmp.Or(adminReturnPath(r), "/read"), http.StatusSeeOther)
+}
+
+// adminReturnPath returns the secretaries' page to open after signing in, or "".
+func adminReturnPath(r *http.Request) string {
+	for _, path := range []string{certificatePath, recoveryPath} {
+		if strings.HasPrefix(r.URL.Path, path) || r.PostForm.Get("then") == path {
+			return path
+		}
+	}
+	return ""
+}
+
+// deviceCookieSuffix is appended to the name of the session cookie. That cookie holds
+// the device key of a browser without scripts.
+const deviceCookieSuffix = "-device"
+
+// browserDevice returns the browser's device id and key, new ones if it has none.
+func browserDevice(r *http.Request) (id, key string) {
+	key = rand.Text()
+	if c, err := r.Cookie(httpx.SessionCookieName(r) + deviceCookieSuffix); err == nil && len(c.Value) == len(key) {
+		key = c.Value
+	}
+	sum := sha256.Sum256([]byte("id " + key))
+	return "page-" + hex.EncodeToString(sum[:12]), key
+}
+
+func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
+	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is set on every TLS connection
+		Name: httpx.SessionCookieName(r) + deviceCookieSuffix, Value: key, Path: "/", MaxAge: 365 * 24 * 60 * 60,
+		Secure: !httpx.IsPlainHTTP(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
+	})
+}
+
+func (h *Handler) noScriptSignOut(w http.ResponseWriter, r *http.Request) {
+	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
+	if token := httpx.SessionToken(r); token != "" {
+		caller, _ := h.Auth.Authenticate(r) // empty if the session has already ended, and then not logged
+		if err := h.Accounts.SignOut(r.Context(), token); err != nil && !h.IsSignInRequired(r, err) {
+			h.showErrorPage(w, r, err)
+			return
+		}
+		h.Auth.LogSignOut(r, caller)
+	}
+	httpx.SetSessionCookie(w, r, "", time.Unix(1, 0))
+	http.Redirect(w, r, "/read", http.StatusSeeOther)
+}
+
+type errorPageData struct {
+	pageBase
+	Message string
+}
+
+func (h *Handler) showErrorPage(w http.ResponseWriter, r *http.Request, err error) {
+	p := h.Classify(r, err)
+	h.renderPage(w, r, p.Status, errorPage, errorPageData{h.pageBaseFor(r), h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)})
+}
+
+type meetingsPageData struct {
+	pageBase
+	Person    string
+	Meetings  []meetingRow
+	PINResets []string // notices that an administrator has reset the person's PIN
+}
+
+type meetingRow struct {
+	ID, Title, StartTime string
+	Running              bool
+}
+
+func (h *Handler) noScriptMeetings(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	data := meetingsPageData{pageBase: h.pageBaseFor(r), Person: caller.Person.Name}
+	resets, err := h.Accounts.Resets(r.Context(), caller.Person.ID)
+	if err != nil {
+		return err
+	}
+	for _, reset := range resets {
+		at := reset.At.In(workday.Zone)
+		fill := strings.NewReplacer("{0}", reset.Name, "{1}", at.Format("15:04"), "{2}", at.Format("02/01/2006"))
+		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
+	}
+	for _, m := range h.Registry.Meetings(caller.ID()) {
+		row := meetingRow{ID: m.ID, Title: m.Title, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
+		if !m.Starts.IsZero() {
+			row.StartTime = m.Starts.In(workday.Zone).Format("15:04, 02/01/2006")
+		}
+		data.Meetings = append(data.Meetings, row)
+	}
+	h.renderPage(w, r, http.StatusOK, meetingsPage, data)
+	return nil
+}
+
+type agendaPageData struct {
+	pageBase
+	ID, Meeting string
+	Presenting  bool
+	Items       []agendaRow
+}
+
+type agendaRow struct {
+	ID, Number, Title string
+	Hidden            bool // the user may not see its content
+	Documents         []documentRow
+}
+
+type documentRow struct {
+	Hash, Title string
+	Pages       int
+}
+
+func (h *Handler) noScriptAgenda(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	id := r.PathValue("meeting")
+	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	if err != nil {
+		return err
+	}
+	data := agendaPageData{pageBase: h.pageBaseFor(r), ID: id, Meeting: state.Title, Presenting: state.Current != ""}
+	for _, i := range state.Agenda {
+		content, known := state.Contents[i]
+		item := agendaRow{ID: string(i), Number: state.Number(i), Title: state.ItemDetails(i).Title, Hidden: !known}
+		for _, d := range content.Documents {
+			if v := d.Latest(); v.Hash != "" {
+				item.Documents = append(item.Documents, documentRow{v.Hash, d.Title, v.Pages})
+			}
+		}
+		data.Items = append(data.Items, item)
+	}
+	h.renderPage(w, r, http.StatusOK, agendaPage, data)
+	return nil
+}
+
+type documentPageData struct {
+	pageBase
+	ID, Item, Hash, Document string
+	Page, Pages              int
+	Following                bool // the page follows the presenter
+}
+
+// Previous returns the previous page number, or 0 if there is none.
+func (d documentPageData) Previous() int { return d.Page - 1 }
+
+// Next returns the next page number, or 0 if there is none.
+func (d documentPageData) Next() int {
+	if d.Page >= d.Pages {
+		return 0
+	}
+	return d.Page + 1
+}
+
+// ImageURL returns the URL of the page image. The template appends the width.
+func (d documentPageData) ImageURL() string {
+	return "/v1/meetings/" + d.ID + "/items/" + d.Item + "/documents/" + d.Hash + "/pages/" + strconv.Itoa(d.Page) +
+		"?edition=" + strconv.Itoa(document.RendererVersion) + "&width="
+}
+
+func (h *Handler) noScriptDocument(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	id, item, hash := r.PathValue("meeting"), meeting.ItemID(r.PathValue("item")), r.PathValue("hash")
+	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	if err != nil {
+		return err
+	}
+	for _, d := range state.Contents[item].Documents {
+		for _, v := range d.Versions {
+			if v.Hash != hash || hash == "" {
+				continue
+			}
+			page, err := strconv.Atoi(r.URL.Query().Get("page"))
+			if err != nil {
+				page = 1
+			}
+			h.renderPage(w, r, http.StatusOK, documentPage, documentPageData{
+				pageBase: h.pageBaseFor(r), ID: id, Item: string(item), Hash: hash, Document: d.Title, Page: max(1, min(page, v.Pages)), Pages: v.Pages,
+			})
+			return nil
+		}
+	}
+	return httpx.ErrNotFound
+}
+
+// followRefreshSeconds is how often the page that follows the presenter reloads.
+const followRefreshSeconds = 4
+
+// noScriptFollow shows the presented page and reloads periodically.
+func (h *Handler) noScriptFollow(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	id := r.PathValue("meeting")
+	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, id)
+	if err != nil {
+		return err
+	}
+	data := documentPageData{pageBase: h.pageBaseFor(r), ID: id, Item: string(state.Current), Following: true}
+	data.Refresh = followRefreshSeconds
+	content := state.Contents[state.Current]
+	if d, ok := content.Document(content.Shown.Document); ok && content.Shown.Page > 0 {
+		if v, ok := d.Version(content.Shown.Version); ok {
+			data.Hash, data.Document, data.Page, data.Pages = v.Hash, d.Title, content.Shown.Page, v.Pages
+		}
+	}
+	h.renderPage(w, r, http.StatusOK, documentPage, data)
+	return nil
+}

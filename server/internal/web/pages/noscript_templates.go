@@ -1,0 +1,41 @@
+package pages
+
+var signInPage = newPageTemplate("sign-in", `<body><main><h1>{{.Title}}</h1><p>{{if .ReturnPath}}{{.T "certificate.who"}}{{else}}{{.T "plain.what"}}{{end}}</p>
+{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}{{with .ErrorText}}<p class="wrong" role="alert">{{.}}</p>{{end}}
+<form method="post" action="/read/sign-in" autocomplete="off">
+<label for="person">{{.T "plain.who"}}</label><select id="person" name="person" required>{{$chosen := .Selected}}<option value=""></option>
+{{range .People}}<option value="{{.ID}}"{{if eq .ID $chosen}} selected{{end}}>{{.Name}}{{with .Position}}, {{.}}{{end}}</option>
+{{end}}</select>
+<label for="pin">{{.T "signin.pin"}}</label><input id="pin" name="pin" type="password" autocomplete="off" required maxlength="64">
+{{with .ReturnPath}}<input type="hidden" name="then" value="{{.}}">{{end}}<button>{{.T "signin.enter"}}</button></form>
+<p class="help"><a href="/">{{.T "plain.full"}}</a></p></main></body>`)
+
+var errorPage = newPageTemplate("error", `<body><main><h1>{{.Title}}</h1><p class="wrong" role="alert">{{.Message}}</p>
+<p><a class="go" href="/read">{{.T "plain.back"}}</a></p></main></body>`)
+
+var meetingsPage = newPageTemplate("meetings", `<body><main><h1>{{.Title}}</h1><p>{{.Person}}</p>
+{{with .PINResets}}<p class="wrong" role="alert">{{range .}}{{.}} {{end}}{{$.T "signin.reset_help"}}</p>{{end}}{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}<h2>{{.T "plain.meetings"}}</h2>
+<ul>{{range .Meetings}}<li><a href="/read/{{.ID}}">{{.Title}}{{with .StartTime}}<br>{{.}}{{end}}{{if .Running}}<br>{{$.T "plain.running"}}{{end}}</a></li>
+{{else}}<li>{{.T "plain.no_meetings"}}</li>{{end}}</ul>
+<form method="post" action="/read/sign-out"><button class="plain">{{.T "plain.leave"}}</button></form></main></body>`)
+
+var agendaPage = newPageTemplate("agenda", `<body><main><p><a href="/read">{{.T "plain.meetings"}}</a></p><h1>{{.Meeting}}</h1>
+{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}{{if .Presenting}}<p><a class="go" href="/read/{{.ID}}/now">{{.T "plain.now"}}</a></p>{{end}}
+{{range $item := .Items}}<h2>{{.Number}}. {{if .Title}}{{.Title}}{{else}}{{$.T "plain.hidden"}}{{end}}</h2>
+{{if .Documents}}<ul>{{range .Documents}}<li><a href="/read/{{$.ID}}/{{$item.ID}}/{{.Hash}}">{{.Title}} ({{.Pages}} {{$.T "plain.pages"}})</a></li>
+{{end}}</ul>{{else if not .Hidden}}<p class="help">{{$.T "plain.no_documents"}}</p>{{end}}
+{{end}}</main></body>`)
+
+// pageNavBar is the navigation above and below a page image.
+const pageNavBar = `<p class="bar">{{if .Following}}{{else if .Previous}}<a rel="prev" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Previous}}">‹ {{.T "plain.previous"}}</a>{{else}}<span class="off">‹ {{.T "plain.previous"}}</span>{{end}}
+<b>{{.T "plain.page"}} {{.Page}}/{{.Pages}}</b>
+{{if .Following}}{{else if .Next}}<a rel="next" href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Next}}">{{.T "plain.next"}} ›</a>{{else}}<span class="off">{{.T "plain.next"}} ›</span>{{end}}</p>`
+
+var documentPage = newPageTemplate("page", `<body><main class="wide"><p><a href="/read/{{.ID}}">{{.T "plain.agenda"}}</a>{{if .Following}}: {{.T "plain.now"}}{{end}}</p>
+{{if .Unencrypted}}<p class="open">{{.T "clear.banner"}}</p>{{end}}
+{{if .Page}}<h1>{{.Document}}</h1>`+pageNavBar+`
+<img class="sheet" src="{{.ImageURL}}1600" srcset="{{.ImageURL}}800 800w, {{.ImageURL}}1600 1600w" sizes="(min-width: 1200px) 1200px, 100vw" alt="{{.T "plain.page"}} {{.Page}}/{{.Pages}}: {{.Document}}">
+`+pageNavBar+`
+{{if .Following}}<p class="bar"><a href="/read/{{.ID}}/{{.Item}}/{{.Hash}}?page={{.Page}}">{{.T "plain.stay"}}</a></p>
+{{else}}<div class="bar"><form action="/read/{{.ID}}/{{.Item}}/{{.Hash}}"><input name="page" type="number" min="1" max="{{.Pages}}" aria-label="{{.T "plain.page"}}" required><button>{{.T "plain.go"}}</button></form></div>{{end}}
+{{else}}<p>{{.T "plain.nothing_shown"}}</p>{{end}}</main></body>`)

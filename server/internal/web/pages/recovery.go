@@ -1,0 +1,80 @@
+package pages
+
+import (
+	"html/template"
+	"net/http"
+
+	"phonghop/server/internal/ops/backup/sheet"
+	"phonghop/server/internal/web/httpx"
+)
+
+// Recovery gives access to the key that decrypts the backups, for as long as the
+// server still holds it.
+type Recovery interface {
+	// Sheet returns the recovery sheet, or nil if the server does not hold the key.
+	Sheet() (*sheet.Sheet, error)
+	// Confirm deletes the key from the server if code is the end of the key.
+	Confirm(code string) (ok bool, err error)
+}
+
+const recoveryPath = "/recovery"
+
+var recoveryPage = newPageTemplate("recovery", `<body><main>{{with .ErrorText}}<p class="wrong screen" role="alert">{{.}}</p>{{end}}
+{{if .Sheet}}{{.Sheet}}<form class="screen" method="post" action="/recovery" autocomplete="off"><h2>{{.T "recovery.confirm_title"}}</h2><p>{{.T "recovery.confirm_help"}}</p>
+<label for="code">{{.T "recovery.code"}}</label><input id="code" name="code" required minlength="6" maxlength="100" autocapitalize="characters" spellcheck="false">
+<button>{{.T "recovery.confirm"}}</button></form>
+{{else}}<h1>{{.Title}}</h1><p class="done" role="status">{{.T "recovery.done"}}</p><p class="help">{{.T "recovery.lost"}}</p><pre>phonghop-server backup-key replace</pre>{{end}}</main></body>`)
+
+type recoveryData struct {
+	pageBase
+	Sheet     template.HTML // empty if the server does not hold the key
+	ErrorText string
+}
+
+// showRecovery shows the recovery sheet to the room's secretaries.
+func (h *Handler) showRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	return h.renderRecovery(w, r, caller, false)
+}
+
+// noRecovery is the Recovery of a server without backups.
+type noRecovery struct{}
+
+func (noRecovery) Sheet() (*sheet.Sheet, error) { return nil, nil }
+
+func (noRecovery) Confirm(string) (bool, error) { return false, nil }
+
+func (h *Handler) renderRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller, wrongCode bool) error {
+	data := recoveryData{pageBase: h.pageBaseFor(r)}
+	pending, err := h.Recovery.Sheet()
+	if err != nil {
+		return err
+	}
+	if pending != nil {
+		if data.Sheet, err = pending.HTML(); err != nil {
+			return err
+		}
+		h.Log.Info("the recovery sheet was shown", "person", caller.ID())
+	}
+	status := http.StatusOK
+	if wrongCode && pending != nil {
+		status, data.ErrorText = http.StatusUnprocessableEntity, data.T("recovery.wrong")
+	}
+	h.renderPage(w, r, status, recoveryPage, data)
+	return nil
+}
+
+// confirmRecovery records that the sheet is stored, which deletes the key from the server.
+func (h *Handler) confirmRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
+	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
+	ok, err := h.Recovery.Confirm(r.PostFormValue("code"))
+	if err != nil {
+		return err
+	}
+	if !ok {
+		return h.renderRecovery(w, r, caller, true)
+	}
+	h.Log.Info("the recovery sheet is confirmed as stored; the server no longer holds the key", "person", caller.ID())
+	h.Registry.NotifyListChanged() // clears the administrators' warning
+	http.Redirect(w, r, recoveryPath, http.StatusSeeOther)
+	return nil
+}

@@ -1,0 +1,48 @@
+package web
+
+import (
+	"net/http"
+	"time"
+
+	"phonghop/server/internal/web/api"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/server/internal/web/pages"
+)
+
+// routes creates the handlers and registers their routes. The route tables are in api/routes.go and pages/routes.go.
+func (s *Server) routes(c Config, auth *httpx.Authenticator) *http.ServeMux {
+	mux, responder := http.NewServeMux(), auth.Responder
+	router := &httpx.Router{Mux: mux, Responder: responder, Auth: auth}
+
+	people := &api.PeopleHandler{
+		Auth: auth, Registry: c.Registry, Accounts: c.Accounts, SignInLog: c.SignInLog, Mail: c.Mail, Directory: c.Directory,
+		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, Program: c.Program, Now: c.Now, Log: c.Log,
+	}
+	people.Register(router)
+	c.Accounts.OnGuessing(people.ReportGuessing)
+	(&api.RoomHandler{
+		Auth: auth, Registry: c.Registry, Translator: responder.Translator, Room: c.Room, Program: c.Program, Fingerprint: c.Fingerprint,
+		Health: c.Health, RecentLogs: c.RecentLogs, Started: c.Now().UTC().Truncate(time.Second), Now: c.Now,
+	}).Register(router)
+	(&api.MeetingHandler{Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Directory: c.Directory, Alerts: c.Alerts}).Register(router)
+	(&api.DocumentHandler{
+		Auth: auth, Registry: c.Registry, Documents: c.Documents, Notes: c.Notes, Annotator: c.Annotator, MaxUploads: c.MaxUploads, Log: c.Log,
+	}).Register(router)
+	(&api.ReportHandler{
+		Registry: c.Registry, KV: c.KV, Mail: c.Mail, Translator: responder.Translator, Room: c.Room, Fingerprint: c.Fingerprint, Code: c.Code, Now: c.Now,
+	}).Register(router)
+	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Now: c.Now}).Register(router)
+	(&pages.Handler{
+		Responder: responder, Auth: auth, Registry: c.Registry, Accounts: c.Accounts, Browser: c.Browser, Certificates: c.Certificates,
+		Recovery: c.Recovery, Authority: c.Authority, Fingerprint: c.Fingerprint, Code: c.Code, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
+	}).Register(mux)
+
+	router.SignedIn("POST /v1/socket-ticket", s.sockets.IssueTicket)
+	mux.Handle("GET /v1/socket", s.sockets)
+	notFound := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrNoRoute) })
+	if c.Gatherer != nil {
+		mux.Handle("GET /metrics", httpx.LocalOnly(s.Metrics(), notFound))
+	}
+	mux.Handle("/", notFound)
+	return mux
+}

@@ -1,0 +1,305 @@
+package ws
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// extendReadDeadline restarts the read timeout.
+func (c *conn) extendReadDeadline() error { return c.ws.SetReadDeadline(time.Now().Add(readTimeout)) }
+
+// readMessage reads and decodes one message. It does not extend the read deadline.
+func (c *conn) readMessage() (m protocol.Message, err error) {
+	kind, r, err := c.ws.NextReader()
+	if err != nil {
+		return m, err
+	}
+	data, err := io.ReadAll(io.LimitReader(r, protocol.MaxClientMessage+1))
+	switch {
+	case err != nil:
+		return m, err
+	case kind != websocket.TextMessage || len(data) > protocol.MaxClientMessage || json.Unmarshal(data, &m) != nil:
+		return m, closeError(protocol.CloseInvalid)
+	}
+	return m, nil
+}
+
+// minCompressBytes is the size from which a broadcast message is compressed, if the client supports it.
+const minCompressBytes = 2 << 10
+
+// WebSocket timeouts.
+const (
+	closeTimeout = time.Second // for sending the close frame
+	readTimeout  = 3 * protocol.PingInterval
+)
+
+// maxProgramRunes limits a client's program name and version. Longer ones are not stored.
+const maxProgramRunes = 80
+
+// conn is one WebSocket connection. Frames wait in its queue until a goroutine of the sender pool writes them. It
+// implements engine.Subscriber.
+type conn struct {
+	ws                *websocket.Conn
+	netConn           *coalescingConn // the underlying connection
+	person            string
+	session           string
+	expires           time.Time
+	now               func() time.Time
+	clientID          string // set by the hello; guarded by the hub
+	userAgent         string
+	advertisedAddress string // for join links, see httpx.AddressFunc
+	isBrowser         bool
+	revision          int           // protocol revision, set by the hello message
+	readDone          chan struct{} // closed when reading has ended
+	released          chan struct{} // closed when the hub has released the connection
+	quota             *personQuota  // the person's; set by hub.join
+	senders           *senderPool   // set by hub.join
+	flush             func()        // c.write
+
+	queuedBytes atomic.Int64 // size of the queued frames that are not shared with other connections
+
+	mu        sync.Mutex
+	queue     fifo[*engine.Frame]
+	pingDue   bool
+	scheduled bool // a sender has been scheduled
+	writing   bool // a sender is writing; there is only one at a time
+	closeCode int  // non-zero once the connection is closing
+
+	ctx       context.Context // cancelled when the connection starts closing
+	stop      context.CancelFunc
+	writeDone chan struct{} // closed when writing has ended
+}
+
+func newConn(ws *websocket.Conn, caller httpx.Caller, now func() time.Time) *conn {
+	c := &conn{
+		ws: ws, person: caller.ID(), session: caller.Session.ID, expires: caller.Session.Expires, now: now,
+		writeDone: make(chan struct{}), released: make(chan struct{}), readDone: make(chan struct{}),
+	}
+	c.ctx, c.stop = context.WithCancel(context.Background())
+	c.flush = c.write
+	c.netConn, _ = ws.NetConn().(*coalescingConn) // upgrade always creates this type
+	c.netConn.ignoreDeadlines = true
+	return c
+}
+
+// recordClientInfo records the client's program and operating system.
+func (c *conn) recordClientInfo(record *DeviceRecord, program string) {
+	program, ok := text.CleanLine(program, 0, maxProgramRunes)
+	if !ok {
+		program = ""
+	}
+	record.Browser = c.isBrowser
+	if record.Program, record.System = parseProgram(program); c.isBrowser {
+		record.System = systemOf(c.userAgent)
+	}
+}
+
+// Person implements engine.Subscriber.
+func (c *conn) Person() string { return c.person }
+
+// Revision implements engine.Subscriber.
+func (c *conn) Revision() int { return c.revision }
+
+// Deliver implements engine.Subscriber. If the queue is full or the person's quota is exceeded, it closes the
+// connection; the client then reconnects and resumes. A frame of any size is accepted into an empty queue.
+func (c *conn) Deliver(f *engine.Frame) { c.deliver(f, false) }
+
+// deliver queues a frame. An urgent frame moves the connection ahead of those waiting for broadcasts.
+func (c *conn) deliver(f *engine.Frame, urgent bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closeCode != 0 {
+		return // it would never be sent
+	}
+	size, queued := f.Weight(), c.queue.len()
+	if c.chargeQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
+		c.releaseQuota(f)
+		c.closeWithLocked(protocol.CloseSlow)
+		return
+	}
+	c.queue.push(f)
+	c.scheduleWrite(urgent)
+}
+
+// scheduleWrite asks the sender pool to flush the connection. The caller must hold c.mu.
+func (c *conn) scheduleWrite(urgent bool) {
+	if !c.writing && (!c.scheduled || urgent) {
+		c.scheduled = true
+		c.senders.add(c.flush, urgent)
+	}
+}
+
+// releaseQuota returns a frame's bytes to the person's quota.
+func (c *conn) releaseQuota(f *engine.Frame) { c.chargeQuota(-f.Weight()) }
+
+// chargeQuota adds n to the person's queued bytes and returns the total. It returns 0 if n is 0, as for a shared
+// frame.
+func (c *conn) chargeQuota(n int64) int64 {
+	if n == 0 {
+		return 0
+	}
+	c.queuedBytes.Add(n)
+	return c.quota.queuedBytes.Add(n)
+}
+
+// Send implements privatenotes.Subscriber. It sends an urgent message to this connection only.
+func (c *conn) Send(m protocol.Message) {
+	data, err := json.Marshal(m)
+	if err != nil {
+		c.closeWith(websocket.CloseInternalServerErr) // cannot happen: all bodies are valid JSON
+		return
+	}
+	c.deliver(engine.NewFrame(data, nil), true)
+}
+
+// closeWith starts closing the connection. The first code wins.
+func (c *conn) closeWith(code int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.closeWithLocked(code)
+}
+
+// closeWithLocked is closeWith for callers that hold c.mu.
+func (c *conn) closeWithLocked(code int) {
+	if c.closeCode != 0 {
+		return
+	}
+	c.closeCode = code
+	c.stop()
+	c.netConn.setCloseDeadline() // unblock a pending write
+	c.scheduleWrite(false)
+}
+
+// startPings pings the client periodically. It closes the connection when the session expires, or when a ping is still
+// unsent at the time of the next.
+func (c *conn) startPings() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var timer *time.Timer
+	timer = time.AfterFunc(protocol.PingInterval, func() {
+		if c.now().After(c.expires) {
+			c.closeWith(protocol.CloseSignIn)
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.pingDue {
+			c.closeWithLocked(websocket.CloseGoingAway)
+		}
+		if c.closeCode == 0 {
+			c.pingDue = true
+			c.scheduleWrite(false)
+			timer.Reset(protocol.PingInterval)
+		}
+	})
+	context.AfterFunc(c.ctx, func() { timer.Stop() })
+}
+
+// write writes the queued frames. If the connection is closing, it sends the close frame and closes it.
+func (c *conn) write() {
+	if !c.beginWrite() {
+		return
+	}
+	for {
+		f, more, closing := c.nextFrame()
+		c.netConn.moreFollows.Store(more)
+		var err error
+		switch {
+		case closing:
+			c.sendClose()
+			_ = c.ws.Close()
+			close(c.writeDone)
+			return
+		case f == nil:
+			return
+		case f == pingFrame:
+			err = c.ws.WriteControl(websocket.PingMessage, nil, time.Time{})
+		default:
+			err = c.send(f)
+			c.releaseQuota(f)
+		}
+		if err != nil {
+			c.closeWith(websocket.CloseGoingAway)
+		}
+	}
+}
+
+// beginWrite reports whether this sender is the first to claim the connection.
+func (c *conn) beginWrite() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	first := c.scheduled
+	if first {
+		c.scheduled, c.writing = false, true
+	}
+	return first
+}
+
+// pingFrame is a sentinel that stands for a ping.
+var pingFrame = new(engine.Frame)
+
+// nextFrame returns the next frame to write, pings first, and whether another is ready to follow. After it returns nil
+// without ended, the next Deliver schedules a new sender.
+func (c *conn) nextFrame() (f *engine.Frame, more, closing bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case c.closeCode != 0:
+		return nil, false, true
+	case c.pingDue:
+		c.pingDue = false
+		return pingFrame, false, false
+	case c.queue.len() == 0:
+		c.writing = false
+		return nil, false, false
+	}
+	f = c.queue.pop()
+	return f, c.queue.len() > 0 && c.queue.items[0].Ready(), false
+}
+
+func (c *conn) send(f *engine.Frame) error {
+	data, prepared := f.Content() // may block while encoding
+	if c.ctx.Err() != nil {
+		c.netConn.setCloseDeadline() // renew the deadline: a timed-out write would also lose the close frame
+	}
+	if p, ok := prepared.(*websocket.PreparedMessage); ok {
+		c.ws.EnableWriteCompression(len(data) >= minCompressBytes)
+		return c.ws.WritePreparedMessage(p)
+	}
+	c.ws.EnableWriteCompression(false)
+	return c.ws.WriteMessage(websocket.TextMessage, data)
+}
+
+// sendClose sends the close frame. Queued frames are dropped; the client resumes after reconnecting.
+func (c *conn) sendClose() {
+	c.netConn.setCloseDeadline() // the deadline may have passed while waiting for a sender
+	data := websocket.FormatCloseMessage(c.closeCode, "")
+	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeTimeout))
+	if err != nil || c.closeCode == protocol.CloseSlow || c.closeCode == protocol.CloseReplaced {
+		return // the peer is not reading
+	}
+	// Wait for the peer's close frame. Closing the TCP connection earlier could discard the code unread.
+	select {
+	case <-c.readDone:
+	case <-time.After(closeTimeout):
+	}
+}
+
+// Prepare encodes a WebSocket frame once for all connections. Use it as engine.Options.Prepare.
+func Prepare(data []byte) any {
+	p, err := websocket.NewPreparedMessage(websocket.TextMessage, data)
+	if err != nil {
+		return nil // the data is then sent unprepared
+	}
+	return p
+}

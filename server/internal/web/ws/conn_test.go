@@ -1,0 +1,298 @@
+package ws
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"strconv"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gorilla/websocket"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// pipeConn is a hub socket over an unbuffered pipe: a write blocks until the peer reads.
+type pipeConn struct {
+	*conn
+	peer   *websocket.Conn
+	writes *atomic.Int64 // writes to the connection since the upgrade
+}
+
+// hijackableWriter is a response writer that supports Hijack.
+type hijackableWriter struct {
+	http.ResponseWriter
+	net.Conn
+	in     *bufio.Reader
+	writes *atomic.Int64
+}
+
+func (w hijackableWriter) Write(p []byte) (int, error) {
+	w.writes.Add(1)
+	return w.Conn.Write(p)
+}
+
+func (w hijackableWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	return w, bufio.NewReadWriter(w.in, bufio.NewWriter(w)), nil
+}
+
+// pipe connects a person whose session lasts one hour.
+func pipe(t *testing.T, h *Hub, person string) pipeConn {
+	t.Helper()
+	serverEnd, clientEnd := net.Pipe()
+	p, dialed := pipeConn{writes: new(atomic.Int64)}, make(chan error)
+	go func() {
+		d := websocket.Dialer{NetDial: func(_, _ string) (net.Conn, error) { return clientEnd, nil }}
+		peer, resp, err := d.Dial("ws://room/", nil)
+		if p.peer = peer; err == nil {
+			err = resp.Body.Close()
+		}
+		dialed <- err
+	}()
+	in := bufio.NewReader(serverEnd)
+	r, err := http.ReadRequest(in)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ws, err := upgrade(hijackableWriter{httptest.NewRecorder(), serverEnd, in, p.writes}, r)
+	if err = errors.Join(err, <-dialed); err != nil {
+		t.Fatal(err)
+	}
+	p.writes.Store(0)
+	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}, Session: account.Session{Expires: time.Now().Add(time.Hour)}}, time.Now)
+	if code := h.join(p.conn); code != 0 {
+		t.Fatal(code)
+	}
+	t.Cleanup(func() {
+		_ = clientEnd.Close()
+		p.closeWith(websocket.CloseGoingAway)
+	})
+	return p
+}
+
+// stalledConn returns a hub socket whose queue is never drained.
+func stalledConn(t *testing.T, h *Hub, person string) *conn {
+	t.Helper()
+	c := pipe(t, h, person).conn
+	c.writing = true
+	return c
+}
+
+func (c *conn) ended() bool { return c.ctx.Err() != nil }
+
+// isDone reports whether the connection has shut down completely.
+func (c *conn) isDone() bool {
+	select {
+	case <-c.writeDone:
+		return true
+	default:
+		return false
+	}
+}
+
+// deliverRange delivers numbered messages.
+func (p pipeConn) deliverRange(from, to int) {
+	for i := from; i < to; i++ {
+		p.Deliver(engine.NewFrame([]byte(strconv.Itoa(i)), nil))
+	}
+}
+
+// expectRange reads them.
+func (p pipeConn) expectRange(t *testing.T, from, to int) {
+	t.Helper()
+	for i := from; i < to; i++ {
+		if _, got, err := p.peer.ReadMessage(); err != nil || string(got) != strconv.Itoa(i) {
+			t.Fatalf("for message %d came %.20q, %v", i, got, err)
+		}
+	}
+}
+
+func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
+	synctest.Test(t, func(t *testing.T) {
+		h := NewHub(1000)
+		var all []pipeConn
+		for i := range 200 {
+			all = append(all, pipe(t, h, strconv.Itoa(i)))
+		}
+		began := time.Now()
+		for _, p := range all {
+			p.startPings()
+			p.deliverRange(0, 3)
+		}
+		last := all[len(all)-1] // none of the earlier peers reads
+		if last.expectRange(t, 0, 3); time.Since(began) > 0 {
+			t.Errorf("he waited for %s", time.Since(began))
+		}
+		last.peer.SetPingHandler(func(string) error { return nil })
+		go func() { _, _, _ = last.peer.ReadMessage() }() // the peer reads its pings
+		time.Sleep(2*protocol.PingInterval + closeTimeout)
+		synctest.Wait()
+		for i, p := range all {
+			if p.isDone() == (p == last) {
+				t.Errorf("socket %d is over: %v", i, p.isDone())
+			}
+		}
+	})
+}
+
+func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, NewHub(1), "one")
+		p.writing = true // a sender holds the frame and waits for it to be encoded
+		p.closeWith(protocol.CloseRestart)
+		time.Sleep(2 * closeTimeout)
+		go func() { _ = p.send(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
+		p.expectRange(t, 0, 1)
+		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseRestart) {
+			t.Error(err)
+		}
+		time.Sleep(closeTimeout)
+	})
+}
+
+// A voter's result is sent before pending broadcasts.
+func TestCommandResultHasPriority(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := NewHub(2)
+		other, voter := pipe(t, h, "other"), pipe(t, h, "voter")
+		h.senders.starting = true // and has not begun
+		other.deliverRange(0, 1)
+		voter.deliverRange(0, 1)
+		voter.Send(protocol.Message{Type: protocol.TypeDone})
+		go h.senders.next().pop()()
+		voter.expectRange(t, 0, 1)
+		if _, got, err := voter.peer.ReadMessage(); err != nil || !bytes.Contains(got, []byte(protocol.TypeDone)) || other.writes.Load() > 0 {
+			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writes.Load())
+		}
+		go h.senders.run()
+		other.expectRange(t, 0, 1)
+		if synctest.Wait(); voter.writes.Load() != 1 {
+			t.Errorf("%d writes to the voter", voter.writes.Load())
+		}
+	})
+}
+
+func TestQueuedMessagesAreCoalesced(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, NewHub(1), "one")
+		p.deliverRange(0, 1)
+		synctest.Wait() // this one is being written
+		p.deliverRange(1, 100)
+		if p.expectRange(t, 0, 100); p.writes.Load() != 2 {
+			t.Errorf("%d writes", p.writes.Load())
+		}
+	})
+}
+
+func TestLongMessagesKeepOrder(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, NewHub(1), "one")
+		p.deliverRange(0, 1)
+		synctest.Wait()
+		long := bytes.Repeat([]byte("họp "), maxCoalescedBytes)
+		p.deliverRange(1, 5)
+		p.Deliver(engine.NewFrame(long, nil))
+		p.Deliver(engine.NewFrame(long, Prepare(long)))
+		p.deliverRange(5, 9)
+		p.expectRange(t, 0, 5)
+		for range 2 {
+			if _, got, err := p.peer.ReadMessage(); err != nil || !bytes.Equal(got, long) {
+				t.Fatalf("%d bytes, %v", len(got), err)
+			}
+		}
+		p.expectRange(t, 5, 9)
+	})
+}
+
+func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, pings, began := pipe(t, NewHub(1), "one"), 0, time.Now()
+		p.peer.SetPingHandler(func(string) error { pings++; return nil })
+		p.startPings()
+		_, _, err := p.peer.ReadMessage()
+		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(began) > time.Hour+2*protocol.PingInterval {
+			t.Errorf("after %s: %v", time.Since(began), err)
+		}
+		if want := int(time.Hour / protocol.PingInterval); pings != want {
+			t.Errorf("%d pings, not %d", pings, want)
+		}
+		<-p.writeDone
+	})
+}
+
+// A client that never reads uses bounded memory across all its connections and affects nobody else.
+func TestQueuedBytesAreBounded(t *testing.T) {
+	h := NewHub(100)
+	data := make([]byte, protocol.MaxServerMessage)
+	large := engine.NewFrame(data, nil)
+	fill := func(c *conn, limit int) (count int) {
+		for ; count < limit && !c.ended(); count++ {
+			c.Deliver(large)
+		}
+		return count
+	}
+	session, two, other := stalledConn(t, h, "one"), stalledConn(t, h, "one"), stalledConn(t, h, "other")
+	const fits = maxQueuedBytes / protocol.MaxServerMessage
+	if n := fill(session, fits); n != fits || session.ended() {
+		t.Fatalf("ended after %d of %d messages", n, fits)
+	}
+	two.Deliver(large) // the first is always taken
+	if two.ended() {
+		t.Fatal("ended by its first message")
+	}
+	if fill(two, 1); !two.ended() || two.closeCode != protocol.CloseSlow {
+		t.Errorf("a second socket has more: ended %v with %d", two.ended(), two.closeCode)
+	}
+	if n := fill(other, fits); n != fits || other.ended() {
+		t.Errorf("somebody else has no room after %d messages", n)
+	}
+	for range protocol.MaxQueuedMessages - fits {
+		session.Deliver(engine.NewFrame(data, "of all")) // is there once for everybody
+	}
+	if session.ended() {
+		t.Error("ended by messages that are there for all")
+	}
+	h.leave(two)
+	for range fits {
+		session.releaseQuota(session.queue.pop())
+	}
+	if fill(session, 1); session.ended() {
+		t.Error("what was sent and what has gone still counts")
+	}
+}
+
+// Repeated subscriptions are rate-limited.
+func TestSubscriptionsAreRateLimited(t *testing.T) { // [L2]
+	synctest.Test(t, func(t *testing.T) {
+		p := pipe(t, NewHub(1), "one")
+		answered, all := 0, make(chan struct{})
+		go func() {
+			defer close(all)
+			for _, _, err := p.peer.ReadMessage(); err == nil; _, _, err = p.peer.ReadMessage() {
+				answered++
+			}
+		}()
+		d, began := newSocketSession(&Handler{}, p.conn), time.Now()
+		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(began) > 0 {
+			t.Errorf("the first streams took %s: %v", time.Since(began), err)
+		}
+		if err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond)); err != nil || time.Since(began) < 9*time.Second {
+			t.Errorf("more took %s: %v", time.Since(began), err)
+		}
+		synctest.Wait()
+		_ = p.peer.Close()
+		if <-all; answered != protocol.MaxStreams+10*messagesPerSecond {
+			t.Errorf("%d answers", answered)
+		}
+	})
+}

@@ -1,0 +1,160 @@
+package ws
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/protocol"
+)
+
+// Storage and limits of the device tracker.
+const (
+	deviceRecordsKey   = "devices/heard"  // key in the key-value store
+	maxTrackedDevices  = 5_000            // the least recently seen are evicted first
+	deviceSaveInterval = 10 * time.Minute // a power cut loses at most this much
+)
+
+// DeviceRecord holds what a device reported about itself, and when it was last seen.
+type DeviceRecord struct {
+	Seen    time.Time             `json:"seen"`
+	Program string                `json:"program,omitempty"`
+	System  string                `json:"system,omitempty"`
+	Browser bool                  `json:"browser,omitempty"`
+	Report  protocol.DeviceReport `json:"report,omitzero"`
+}
+
+// DeviceTracker tracks devices by session ID. The data is diagnostic only and may be lost.
+type DeviceTracker struct {
+	store kvstore.Store
+	now   func() time.Time
+
+	fileMu sync.Mutex // held while the file is read or written
+	loaded bool
+
+	mu        sync.Mutex
+	bySession map[string]DeviceRecord
+	savedAt   time.Time
+	dirty     bool
+}
+
+// NewDeviceTracker creates a DeviceTracker that saves its records in store.
+func NewDeviceTracker(store kvstore.Store, now func() time.Time) *DeviceTracker {
+	return &DeviceTracker{store: store, now: now, bySession: map[string]DeviceRecord{}, savedAt: now()}
+}
+
+// Touch marks a device as seen now and applies change, which may be nil.
+func (t *DeviceTracker) Touch(sessionID string, change func(*DeviceRecord)) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	record, ok := t.bySession[sessionID]
+	if !ok && len(t.bySession) >= maxTrackedDevices {
+		t.evictOldest()
+	}
+	record.Seen = t.now().UTC().Truncate(time.Second)
+	if change != nil {
+		change(&record)
+	}
+	t.bySession[sessionID], t.dirty = record, true
+}
+
+// evictOldest removes the least recently seen tenth of the devices. The caller must hold t.mu.
+func (t *DeviceTracker) evictOldest() {
+	ids := slices.SortedFunc(maps.Keys(t.bySession), func(a, b string) int { return t.bySession[a].Seen.Compare(t.bySession[b].Seen) })
+	for _, sessionID := range ids[:maxTrackedDevices/10] {
+		delete(t.bySession, sessionID)
+	}
+}
+
+// All returns all records, including those saved before the server started.
+func (t *DeviceTracker) All(ctx context.Context) (map[string]DeviceRecord, error) {
+	t.fileMu.Lock()
+	err := t.load(ctx)
+	t.fileMu.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return maps.Clone(t.bySession), err
+}
+
+// load reads the saved records once, without overwriting newer ones. The caller must hold t.fileMu.
+func (t *DeviceTracker) load(ctx context.Context) error {
+	if t.loaded {
+		return nil
+	}
+	f, ok, err := t.store.Open(ctx, deviceRecordsKey)
+	if err != nil {
+		return err
+	}
+	t.loaded = true
+	saved := map[string]DeviceRecord{}
+	if ok && json.Unmarshal(f.Data, &saved) != nil {
+		return nil // the next save replaces the corrupt file
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for sessionID, record := range saved {
+		if _, newer := t.bySession[sessionID]; !newer && len(t.bySession) < maxTrackedDevices {
+			t.bySession[sessionID] = record
+		}
+	}
+	return nil
+}
+
+// save writes the records if they changed, at most once per deviceSaveInterval unless force is set.
+func (t *DeviceTracker) save(ctx context.Context, force bool) error {
+	now := t.now()
+	t.mu.Lock()
+	due := t.dirty && (force || now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt))
+	if due {
+		t.savedAt, t.dirty = now, false
+	}
+	t.mu.Unlock()
+	if !due {
+		return nil
+	}
+	t.fileMu.Lock()
+	defer t.fileMu.Unlock()
+	if err := t.load(ctx); err != nil {
+		return err
+	}
+	t.mu.Lock()
+	data, err := json.Marshal(t.bySession)
+	t.mu.Unlock()
+	if err != nil {
+		return err
+	}
+	return t.store.Put(ctx, kvstore.File{Name: deviceRecordsKey, At: now.UTC().Truncate(time.Second), Data: data})
+}
+
+// userAgentSystems maps User-Agent substrings to operating systems. The first match wins.
+var userAgentSystems = [][2]string{
+	{"Android", protocol.SystemAndroid}, {"iPad", protocol.SystemIOS}, {"iPhone", protocol.SystemIOS}, {"Windows", protocol.SystemWindows},
+	{"Macintosh", protocol.SystemMac}, {"Linux", protocol.SystemLinux},
+}
+
+// systemOf returns the operating system named in a User-Agent, or "".
+func systemOf(userAgent string) string {
+	for _, s := range userAgentSystems {
+		if strings.Contains(userAgent, s[0]) {
+			return s[1]
+		}
+	}
+	return ""
+}
+
+// parseProgram splits a client string such as "phonghop 1.0 (android)" into program and operating system.
+func parseProgram(program string) (name, system string) {
+	name, rest, ok := strings.Cut(program, " (")
+	system, closed := strings.CutSuffix(rest, ")")
+	for _, s := range userAgentSystems {
+		if ok && closed && system == s[1] {
+			return name, system
+		}
+	}
+	return program, ""
+}

@@ -1,0 +1,100 @@
+package ws
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
+)
+
+func TestProgramsAndSystems(t *testing.T) { // [H37]
+	for program, want := range map[string][2]string{
+		"phonghop 1.0 (android)": {"phonghop 1.0", protocol.SystemAndroid},
+		"phonghop 1.0":           {"phonghop 1.0", ""},
+		"viewer (beta)":          {"viewer (beta)", ""},
+		"":                       {"", ""},
+	} {
+		if name, system := parseProgram(program); [2]string{name, system} != want {
+			t.Errorf("%q: %q, %q", program, name, system)
+		}
+	}
+	for agent, want := range map[string]string{
+		"Mozilla/5.0 (Linux; Android 14; SM-X210) AppleWebKit/537.36": protocol.SystemAndroid,
+		"Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit":       protocol.SystemWindows,
+		"Mozilla/5.0 (iPad; CPU OS 17_0 like Mac OS X)":               protocol.SystemIOS,
+		"curl/8": "",
+	} {
+		if got := systemOf(agent); got != want {
+			t.Errorf("%s: %q, want %q", agent, got, want)
+		}
+	}
+}
+
+func TestALongProgramIsNotRemembered(t *testing.T) { // [H37]
+	var to DeviceRecord
+	for _, n := range []int{maxProgramRunes + 1, 16 * maxProgramRunes} {
+		if (&conn{}).recordClientInfo(&to, strings.Repeat("x", n)); to.Program != "" {
+			t.Errorf("%d letters of %d are", len(to.Program), n)
+		}
+	}
+}
+
+// hangingStore is a store whose database is unreachable.
+type hangingStore struct{ kvstore.Store }
+
+func (hangingStore) Open(ctx context.Context, _ string) (kvstore.File, bool, error) {
+	<-ctx.Done()
+	return kvstore.File{}, false, ctx.Err()
+}
+
+func TestDeviceSaveTimesOut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		s := &Handler{Responder: &httpx.Responder{Log: slog.New(slog.DiscardHandler)}, Config: Config{Devices: NewDeviceTracker(hangingStore{}, time.Now)}}
+		s.Devices.Touch("a", nil)
+		s.saveDevices(true)
+		if took := time.Since(began); took > 10*time.Second {
+			t.Errorf("it took %s", took)
+		}
+	})
+}
+
+// Device records are bounded, saved infrequently, and survive a restart.
+func TestDevicesAreRemembered(t *testing.T) {
+	store := kvstore.NewMemoryStore()
+	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
+	clock := func() time.Time { return now }
+	h := NewDeviceTracker(store, clock)
+	written := func() bool { f, _, _ := store.Open(t.Context(), deviceRecordsKey); return f.At.Equal(now) }
+	for i := range maxTrackedDevices + 1 {
+		now = now.Add(time.Second)
+		h.Touch(fmt.Sprint("s", i), nil)
+	}
+	if _, hasOldest := h.bySession["s0"]; hasOldest || len(h.bySession) > maxTrackedDevices {
+		t.Errorf("%d devices are remembered, the first too: %t", len(h.bySession), hasOldest)
+	}
+	if err := h.save(t.Context(), false); err != nil || !written() {
+		t.Error("not written", err)
+	}
+	h.Touch("late", func(c *DeviceRecord) { c.System = protocol.SystemLinux })
+	now = now.Add(time.Second)
+	if err := h.save(t.Context(), false); err != nil || written() {
+		t.Error("written again at once", err)
+	}
+	if err := h.save(t.Context(), true); err != nil || !written() {
+		t.Error("not written at the end", err)
+	}
+	next := NewDeviceTracker(store, clock)
+	next.Touch("s9", nil)
+	all, err := next.All(t.Context())
+	if err != nil || all["late"].System != protocol.SystemLinux || !all["s9"].Seen.Equal(now) {
+		t.Errorf("%d, %+v, %v", len(all), all["late"], err)
+	}
+}

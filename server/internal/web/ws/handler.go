@@ -1,0 +1,224 @@
+// Package ws serves the WebSocket endpoint, over which clients subscribe to streams, send commands and receive events.
+// Handler runs the protocol, Hub holds the open connections, and DeviceTracker records when each device was last seen.
+package ws
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/gorilla/websocket"
+	"golang.org/x/time/rate"
+
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/protocol"
+)
+
+// Config holds a Handler's dependencies.
+type Config struct {
+	Auth     *httpx.Authenticator
+	Hub      *Hub
+	Devices  *DeviceTracker
+	Registry *engine.Registry
+	Notes    *privatenotes.Service
+	Now      func() time.Time
+
+	// The rest is sent in the welcome message; see web.Config.
+	Room, Program     string
+	AdvertisedAddress httpx.AddressFunc // may be nil
+	Fallback          func() string     // may be nil
+}
+
+// Handler serves the WebSocket endpoint. It is safe for concurrent use.
+type Handler struct {
+	Config
+	*httpx.Responder
+	tickets                     *ticketStore
+	hostWarning, upgradeWarning rate.Sometimes // limit the warnings about a misconfigured proxy
+}
+
+// NewHandler creates a Handler.
+func NewHandler(c Config, responder *httpx.Responder) *Handler {
+	h := &Handler{Config: c, Responder: responder, tickets: newTicketStore(c.Now)}
+	h.hostWarning.Interval, h.upgradeWarning.Interval = time.Minute, time.Minute
+	return h
+}
+
+// Close closes all connections with a restart code, waits for them until ctx ends, and saves the device records.
+func (h *Handler) Close(ctx context.Context) error {
+	defer h.saveDevices(true)
+	return h.Hub.close(ctx)
+}
+
+func (h *Handler) fallback() string {
+	if h.Fallback == nil {
+		return ""
+	}
+	return h.Fallback()
+}
+
+// warnSocketRefused logs why a WebSocket upgrade failed, if a proxy is the likely cause.
+func (h *Handler) warnSocketRefused(r *http.Request) {
+	origin := r.Header.Get("Origin")
+	switch u, err := url.Parse(origin); {
+	case !websocket.IsWebSocketUpgrade(r) && r.Header.Get("Sec-WebSocket-Key") != "":
+		h.upgradeWarning.Do(func() {
+			h.Log.Warn("WebSocket refused: the Upgrade header is missing. A reverse proxy must pass it on; in nginx add: " +
+				"proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;")
+		})
+	case origin != "" && err == nil && !strings.EqualFold(u.Host, r.Host):
+		h.hostWarning.Do(func() {
+			h.Log.Warn("WebSocket refused: the Host header differs from the page's Origin. A reverse proxy must pass on Host, with its port; in nginx add: "+
+				"proxy_set_header Host $http_host;", "host", fmt.Sprintf("%.100s", r.Host), "origin", fmt.Sprintf("%.100s", origin))
+		})
+	}
+}
+
+// Rate limit per connection: 60 messages a second, with a burst of 200. Subscriptions have the same rate, with a burst
+// of MaxStreams.
+const (
+	messagesPerSecond = 60
+	messageBurst      = 200
+)
+
+var upgrader = websocket.Upgrader{
+	HandshakeTimeout: 10 * time.Second,
+	// With no buffer sizes set, the HTTP server's buffers are reused. The default CheckOrigin allows only same-host
+	// pages.
+	Error: func(w http.ResponseWriter, _ *http.Request, status int, _ error) { w.WriteHeader(status) },
+}
+
+// upgrade upgrades a request to a WebSocket. Compression is offered only to native clients (which send no Origin),
+// because Safari negotiates it and then drops the connection.
+func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
+	u := upgrader
+	u.EnableCompression = r.Header.Get("Origin") == ""
+	ws, err := u.Upgrade(coalescingHijacker{w}, r, nil)
+	if err == nil {
+		ws.EnableWriteCompression(false) // enabled per message, for prepared broadcasts
+	}
+	return ws, err
+}
+
+// ServeHTTP serves a WebSocket. Without a session it upgrades and then closes with CloseSignIn, because browser scripts
+// can read a close code but not the status of a failed upgrade.
+func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	caller, err := h.socketCaller(r)
+	if err != nil && !h.IsSignInRequired(r, err) {
+		h.WriteError(w, r, err)
+		return
+	}
+	httpx.SetDeadlines(w, 0, 0)
+	_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Time{})
+	ws, upgradeErr := upgrade(w, r)
+	if upgradeErr != nil {
+		h.warnSocketRefused(r)
+		return // the upgrader has responded
+	}
+	if err != nil {
+		closeNow(ws, protocol.CloseSignIn)
+		return
+	}
+	c := newConn(ws, caller, h.Now)
+	if code := h.Hub.join(c); code != 0 {
+		c.netConn.setCloseDeadline()
+		closeNow(ws, code)
+		return
+	}
+	c.userAgent, c.isBrowser = r.UserAgent(), r.Header.Get("Origin") != ""
+	c.advertisedAddress = h.AdvertisedAddress.For(r)
+	defer h.Hub.leave(c)
+	defer h.recordDisconnect(c)
+	c.startPings()
+	// Check again: a sign-out or removal just before hub.join would not have closed this connection.
+	if _, err := h.Auth.AuthenticateToken(r.Context(), caller.Token); err != nil && h.IsSignInRequired(r, err) {
+		c.closeWith(protocol.CloseSignIn)
+	}
+	h.readLoop(c)
+	close(c.readDone)
+	h.Registry.UnsubscribeAll(c)
+	h.Notes.UnsubscribeAll(c)
+	<-c.writeDone
+}
+
+// recordDisconnect updates the device's last-seen time.
+func (h *Handler) recordDisconnect(c *conn) {
+	if c.clientID != "" {
+		h.Devices.Touch(c.session, nil)
+		h.saveDevices(false)
+	}
+}
+
+func closeNow(ws *websocket.Conn, code int) {
+	_ = ws.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(code, ""), time.Now().Add(closeTimeout))
+	_ = ws.Close()
+}
+
+// socketCaller authenticates a WebSocket request by ticket (browsers cannot set headers) or in the usual way.
+func (h *Handler) socketCaller(r *http.Request) (httpx.Caller, error) {
+	if ticketID := r.URL.Query().Get("ticket"); ticketID != "" {
+		token, ok := h.tickets.redeem(ticketID)
+		if !ok {
+			return httpx.Caller{}, httpx.ErrTicket
+		}
+		return h.Auth.AuthenticateToken(r.Context(), token)
+	}
+	return h.Auth.Authenticate(r)
+}
+
+// readLoop handles incoming messages until the connection ends.
+func (h *Handler) readLoop(c *conn) {
+	ctx := c.ctx // cancelled when the connection closes
+	session := newSocketSession(h, c)
+	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
+	c.ws.SetPongHandler(func(string) error { return c.extendReadDeadline() })
+	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloTimeout))
+	for {
+		m, err := c.readMessage()
+		if err == nil {
+			err = limit.Wait(ctx)
+		}
+		if err == nil {
+			err = session.handle(ctx, m)
+		}
+		if err != nil {
+			c.closeWith(closeCode(err))
+			return
+		}
+	}
+}
+
+// closeError is an error that closes the connection with a protocol close code.
+type closeError int
+
+func (c closeError) Error() string { return "socket ends" }
+
+func closeCode(err error) int {
+	var code closeError
+	switch {
+	case errors.As(err, &code):
+		return int(code)
+	case errors.Is(err, engine.ErrClosed):
+		return protocol.CloseRestart
+	}
+	return websocket.CloseGoingAway
+}
+
+// deviceSaveTimeout limits how long shutdown waits for an unreachable database.
+const deviceSaveTimeout = 3 * time.Second
+
+// saveDevices saves the devices' last-seen times. Failures are only logged.
+func (h *Handler) saveDevices(force bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), deviceSaveTimeout)
+	defer cancel()
+	if err := h.Devices.save(ctx, force); err != nil {
+		h.Log.Warn("cannot save device last-seen times", "err", err)
+	}
+}

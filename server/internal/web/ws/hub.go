@@ -1,0 +1,166 @@
+package ws
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+
+	"phonghop/shared/protocol"
+)
+
+// Limits per person across all their connections. They are far above normal use, and keep one account from exhausting
+// connections or memory.
+const (
+	maxSocketsPerPerson = 50
+	maxQueuedBytes      = 8 * protocol.MaxServerMessage // of unshared messages waiting to be sent
+)
+
+// personQuota tracks one person's resource use.
+type personQuota struct {
+	sockets     int // guarded by the hub
+	queuedBytes atomic.Int64
+}
+
+// Hub tracks the open WebSocket connections. It is safe for concurrent use.
+type Hub struct {
+	maxConns int
+	wg       sync.WaitGroup
+	senders  senderPool
+
+	mu       sync.Mutex
+	closed   bool
+	conns    map[*conn]struct{}
+	byPerson map[string]*personQuota
+	byClient map[clientKey]*conn
+}
+
+// clientKey identifies one client program of a person.
+type clientKey struct{ person, client string }
+
+// NewHub creates a Hub that accepts at most maxConns connections.
+func NewHub(maxConns int) *Hub {
+	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, byPerson: map[string]*personQuota{}, byClient: map[clientKey]*conn{}}
+}
+
+// join adds a connection. It returns 0, or the close code to reject it with.
+func (h *Hub) join(c *conn) (code int) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	quota := h.byPerson[c.person]
+	switch {
+	case h.closed:
+		return protocol.CloseRestart
+	case len(h.conns) >= h.maxConns || quota != nil && quota.sockets >= maxSocketsPerPerson:
+		return protocol.CloseBusy
+	case quota == nil:
+		quota = &personQuota{}
+		h.byPerson[c.person] = quota
+	}
+	h.conns[c] = struct{}{}
+	quota.sockets++
+	c.quota, c.senders = quota, &h.senders
+	h.wg.Add(1)
+	return 0
+}
+
+// leave removes a connection. Nothing may be delivered to it afterwards.
+func (h *Hub) leave(c *conn) {
+	h.mu.Lock()
+	delete(h.conns, c)
+	c.quota.queuedBytes.Add(-c.queuedBytes.Swap(0))
+	if c.quota.sockets--; c.quota.sockets == 0 {
+		delete(h.byPerson, c.person)
+	}
+	if k := (clientKey{c.person, c.clientID}); h.byClient[k] == c {
+		delete(h.byClient, k)
+	}
+	h.mu.Unlock()
+	close(c.released)
+	h.wg.Done()
+}
+
+// registerClient associates a connection with its client ID. It closes any older connection of that client and waits
+// for it to end, which keeps the client's commands in order.
+func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error {
+	h.mu.Lock()
+	k := clientKey{c.person, client}
+	older := h.byClient[k]
+	c.clientID, h.byClient[k] = client, c
+	h.mu.Unlock()
+	if older == nil {
+		return nil
+	}
+	older.closeWith(protocol.CloseReplaced)
+	select {
+	case <-older.released:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// Sessions returns the IDs of the sessions with an open connection.
+func (h *Hub) Sessions() map[string]bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	out := make(map[string]bool, len(h.conns))
+	for c := range h.conns {
+		out[c.session] = true
+	}
+	return out
+}
+
+// Count returns the number of open connections.
+func (h *Hub) Count() int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return len(h.conns)
+}
+
+// DisconnectSession closes the connections of an ended session.
+func (h *Hub) DisconnectSession(session string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for c := range h.conns {
+		if c.session == session {
+			c.closeWith(protocol.CloseSignIn)
+		}
+	}
+}
+
+// DisconnectPerson closes the connections of a person removed from the roster.
+func (h *Hub) DisconnectPerson(person string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for c := range h.conns {
+		if c.person == person {
+			c.closeWith(protocol.CloseSignIn)
+		}
+	}
+}
+
+// DisconnectAll makes all clients reconnect, as after a server restart.
+func (h *Hub) DisconnectAll() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for c := range h.conns {
+		c.closeWith(protocol.CloseRestart)
+	}
+}
+
+func (h *Hub) close(ctx context.Context) error {
+	h.mu.Lock()
+	h.closed = true
+	for c := range h.conns {
+		c.closeWith(protocol.CloseRestart)
+	}
+	h.mu.Unlock()
+	done := make(chan struct{})
+	go func() { h.wg.Wait(); close(done) }()
+	select {
+	case <-done:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,222 @@
+package ws
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+
+	"golang.org/x/time/rate"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/privatenotes"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// socketSession is the protocol state of one WebSocket connection.
+type socketSession struct {
+	handler        *Handler
+	conn           *conn
+	clientID       string // set by the hello
+	helloReceived  bool
+	subscribed     map[string]struct{}
+	subscribeLimit *rate.Limiter // each response may be large
+}
+
+func newSocketSession(h *Handler, c *conn) *socketSession {
+	return &socketSession{handler: h, conn: c, subscribed: map[string]struct{}{}, subscribeLimit: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
+}
+
+func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
+	if !s.helloReceived {
+		return s.handleHello(ctx, m)
+	}
+	if err := s.conn.extendReadDeadline(); err != nil {
+		return err
+	}
+	switch m.Type {
+	case protocol.TypeSubscribe:
+		return s.subscribe(ctx, m.Streams)
+	case protocol.TypeUnsubscribe:
+		for _, position := range m.Streams {
+			delete(s.subscribed, position.Stream)
+			if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
+				s.handler.Notes.Unsubscribe(s.conn, name.Meeting)
+				continue
+			}
+			if err := s.handler.Registry.Unsubscribe(ctx, s.conn, position.Stream); err != nil {
+				return err
+			}
+		}
+		return nil
+	case protocol.TypeCommand:
+		return s.handleCommand(ctx, m)
+	case protocol.TypePresence:
+		var p protocol.Presence
+		if json.Unmarshal(m.Body, &p) != nil {
+			return closeError(protocol.CloseInvalid)
+		}
+		return s.handler.Registry.SendPresence(ctx, s.conn, m.Stream, p)
+	}
+	return closeError(protocol.CloseInvalid)
+}
+
+func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) error {
+	switch {
+	case m.Type != protocol.TypeHello:
+		return closeError(protocol.CloseInvalid)
+	case m.Version != protocol.Version:
+		return closeError(protocol.CloseVersion)
+	case !text.ValidID(m.Client):
+		return closeError(protocol.CloseInvalid)
+	}
+	if err := s.handler.Hub.registerClient(ctx, s.conn, m.Client); err != nil {
+		return err
+	}
+	s.helloReceived, s.clientID = true, m.Client
+	s.handler.Devices.Touch(s.conn.session, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
+	s.conn.revision = max(0, min(m.Revision, protocol.Revision))
+	if err := s.conn.extendReadDeadline(); err != nil {
+		return err
+	}
+	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Revision: s.conn.revision, Now: s.handler.Registry.Now(),
+		Person: s.conn.person, Room: s.handler.Room, Program: s.handler.Program, Address: s.conn.advertisedAddress,
+		Standby: s.handler.fallback(), RenderVersion: document.RendererVersion})
+	return s.subscribe(ctx, m.Streams)
+}
+
+func (s *socketSession) subscribe(ctx context.Context, positions []protocol.Position) error {
+	for _, position := range positions {
+		if err := s.subscribeLimit.Wait(ctx); err != nil {
+			return err
+		}
+		if _, ok := s.subscribed[position.Stream]; !ok && len(s.subscribed) >= protocol.MaxStreams {
+			s.send(protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Code: protocol.CodeTooMany})
+			continue
+		}
+		s.subscribed[position.Stream] = struct{}{}
+		if err := s.subscribeOne(ctx, position); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// subscribeOne routes a subscription to the private notes service or the engine.
+func (s *socketSession) subscribeOne(ctx context.Context, position protocol.Position) error {
+	if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
+		return s.handler.Notes.Subscribe(ctx, s.conn, position)
+	}
+	return s.handler.Registry.Subscribe(ctx, s.conn, position)
+}
+
+func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) error {
+	refuse := func(code, what string) {
+		s.send(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
+	}
+	if !text.ValidID(m.Command) || m.After != "" && !text.ValidID(m.After) {
+		return closeError(protocol.CloseInvalid)
+	}
+	name, ok := protocol.ParseStream(m.Stream)
+	if ok && name.IsTasks() {
+		return s.handleTaskCommand(ctx, m, refuse)
+	}
+	if !ok || name.Meeting == "" {
+		refuse(protocol.CodeInvalid, "stream")
+		return nil
+	}
+	cmd, err := meeting.DecodeCommand(m.Body)
+	if err != nil {
+		var refused *meeting.Refusal
+		if errors.As(err, &refused) {
+			refuse(string(refused.Code), refused.What)
+		} else {
+			refuse(protocol.CodeInvalid, "body")
+		}
+		return nil
+	}
+	if name.Private {
+		return s.handleNoteCommand(ctx, m, name.Meeting, cmd, refuse)
+	}
+	err = s.handler.Registry.Submit(ctx, name.Meeting, engine.Command{
+		Key:     engine.CommandKey{Person: s.conn.person, Client: s.clientID, Command: m.Command},
+		Actor:   meeting.Actor{Person: meeting.PersonID(s.conn.person)},
+		Payload: cmd, After: m.After,
+		OnResult: func(res engine.Result) {
+			if res.Code != "" {
+				refuse(res.Code, res.What)
+				return
+			}
+			s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: res.Positions})
+		},
+	})
+	if err == nil || errors.Is(err, engine.ErrClosed) || ctx.Err() != nil {
+		return err
+	}
+	s.handler.Log.Error("cannot submit command", "err", err)
+	refuse(protocol.CodeUnavailable, "")
+	return nil
+}
+
+// handleNoteCommand executes a command on the user's private notes.
+func (s *socketSession) handleNoteCommand(ctx context.Context, m protocol.Message, meetingID string, cmd meeting.Command, refuse func(code, what string)) error {
+	positions, err := s.handler.Notes.Submit(ctx, privatenotes.Command{
+		BookID: privatenotes.BookID{Person: s.conn.person, Meeting: meetingID}, Client: s.clientID, Command: m.Command, Payload: cmd, After: m.After,
+	})
+	var refused *meeting.Refusal
+	switch {
+	case err == nil:
+		s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: positions})
+	case errors.As(err, &refused):
+		refuse(string(refused.Code), refused.What)
+	case errors.Is(err, engine.ErrStorageFull):
+		refuse(protocol.CodeStorageFull, "")
+	case errors.Is(err, privatenotes.ErrOutOfOrder):
+		refuse(protocol.CodeUnavailable, "after")
+	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
+		return err
+	default:
+		s.handler.Log.Error("cannot save private note", "err", err)
+		refuse(protocol.CodeUnavailable, "")
+	}
+	return nil
+}
+
+// send sends a message to this connection only.
+func (s *socketSession) send(m protocol.Message) { s.conn.Send(m) }
+
+// handleTaskCommand executes a task command, which must be sent on the user's own task stream.
+func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Message, refuse func(code, what string)) error {
+	if m.Stream != protocol.TasksStream(s.conn.person) {
+		refuse(protocol.CodeNotFound, "stream")
+		return nil
+	}
+	cmd, err := task.DecodeCommand(m.Body)
+	if err != nil {
+		var refused *meeting.Refusal
+		if errors.As(err, &refused) {
+			refuse(string(refused.Code), refused.What)
+		} else {
+			refuse(protocol.CodeInvalid, "body")
+		}
+		return nil
+	}
+	result, err := s.handler.Registry.Tasks().Do(ctx, engine.TaskCommand{
+		Key: engine.CommandKey{Person: s.conn.person, Client: s.clientID, Command: m.Command}, Payload: cmd, After: m.After,
+	})
+	switch {
+	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
+		return err
+	case err != nil:
+		s.handler.Log.Error("cannot submit task command", "err", err)
+		refuse(protocol.CodeUnavailable, "")
+	case result.Code != "":
+		refuse(result.Code, result.What)
+	default:
+		s.send(protocol.Message{Type: protocol.TypeDone, Command: m.Command, Stream: m.Stream, Positions: result.Positions})
+	}
+	return nil
+}

@@ -1,0 +1,75 @@
+package ws
+
+import (
+	"crypto/rand"
+	"net/http"
+	"sync"
+	"time"
+
+	"phonghop/server/internal/web/httpx"
+)
+
+const (
+	ticketTTL  = 30 * time.Second
+	maxTickets = 10_000
+)
+
+// ticketStore issues tickets with which browsers, which cannot set headers, open a WebSocket. Tickets are single-use
+// and short-lived, because URLs end up in logs.
+type ticketStore struct {
+	now  func() time.Time
+	mu   sync.Mutex
+	byID map[string]ticket
+}
+
+type ticket struct {
+	token   string
+	expires time.Time
+}
+
+func newTicketStore(now func() time.Time) *ticketStore {
+	return &ticketStore{now: now, byID: map[string]ticket{}}
+}
+
+// issue creates a ticket. ok is false if too many are outstanding.
+func (s *ticketStore) issue(token string) (id string, ok bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := s.now()
+	if len(s.byID) >= maxTickets {
+		for id, t := range s.byID {
+			if now.After(t.expires) {
+				delete(s.byID, id)
+			}
+		}
+		if len(s.byID) >= maxTickets {
+			return "", false
+		}
+	}
+	id = rand.Text()
+	s.byID[id] = ticket{token, now.Add(ticketTTL)}
+	return id, true
+}
+
+// redeem consumes a ticket and returns its session token.
+func (s *ticketStore) redeem(id string) (token string, ok bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	t, ok := s.byID[id]
+	delete(s.byID, id)
+	if !ok || s.now().After(t.expires) {
+		return "", false
+	}
+	return t.token, true
+}
+
+// IssueTicket responds with a single-use ticket that opens a WebSocket as the caller.
+func (h *Handler) IssueTicket(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
+	id, ok := h.tickets.issue(caller.Token)
+	if !ok {
+		p := *httpx.ErrInternal
+		p.RetryAfter = httpx.WholeSeconds(ticketTTL)
+		return 0, nil, &p
+	}
+	return http.StatusCreated, map[string]string{"ticket": id}, nil
+}
