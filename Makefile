@@ -116,6 +116,26 @@ ifeq ($(TIER),quick)
 	@for tool in age bwrap heif-convert pdftotext; do command -v $$tool >/dev/null || echo "  - tests that need $$tool, which is not installed"; done
 endif
 
+.PHONY: snapshots
+snapshots: ui-snapshots browser-snapshots ## update all screen snapshots, golden images and the screenshots in docs/images
+
+# The tests write every golden file that they use, so a file that is older than the run is stale.
+.PHONY: ui-snapshots
+ui-snapshots: build-packages ## the part of make snapshots that needs no browser
+	@mkdir -p $(BIN) && touch $(BIN)/snapshots-started
+	UPDATE_SNAPSHOTS=1 $(GO) test -count=1 -timeout 30m ./client/internal/ui/...
+	@find client/internal/ui docs/images '(' -name '*.snap' -o -name '*.png' ')' ! -newer $(BIN)/snapshots-started \
+		-exec echo 'removing unused' {} ';' -delete
+
+.PHONY: browser-snapshots
+browser-snapshots: browser
+	@$(DEBIAN) browser
+	UPDATE_SNAPSHOTS=1 $(GO) test -count=1 -timeout 20m -run 'Match(es)?Golden' ./test/browser
+
+.PHONY: screenshots
+screenshots: build-packages ## save every tested screen as a PNG file in bin/screenshots
+	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(GO) test -count=1 -timeout 30m ./client/internal/ui/...
+
 .PHONY: test-all
 test-all: ## run every check (about an hour on two cores; needs root)
 	.ci/run all

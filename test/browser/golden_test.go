@@ -3,7 +3,6 @@ package browser
 import (
 	"encoding/base64"
 	"errors"
-	"flag"
 	"image"
 	"image/color"
 	"image/color/palette"
@@ -23,8 +22,6 @@ import (
 
 	"phonghop/assets/fonts"
 )
-
-var update = flag.Bool("update", false, "write the pictures anew: look at them in full size before they are kept")
 
 const (
 	goldenWidth        = 720   // in pixels
@@ -105,7 +102,7 @@ func readGolden(t testing.TB, name string) *image.RGBA {
 	t.Helper()
 	f, err := os.Open(goldenPath(name))
 	if errors.Is(err, fs.ErrNotExist) {
-		t.Fatalf("there is no picture %s: look at the screen, then -update", name)
+		t.Fatalf("golden image %s is missing; run `make snapshots`", name)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -118,13 +115,16 @@ func readGolden(t testing.TB, name string) *image.RGBA {
 	return toRGBA(img)
 }
 
-// assertMatchesGolden waits until the screen matches its golden image, or rewrites the image with -update.
+// assertMatchesGolden waits until the screen matches its golden image, or updates the image for `make snapshots`.
 func (b *browserTab) assertMatchesGolden(name string) {
 	b.t.Helper()
-	if *update {
+	if os.Getenv("UPDATE_SNAPSHOTS") != "" {
 		b.waitLongStable()
 		b.saveScreenshot(name)
-		writeGolden(b.t, goldenPath(name), downscale(b.screenshot()))
+		seen := downscale(b.screenshot())
+		if _, err := os.Stat(goldenPath(name)); err != nil || diffRatio(readGolden(b.t, name), seen) > maxDiffRatio {
+			writeGolden(b.t, goldenPath(name), seen)
+		}
 		return
 	}
 	kept := readGolden(b.t, name)

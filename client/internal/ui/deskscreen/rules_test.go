@@ -13,7 +13,6 @@ import (
 	"phonghop/shared/domain/workday"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 )
 
 // ownRules returns one committee rule and the built-in rules.
@@ -126,7 +125,7 @@ func TestRuleScreenshots(t *testing.T) {
 			s, c := showScreen(t, r, "", p.options, p.size)
 			p.then(s)
 			c.Unfocus()
-			test.AssertRendersToImage(t, p.name+".png", c)
+			uitest.AssertSnapshot(t, p.name, c, nil)
 		})
 	}
 }

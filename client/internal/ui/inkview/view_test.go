@@ -1,17 +1,12 @@
 package inkview
 
 import (
-	"bytes"
 	"context"
-	"flag"
 	"fmt"
 	"image"
 	"image/color"
 	"image/draw"
-	"image/png"
 	"math"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -29,8 +24,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
-
-var update = flag.Bool("update", false, "write the pictures anew: look at them before they are kept")
 
 // linedSource is a document with grey lines in place of text.
 type linedSource struct{}
@@ -185,49 +178,16 @@ func wave(x, y, length, height float64) [][2]float64 {
 }
 
 func (d *fixture) assertGolden(t *testing.T, name string) {
-	d.t.Helper()
-	d.settle()
-	file := filepath.Join("testdata", name+".png")
-	got := d.w.Canvas().Capture()
-	if *update {
-		var b bytes.Buffer
-		if err := png.Encode(&b, got); err != nil {
-			d.t.Fatal(err)
+	t.Helper()
+	uitest.AssertSnapshot(t, name, d.w.Canvas(), func(wait time.Duration) bool {
+		select {
+		case f := <-d.queue:
+			f()
+			return true
+		case <-time.After(wait):
+			return false
 		}
-		if err := os.WriteFile(file, b.Bytes(), 0o644); err != nil {
-			d.t.Fatal(err)
-		}
-		return
-	}
-	for deadline := time.Now().Add(20 * time.Second); time.Now().Before(deadline); d.settle() {
-		if matchesGolden(file, d.w.Canvas().Capture()) {
-			return
-		}
-	}
-	test.AssertImageMatches(t, name+".png", d.w.Canvas().Capture())
-}
-
-func matchesGolden(file string, got image.Image) bool {
-	data, err := os.ReadFile(file)
-	if err != nil {
-		return false
-	}
-	want, err := png.Decode(bytes.NewReader(data))
-	if err != nil || want.Bounds() != got.Bounds() {
-		return false
-	}
-	for y := got.Bounds().Min.Y; y < got.Bounds().Max.Y; y++ {
-		for x := got.Bounds().Min.X; x < got.Bounds().Max.X; x++ {
-			if want.At(x, y) != got.At(x, y) {
-				wr, wg, wb, _ := want.At(x, y).RGBA()
-				gr, gg, gb, _ := got.At(x, y).RGBA()
-				if wr != gr || wg != gg || wb != gb {
-					return false
-				}
-			}
-		}
-	}
-	return true
+	})
 }
 
 func (d *fixture) drawWithEveryTool() {

@@ -1,14 +1,6 @@
 package screen
 
 import (
-	"bytes"
-	"flag"
-	"image"
-	"image/draw"
-	"image/png"
-	"os"
-	"path/filepath"
-	"slices"
 	"testing"
 	"time"
 
@@ -21,8 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
 )
-
-var update = flag.Bool("update", false, "write the pictures anew: look at them before they are kept")
 
 // harness is a Shell in a test window. The test goroutine acts as the main goroutine.
 type harness struct {
@@ -67,69 +57,10 @@ func (s *harness) runPending(wait time.Duration) bool {
 	}
 }
 
-// isLoading reports whether a page is still loading, in which case a screenshot would miss it.
-func (s *harness) isLoading() bool {
-	return slices.ContainsFunc(uitest.VisibleElements(s.window.Canvas()), func(t uitest.Element) bool { return t.Text == i18n.T("reader.loading") })
-}
-
-// assertScreenshot compares the window with the golden image of that name, waiting for pages that are painted in the
-// background. If screenshot comparison is disabled, it only drains the queue.
+// assertScreenshot compares the window with the golden files of that name, waiting for background work.
 func (s *harness) assertScreenshot(name string) {
 	s.t.Helper()
-	if !uitest.ComparesScreenshots {
-		for s.runPending(30 * time.Millisecond) {
-		}
-		return
-	}
-	file := filepath.Join("testdata", name+".png")
-	if *update { // a page is painted from its thumbnail first, so wait until the image is stable
-		for end := time.Now().Add(20 * time.Second); s.runPending(2500*time.Millisecond) || s.isLoading() && time.Now().Before(end); {
-		}
-		var b bytes.Buffer
-		if err := png.Encode(&b, s.window.Canvas().Capture()); err != nil {
-			s.t.Fatal(err)
-		}
-		if err := os.WriteFile(file, b.Bytes(), 0o644); err != nil {
-			s.t.Fatal(err)
-		}
-		return
-	}
-	data, err := os.ReadFile(file)
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	decoded, err := png.Decode(bytes.NewReader(data))
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	want := toNRGBA(decoded)
-	for s.runPending(0) { // a capture is slower than running the queued work
-	}
-	for deadline := time.Now().Add(time.Minute); s.isLoading() || !imagesEqual(s.window.Canvas().Capture(), want); {
-		if time.Now().After(deadline) {
-			test.AssertImageMatches(s.t, name+".png", s.window.Canvas().Capture())
-			if s.isLoading() {
-				s.t.Error("a page is still waited for")
-			}
-			return
-		}
-		for s.runPending(30 * time.Millisecond) {
-		}
-	}
-}
-
-// imagesEqual reports whether two images from Fyne's software painter have identical pixels.
-func imagesEqual(a, b image.Image) bool {
-	return a.Bounds() == b.Bounds() && bytes.Equal(toNRGBA(a).Pix, toNRGBA(b).Pix)
-}
-
-func toNRGBA(img image.Image) *image.NRGBA {
-	if n, ok := img.(*image.NRGBA); ok {
-		return n
-	}
-	out := image.NewNRGBA(img.Bounds())
-	draw.Draw(out, out.Rect, img, img.Bounds().Min, draw.Src)
-	return out
+	uitest.AssertSnapshot(s.t, name, s.window.Canvas(), s.runPending)
 }
 
 var (

@@ -4,15 +4,13 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// AssertScreenshot compares a screen with the reviewed golden image of that name in testdata, and then checks its
-// layout on all Devices. show builds the screen on a new canvas. The checks are skipped if screenshots are not
-// compared in this run.
+// AssertScreenshot compares a screen with its golden files (see AssertSnapshot), and then checks its layout on all
+// Devices. show builds the screen on a new canvas. The checks are skipped if screenshots are not compared in this run.
 func AssertScreenshot(t *testing.T, name string, language i18n.Language, o theme.Options, size fyne.Size, show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas) {
 	t.Run(name, func(t *testing.T) {
 		RequireScreenshots(t)
@@ -20,7 +18,7 @@ func AssertScreenshot(t *testing.T, name string, language i18n.Language, o theme
 		defer i18n.SetLanguage(i18n.Vietnamese)
 		c := show(t, o, size)
 		c.Unfocus() // hide the blinking cursor
-		test.AssertRendersToImage(t, name+".png", c)
+		AssertSnapshot(t, name, c, nil)
 		AssertSurvivesRendererDrop(t, c)
 	})
 	for _, d := range Devices {

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -191,7 +190,7 @@ func TestDownloadScreenshots(t *testing.T) {
 		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, light, phone)
 		b.Save = (&fakeSaver{}).save
 		b.Open(answeredOpinion().VoteRef)
-		test.AssertRendersToImage(t, "opinion-own-form.png", canvas)
+		uitest.AssertSnapshot(t, "opinion-own-form", canvas, nil)
 	})
 }
 

@@ -3,8 +3,6 @@ package votescreen
 import (
 	"testing"
 
-	"fyne.io/fyne/v2/test"
-
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -60,7 +58,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, light, portrait)
 		d.openForm("", form)
 		canvas.Unfocus()
-		test.AssertRendersToImage(t, "form-rule.png", canvas)
+		uitest.AssertSnapshot(t, "form-rule", canvas, nil)
 	})
 	t.Run("form-rules-phone-en", func(t *testing.T) {
 		i18n.SetLanguage(i18n.English)
@@ -68,6 +66,6 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, dark, phone)
 		d.openForm("", form)
 		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
-		test.AssertRendersToImage(t, "form-rules-phone-en.png", canvas)
+		uitest.AssertSnapshot(t, "form-rules-phone-en", canvas, nil)
 	})
 }

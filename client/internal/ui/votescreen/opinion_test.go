@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -231,7 +230,7 @@ func TestOpinionScreenshots(t *testing.T) {
 	t.Run("opinion-sent-out", func(t *testing.T) {
 		c, canvas := showChair(t, &fakeDeskActions{view: votesView(sentOpinionRow())}, light, tablet, nil)
 		c.openVotePage(sentOpinionRow().VoteRef)
-		test.AssertRendersToImage(t, "opinion-sent-out.png", canvas)
+		uitest.AssertSnapshot(t, "opinion-sent-out", canvas, nil)
 	})
 	t.Run("opinion-form", func(t *testing.T) {
 		o := &fakeDeskActions{view: votesView()}
@@ -239,6 +238,6 @@ func TestOpinionScreenshots(t *testing.T) {
 		d, canvas := showDesk(t, o, light, tablet)
 		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()
-		test.AssertRendersToImage(t, "opinion-form.png", canvas)
+		uitest.AssertSnapshot(t, "opinion-form", canvas, nil)
 	})
 }

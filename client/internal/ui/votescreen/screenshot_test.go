@@ -141,7 +141,7 @@ func TestProjectorScreenshots(t *testing.T) {
 			w := test.NewTempWindow(t, ProjectorView(p.view, 0))
 			w.SetPadded(false)
 			w.Resize(p.size)
-			test.AssertRendersToImage(t, p.name+".png", w.Canvas())
+			uitest.AssertSnapshot(t, p.name, w.Canvas(), nil)
 		})
 	}
 }

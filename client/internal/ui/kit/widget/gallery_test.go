@@ -45,7 +45,7 @@ func TestGallery(t *testing.T) {
 			w := test.NewTempWindow(t, g.content())
 			w.SetPadded(false)
 			w.Resize(g.size)
-			test.AssertRendersToImage(t, "gallery/"+g.name+".png", w.Canvas())
+			uitest.AssertSnapshot(t, "gallery/"+g.name, w.Canvas(), nil)
 			before := w.Canvas().Capture()
 			uitest.AssertSurvivesRendererDrop(t, w.Canvas())
 			if !reflect.DeepEqual(w.Canvas().Capture(), before) {
@@ -186,7 +186,7 @@ func TestConfirmDialogGolden(t *testing.T) {
 	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("chair.close_ask"), Help: i18n.T("chair.close_help"),
 		Yes: i18n.T("chair.close_meeting"), No: i18n.T("common.cancel"), Destructive: true}, nil)
 	sheet.ShowOn(w.Canvas())
-	test.AssertRendersToImage(t, "gallery/sheet.png", w.Canvas())
+	uitest.AssertSnapshot(t, "gallery/sheet", w.Canvas(), nil)
 }
 
 // sampleText returns sample text in the current language.

@@ -1,0 +1,213 @@
+package uitest
+
+import (
+	"fmt"
+	"image"
+	"image/color"
+	"math"
+	"strings"
+	"sync"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/test"
+	fynetheme "fyne.io/fyne/v2/theme"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// outline returns the text snapshot of c: one line per visible object, in paint order, indented below the control that
+// contains it. The format is described in docs/dev/testing.md. It contains no Go type names, so that refactoring does
+// not change it.
+func outline(c fyne.Canvas) string {
+	w := &outlineWriter{focused: c.Focused()}
+	fmt.Fprintf(w, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
+	top := outlineContext{clip: rectOf(fyne.Position{}, c.Size())}
+	w.walk(c.Content(), top)
+	for _, o := range c.Overlays().List() {
+		w.WriteString("overlay\n")
+		w.walk(o, outlineContext{clip: top.clip, depth: 1})
+	}
+	return w.String()
+}
+
+type outlineWriter struct {
+	strings.Builder
+	focused fyne.Focusable
+}
+
+// outlineContext describes an object's ancestors.
+type outlineContext struct {
+	origin fyne.Position
+	clip   rect
+	depth  int
+	inPage bool
+}
+
+func (w *outlineWriter) walk(o fyne.CanvasObject, in outlineContext) {
+	if o == nil || !o.Visible() {
+		return
+	}
+	in.origin = in.origin.Add(o.Position())
+	seen := in.clip.clipTo(in.origin, o.Size())
+	var label, style string
+	var children []fyne.CanvasObject
+	switch o := o.(type) {
+	case *fyne.Container:
+		children = o.Objects
+	case fyne.Widget:
+		label, style = w.describeWidget(o)
+		children = test.WidgetRenderer(o).Objects()
+	case *canvas.Image:
+		if o.Resource != nil {
+			label = "icon " + o.Resource.Name()
+		} else if !in.inPage { // page and ink tiles arrive in the background, in varying numbers
+			label = "image"
+		}
+	case *canvas.Line: // a horizontal or vertical line has no area
+		label, style = describeShape(o)
+		seen = in.clip.clipTo(in.origin, o.Size().AddWidthHeight(1, 1))
+	default:
+		if !seen.empty() {
+			label, style = describeShape(o)
+		}
+	}
+	if label != "" && !seen.empty() {
+		line := fmt.Sprintf("%s %d,%d %dx%d %s", label, round(in.origin.X), round(in.origin.Y), round(o.Size().Width), round(o.Size().Height), style)
+		w.WriteString(strings.Repeat("  ", in.depth) + strings.TrimSpace(line) + "\n")
+		in.depth++
+	}
+	switch o.(type) {
+	case *container.Scroll, *widget.Scroll, *container.Clip:
+		in.clip = seen
+	case *pageview.PageView:
+		in.inPage = true
+	}
+	for _, child := range children {
+		w.walk(child, in)
+	}
+}
+
+// describeWidget returns the kind and state of a widget. The kind is empty if the widget only lays out its children.
+func (w *outlineWriter) describeWidget(o fyne.Widget) (kind, state string) {
+	switch o := o.(type) {
+	case *pageview.PageView:
+		return fmt.Sprintf("page %d/%d", o.Page(), o.Pages()), fmt.Sprintf("rotation=%d colors=%d", o.Rotation(), o.ColorMode())
+	case *container.Scroll, *widget.Scroll:
+		return "scroll", ""
+	case *widget.Dialog:
+		return "dialog", ""
+	case interface{ SelectedText() string }:
+		kind = "field"
+	case fyne.Tappable:
+		kind = "control"
+	}
+	if d, ok := o.(interface{ Disabled() bool }); ok && d.Disabled() {
+		state += "disabled "
+	}
+	if s, ok := o.(interface{ Selected() bool }); ok && s.Selected() {
+		state += "selected "
+	}
+	if f, ok := o.(fyne.Focusable); ok && f == w.focused {
+		state += "focused"
+	}
+	return kind, state
+}
+
+// describeShape returns the label and style of a canvas primitive. The label is empty if it draws nothing.
+func describeShape(o fyne.CanvasObject) (label, style string) {
+	switch o := o.(type) {
+	case *canvas.Text:
+		if strings.TrimSpace(o.Text) == "" {
+			return "", ""
+		}
+		style = fmt.Sprintf("%s size=%.3g", hexColor(o.Color), o.TextSize)
+		if o.TextStyle.Bold {
+			style += " bold"
+		}
+		return fmt.Sprintf("text %q", o.Text), style + map[fyne.TextAlign]string{fyne.TextAlignCenter: " center", fyne.TextAlignTrailing: " right"}[o.Alignment]
+	case *canvas.Rectangle:
+		label, style = "box", describePaint(o.FillColor, o.StrokeColor, o.StrokeWidth)
+		if style != "" && o.CornerRadius > 0 {
+			style += fmt.Sprintf(" radius=%d", round(o.CornerRadius))
+		}
+	case *canvas.Circle:
+		label, style = "circle", describePaint(o.FillColor, o.StrokeColor, o.StrokeWidth)
+	case *canvas.Line:
+		label, style = "line", describePaint(nil, o.StrokeColor, o.StrokeWidth)
+	case *canvas.Raster:
+		return describeIcon(o.Generator(iconSampleSize, iconSampleSize))
+	default:
+		return "shape", ""
+	}
+	if style == "" {
+		return "", ""
+	}
+	return label, style
+}
+
+func describePaint(fill, stroke color.Color, width float32) string {
+	out := hexColor(fill)
+	if s := hexColor(stroke); s != "" && width > 0 {
+		out += fmt.Sprintf(" stroke=%.3g%s", width, s)
+	}
+	return strings.TrimSpace(out)
+}
+
+// iconSampleSize is the side, in pixels, at which an icon is drawn to identify it. Its strokes then have opaque pixels.
+const iconSampleSize = 32
+
+// iconsByMask maps the alpha channel of each icon to its name, because a canvas.Raster exposes only pixels.
+var iconsByMask = sync.OnceValue(func() map[string]icons.Name {
+	names := map[string]icons.Name{}
+	for _, name := range icons.Names() {
+		mask, _ := maskAndColor(theme.DrawIcon(name, color.Black, iconSampleSize, iconSampleSize))
+		names[mask] = name
+	}
+	return names
+})
+
+func describeIcon(img image.Image) (label, style string) {
+	mask, c := maskAndColor(img)
+	if c.A == 0 {
+		return "", ""
+	}
+	return strings.TrimSpace("icon " + string(iconsByMask()[mask])), hexColor(c)
+}
+
+// maskAndColor returns the alpha channel of img and the colour of its most opaque pixel.
+func maskAndColor(img image.Image) (mask string, c color.NRGBA) {
+	pix := toNRGBA(img).Pix
+	alpha := make([]byte, 0, len(pix)/4)
+	for i := 0; i < len(pix); i += 4 {
+		alpha = append(alpha, pix[i+3])
+		if pix[i+3] > c.A {
+			c = color.NRGBA{R: pix[i], G: pix[i+1], B: pix[i+2], A: pix[i+3]}
+		}
+	}
+	return string(alpha), c
+}
+
+// hexColor returns #rrggbb, #rrggbbaa for a translucent colour, or "" for a transparent one.
+func hexColor(c color.Color) string {
+	if c == nil {
+		return ""
+	}
+	n, _ := color.NRGBAModel.Convert(c).(color.NRGBA)
+	if n.A == 0 {
+		return ""
+	}
+	out := fmt.Sprintf("#%02x%02x%02x", n.R, n.G, n.B)
+	if n.A != 0xff {
+		out += fmt.Sprintf("%02x", n.A)
+	}
+	return out
+}
+
+// round rounds to whole units. Centred objects often lie exactly on a half, so the threshold is moved off it: rounding
+// errors, which differ between processors, then do not change the result.
+func round(v float32) int { return int(math.Floor(float64(v) + 0.503)) }

@@ -1,0 +1,245 @@
+package uitest
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"image"
+	"image/draw"
+	"image/png"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+)
+
+// Environment variables, set by `make snapshots` and `make screenshots`.
+const (
+	updateEnv = "UPDATE_SNAPSHOTS" // if not empty, golden files are rewritten instead of compared
+	renderEnv = "SCREENSHOT_DIR"   // a folder that receives a PNG of every screen
+)
+
+// imageHeader starts the optional first line of a snapshot. The rest of the line is the path of the screen's golden
+// image, relative to the module root.
+const imageHeader = "# image: "
+
+// Limits for waiting on background work. Only idle time counts, so a loaded machine cannot cause a failure.
+const (
+	pollInterval  = 20 * time.Millisecond
+	settleTime    = 500 * time.Millisecond // without any activity, before a screen is saved; longer than the UI's debounce timers
+	mismatchAfter = 3 * time.Second        // in total, before a difference is reported
+	maxWait       = 2 * time.Minute        // for a screen that never becomes idle
+)
+
+// Pump runs one function queued for the UI goroutine, waiting up to wait for it, and reports whether there was one.
+type Pump func(wait time.Duration) bool
+
+// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. It also compares the pixels if testdata/NAME.png
+// exists or the snapshot's first line names an image. A mismatch prints a diff and saves testdata/failed/NAME.png.
+//
+// For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
+// compared in this run, AssertSnapshot only drains that queue. Call it on the UI goroutine.
+func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump Pump) {
+	t.Helper()
+	if !ComparesScreenshots {
+		for pump != nil && pump(30*time.Millisecond) {
+		}
+		return
+	}
+	g := readGolden(name)
+	update, renderDir := os.Getenv(updateEnv) != "", os.Getenv(renderEnv)
+	if update || renderDir != "" {
+		settle(pump)
+	}
+	var err error
+	if renderDir != "" {
+		dir, _ := os.Getwd()
+		err = writePNG(filepath.Join(renderDir, filepath.Base(dir), name+".png"), c.Capture())
+	}
+	if update {
+		err = errors.Join(err, g.update(c))
+	} else if diff := g.await(c, pump); diff != "" {
+		actual, _ := filepath.Abs(filepath.Join("testdata", "failed", name+".png"))
+		err = errors.Join(err, writePNG(actual, c.Capture()))
+		t.Errorf("%s\nThe actual screen is in %s. If the change is intended, run `make snapshots`.", diff, actual)
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+// golden holds the expected state of one screen.
+type golden struct {
+	path, header, text string
+	imagePath          string       // empty if pixels are not compared
+	image              *image.NRGBA // nil if the file is missing or invalid
+}
+
+// readGolden loads the golden files of a screen. Unreadable files count as empty, so they match no screen.
+func readGolden(name string) golden {
+	g := golden{path: filepath.Join("testdata", name+".snap")}
+	data, _ := os.ReadFile(g.path)
+	g.text = string(data)
+	sibling := filepath.Join("testdata", name+".png")
+	if first, rest, _ := strings.Cut(g.text, "\n"); strings.HasPrefix(first, imageHeader) {
+		g.header, g.text = first+"\n", rest
+		g.imagePath = filepath.Join(moduleRoot(), strings.TrimPrefix(first, imageHeader))
+	} else if _, err := os.Stat(sibling); err == nil {
+		g.imagePath = sibling
+	}
+	data, _ = os.ReadFile(g.imagePath)
+	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
+		g.image = toNRGBA(img)
+	}
+	return g
+}
+
+// diff describes how c differs from g, or returns "" if it does not.
+func (g golden) diff(c fyne.Canvas) string {
+	if got := outline(c); got != g.text {
+		return fmt.Sprintf("the screen differs from %s (- expected, + actual):\n%s", g.path, diffLines(g.text, got))
+	}
+	if g.imagePath != "" && !samePixels(g.image, toNRGBA(c.Capture())) {
+		return "the screen's pixels differ from " + g.imagePath
+	}
+	return ""
+}
+
+// await runs background work until c matches g, and returns the remaining difference if it never does.
+func (g golden) await(c fyne.Canvas, pump Pump) string {
+	if pump == nil {
+		return g.diff(c)
+	}
+	var idle time.Duration
+	for deadline := time.Now().Add(maxWait); ; {
+		for pump(0) {
+		}
+		diff := g.diff(c)
+		if diff == "" || idle >= mismatchAfter || time.Now().After(deadline) {
+			return diff
+		}
+		for idle < mismatchAfter && time.Now().Before(deadline) && !pump(pollInterval) {
+			if !othersRunning() {
+				idle += pollInterval
+			}
+		}
+	}
+}
+
+// update rewrites the golden files. It touches an unchanged image too, because `make snapshots` deletes the files that
+// no test has written.
+func (g golden) update(c fyne.Canvas) error {
+	if err := writeFile(g.path, []byte(g.header+outline(c))); err != nil || g.imagePath == "" {
+		return err
+	}
+	if got := toNRGBA(c.Capture()); !samePixels(g.image, got) {
+		return writePNG(g.imagePath, got)
+	}
+	return os.Chtimes(g.imagePath, time.Now(), time.Now())
+}
+
+// settle runs background work until there has been none for settleTime.
+func settle(pump Pump) {
+	var idle time.Duration
+	for deadline := time.Now().Add(maxWait); pump != nil && idle < settleTime && time.Now().Before(deadline); {
+		if idle += pollInterval; pump(pollInterval) || othersRunning() {
+			idle = 0
+		}
+	}
+}
+
+// othersRunning reports whether any goroutine but the caller has work to do. Dumping the stacks stops the others, which
+// then show as runnable.
+func othersRunning() bool {
+	stacks := make([]byte, 1<<18)
+	stacks = stacks[:runtime.Stack(stacks, true)]
+	return bytes.Contains(stacks, []byte(" [runnable")) || bytes.Contains(stacks, []byte(" [GC assist"))
+}
+
+// diffLines lists the lines that only one of the texts has, with their line numbers.
+func diffLines(want, got string) string {
+	const maxLines = 20 // per side
+	var out strings.Builder
+	list := func(sign, text, other string) {
+		remaining := map[string]int{}
+		for line := range strings.Lines(other) {
+			remaining[line]++
+		}
+		number, listed := 0, 0
+		for line := range strings.Lines(text) {
+			number++
+			if remaining[line]--; remaining[line] >= 0 {
+				continue
+			}
+			if listed++; listed <= maxLines {
+				fmt.Fprintf(&out, "%s%4d %s", sign, number, line)
+			}
+		}
+		if listed > maxLines {
+			fmt.Fprintf(&out, "%s and %d more lines\n", sign, listed-maxLines)
+		}
+	}
+	list("-", want, got)
+	list("+", got, want)
+	if out.Len() == 0 {
+		return "the same objects are painted in another order"
+	}
+	return strings.TrimSuffix(out.String(), "\n")
+}
+
+// samePixels compares two images. The golden images come from amd64; other processors round differently when
+// anti-aliasing, so 1 % of the bytes may differ there.
+func samePixels(want, got *image.NRGBA) bool {
+	if want == nil || want.Rect != got.Rect {
+		return false
+	}
+	if runtime.GOARCH == "amd64" {
+		return bytes.Equal(want.Pix, got.Pix)
+	}
+	different := 0
+	for i, v := range want.Pix {
+		if v != got.Pix[i] {
+			different++
+		}
+	}
+	return different <= len(want.Pix)/100
+}
+
+func toNRGBA(img image.Image) *image.NRGBA {
+	if n, ok := img.(*image.NRGBA); ok {
+		return n
+	}
+	out := image.NewNRGBA(img.Bounds())
+	draw.Draw(out, out.Rect, img, img.Bounds().Min, draw.Src)
+	return out
+}
+
+func writePNG(path string, img image.Image) error {
+	var b bytes.Buffer
+	if err := png.Encode(&b, img); err != nil {
+		return err
+	}
+	return writeFile(path, b.Bytes())
+}
+
+func writeFile(path string, data []byte) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
+		return err
+	}
+	return os.WriteFile(path, data, 0o600)
+}
+
+// moduleRoot returns the nearest folder at or above the working directory that contains go.mod.
+func moduleRoot() string {
+	dir, _ := os.Getwd()
+	for {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil || dir == filepath.Dir(dir) {
+			return dir
+		}
+		dir = filepath.Dir(dir)
+	}
+}
