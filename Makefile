@@ -181,7 +181,7 @@ bench: load-program ## load test with up to 1,000 clients, compared with limits 
 .PHONY: bench-cluster
 bench-cluster: load-program ## load test of 20 rooms on three nodes, and a capacity simulation for a province
 	@$(DEBIAN) database
-	$(BIN)/phonghop-load -city -programs $(BIN) -out $(BIN)/city $(LOAD)
+	$(BIN)/phonghop-load -cluster -programs $(BIN) -out $(BIN)/bench-cluster $(LOAD)
 	@$(BIN)/phonghop-load -simulate
 
 .PHONY: soak

@@ -21,6 +21,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+
+	"phonghop/test/prereq"
 )
 
 // browserTab is a browser tab that emulates a device.
@@ -67,7 +69,7 @@ func chromiumPath(t testing.TB) string {
 			return path
 		}
 	}
-	t.Skip("there is no Chromium here: apt-get install chromium")
+	prereq.Programs(t, "chromium")
 	return ""
 }
 
@@ -137,7 +139,7 @@ func launchWithProfile(t testing.TB, program, folder string, more ...chromedp.Ex
 	ctx, cancel := chromedp.NewContext(allocator)
 	end = sync.OnceFunc(func() {
 		if err := chromedp.Cancel(ctx); err != nil { // closes the browser and waits for its exit
-			t.Logf("end the browser: %v", err)
+			t.Logf("close the browser: %v", err)
 		}
 		cancel()
 		stop()
@@ -177,7 +179,7 @@ func callCDP[P, R any](b *browserTab, command cdp.Command[P, R], params P) R {
 	defer cancel()
 	out, err := chromedp.Call(ctx, command, params)
 	if err != nil {
-		b.t.Fatalf("%s: %v; the page said %q", command.Method, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", command.Method, err, b.takeConsole())
 	}
 	return out
 }
@@ -193,7 +195,7 @@ func (b *browserTab) onEvent(e any) {
 	case *runtime.EventExceptionThrown:
 		text = "exception: " + e.ExceptionDetails.Text
 	case *log.EventEntryAdded:
-		text = string(e.Entry.Level) + " of the browser: " + e.Entry.Text + " " + e.Entry.URL
+		text = string(e.Entry.Level) + " (browser): " + e.Entry.Text + " " + e.Entry.URL
 	case *network.EventLoadingFinished:
 		b.mu.Lock()
 		b.bytesReceived += e.EncodedDataLength
@@ -222,7 +224,7 @@ func (b *browserTab) drive(what string, do func(ctx context.Context) error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	if err := do(ctx); err != nil {
-		b.t.Fatalf("%s: %v; the page said %q", what, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", what, err, b.takeConsole())
 	}
 }
 
@@ -246,7 +248,7 @@ func (b *browserTab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
 	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
 	defer cancel()
 	if err := chromedp.Do(ctx, steps...); err != nil {
-		b.t.Fatalf("%s: %v; the page said %q", what, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", what, err, b.takeConsole())
 	}
 }
 
@@ -286,7 +288,7 @@ func (b *browserTab) waitFor(what string, is func() bool) {
 	for from := time.Now(); !is(); from = time.Now() {
 		if time.Now().After(deadline) {
 			b.saveScreenshot("not-" + what)
-			b.t.Fatalf("%s: not within %v; the page said %q", what, waitTimeout, b.takeConsole())
+			b.t.Fatalf("timed out waiting until %s (%v); console: %q", what, waitTimeout, b.takeConsole())
 		}
 		time.Sleep(pollDelay(from))
 	}
@@ -300,7 +302,7 @@ func pollDelay(from time.Time) time.Duration {
 // screenshot captures the page, with at least one pixel per CSS pixel.
 func (b *browserTab) screenshot() (img image.Image) {
 	b.t.Helper()
-	b.drive("photograph the page", func(ctx context.Context) error {
+	b.drive("take a screenshot", func(ctx context.Context) error {
 		data, err := b.driver.screenshot(ctx)
 		if err != nil {
 			return err
@@ -375,7 +377,7 @@ func (b *browserTab) waitBriefly(to func() bool) bool {
 		}
 		time.Sleep(pollDelay(from))
 	}
-	b.t.Logf("nothing came of it within %v", retryInterval)
+	b.t.Logf("no effect within %v", retryInterval)
 	return false
 }
 
@@ -406,7 +408,7 @@ func (b *browserTab) doubleTap(x, y float64) {
 	}
 	for range cap(errs) {
 		if err := <-errs; err != nil {
-			b.t.Fatalf("tap twice: %v", err)
+			b.t.Fatalf("double tap: %v", err)
 		}
 	}
 }

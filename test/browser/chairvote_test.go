@@ -35,13 +35,13 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 
 	s.tapUntilGone(s.label("vote.chair.pose"))
 	s.tapUntilGone(s.label("vote.chair.open"))
-	s.portraitTab.voteYes("chairvote-upright", func() bool { return s.ballotCount("v1") == 1 })
-	s.landscapeTab.voteYes("chairvote-broad", func() bool { return s.ballotCount("v1") == 2 })
-	closes, says := s.label("vote.chair.close"), s.label("vote.chair.announce")
-	s.tapUntilShown(closes, says)
-	s.tapUntilShown(says, says+"?")
-	upright, broad := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
-	s.tapUntilGone(says)
+	s.portraitTab.voteYes("chairvote-portrait", func() bool { return s.ballotCount("v1") == 1 })
+	s.landscapeTab.voteYes("chairvote-landscape", func() bool { return s.ballotCount("v1") == 2 })
+	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
+	s.tapUntilShown(closeLabel, announceLabel)
+	s.tapUntilShown(announceLabel, announceLabel+"?")
+	portraitView, landscapeView := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
+	s.tapUntilGone(announceLabel)
 
 	s.portraitTab.waitFor("the result is announced", func() bool {
 		v, _ := s.state().Contents[s.item].FindVote("v1")
@@ -53,10 +53,10 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	}
 	s.waitForText(s.label("vote.state.announced"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
-		return changedRatio(upright, s.portraitTab.screenshot()) > 0.01 && changedRatio(broad, s.landscapeTab.screenshot()) > 0.01
+		return changedRatio(portraitView, s.portraitTab.screenshot()) > 0.01 && changedRatio(landscapeView, s.landscapeTab.screenshot()) > 0.01
 	})
-	s.portraitTab.saveScreenshot("chairvote-result-upright")
-	s.landscapeTab.saveScreenshot("chairvote-result-broad")
+	s.portraitTab.saveScreenshot("chairvote-result-portrait")
+	s.landscapeTab.saveScreenshot("chairvote-result-landscape")
 	s.saveScreenshot("-vote-result")
 	s.portraitTab.assertNoConsoleErrors()
 	s.landscapeTab.assertNoConsoleErrors()

@@ -31,7 +31,7 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 		b.skewClock([]time.Duration{-year, year}[i])
 		b.visit(h.proxyURL + "/")
 		if at := eval[int64](b, `new Date().getFullYear()`) - int64(time.Now().Year()); at == 0 {
-			t.Fatal("the clock is right")
+			t.Fatal("the page's clock was not skewed")
 		}
 		b.signIn(electors[i])
 		b.tapThroughToPage(all, 1)
@@ -56,7 +56,7 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	h, b, all := startWithPresenterTab(t)
 	other := startServer(t)
 	if other.spkiHash() == h.spkiHash() {
-		t.Fatal("both servers have one key")
+		t.Fatal("both servers have the same key")
 	}
 	own := h.url
 	h.proxy.setCut(true)
@@ -71,7 +71,7 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	b.waitForPage(all, 2)
 	b.saveScreenshot("another-key-again")
 	if n := b.countPendingShow(2); n != 1 {
-		t.Errorf("%d outboxes have the wish, want one", n)
+		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
 	if output := strings.Join(b.takeConsole(), "\n"); !strings.Contains(output, "ERR_CERT") {
 		t.Errorf("the browser did not refuse the other server: %s", output)

@@ -19,6 +19,8 @@ import (
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/gorilla/websocket"
+
+	"phonghop/test/prereq"
 )
 
 // firefox drives a Firefox tab over WebDriver BiDi, which Firefox implements itself.
@@ -69,15 +71,13 @@ func newFirefoxTab(t testing.TB, h *testServer, d device) *browserTab {
 	if err != nil {
 		program, err = exec.LookPath("firefox")
 	}
-	if err != nil {
-		t.Skip("there is no Firefox here: packaging/debian-packages.sh browser installs it")
-	}
+	prereq.Check(t, err)
 	startProcess(t, startXvfb(t, d), program, "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
 
 	b := &browserTab{t: t, device: d}
 	f := &firefox{pending: map[int]chan bidiMessage{}, onConsole: b.logConsole}
 	b.driver = f
-	b.waitFor("Firefox can be driven", func() bool {
+	b.waitFor("Firefox accepts WebDriver connections", func() bool {
 		var at struct {
 			Port int `json:"ws_port"`
 		}
@@ -218,7 +218,7 @@ func (f *firefox) call(ctx context.Context, method string, params any) (json.Raw
 	f.mu.Lock()
 	if f.closeErr != nil {
 		defer f.mu.Unlock()
-		return nil, fmt.Errorf("%s: Firefox is gone: %w", method, f.closeErr)
+		return nil, fmt.Errorf("%s: the connection to Firefox is closed: %w", method, f.closeErr)
 	}
 	f.lastID++
 	f.pending[f.lastID] = to
@@ -231,7 +231,7 @@ func (f *firefox) call(ctx context.Context, method string, params any) (json.Raw
 	case a, ok := <-to:
 		switch {
 		case !ok:
-			return nil, fmt.Errorf("%s: Firefox went away", method)
+			return nil, fmt.Errorf("%s: Firefox closed the connection", method)
 		case a.Type == "error":
 			return nil, fmt.Errorf("%s: %s: %s", method, a.Error, a.Message)
 		}

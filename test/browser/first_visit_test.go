@@ -14,6 +14,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+
+	"phonghop/test/prereq"
 )
 
 // addInitScript runs a script in each new page before the page's own scripts.
@@ -43,35 +45,35 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 	// The download finishes before the WebGL check does.
 	lateWorker := `window.Worker = function () { this.terminate = () => {} }; HTMLCanvasElement.prototype.getContext = () => null`
 	for name, x := range map[string]struct {
-		script, says string
-		ways         []string
+		script, message string
+		links           []string
 	}{
-		"no WebAssembly":           {`delete window.WebAssembly`, "quá cũ", []string{"#boot-plain", "#boot-help"}},
-		"no WebGL":                 {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
-		"no WebGL that comes late": {lateWorker, "WebGL", []string{"#boot-plain", "#boot-help"}},
-		"no WebGL at all":          {`delete window.WebGLRenderingContext; HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
-		"another answer":           {wrongAnswer, "đăng nhập mạng", []string{"#boot-again", "#boot-help"}},
+		"no WebAssembly":          {`delete window.WebAssembly`, "quá cũ", []string{"#boot-plain", "#boot-help"}},
+		"no WebGL":                {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
+		"no WebGL, detected late": {lateWorker, "WebGL", []string{"#boot-plain", "#boot-help"}},
+		"no WebGL API":            {`delete window.WebGLRenderingContext; HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
+		"captive portal":          {wrongAnswer, "đăng nhập mạng", []string{"#boot-again", "#boot-help"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newTab(t, browser, phone)
 			b.addInitScript(x.script)
 			b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
-			b.waitFor("the page says why", func() bool { return strings.Contains(b.text("#boot-text"), x.says) })
+			b.waitFor("the page shows the error", func() bool { return strings.Contains(b.text("#boot-text"), x.message) })
 			time.Sleep(2 * time.Second)
-			if output := b.text("#boot-text"); !strings.Contains(output, x.says) || !b.isVisible("#boot-text") {
-				t.Errorf("the page says no longer why, but %q", output)
+			if output := b.text("#boot-text"); !strings.Contains(output, x.message) || !b.isVisible("#boot-text") {
+				t.Errorf("the error was replaced by %q", output)
 			}
 			b.saveScreenshot("cannot-" + strings.ReplaceAll(name, " ", "-"))
-			for _, way := range x.ways {
-				if b.text(way) == "" {
-					t.Errorf("%s is not offered", way)
+			for _, link := range x.links {
+				if b.text(link) == "" {
+					t.Errorf("the link %s is missing", link)
 				}
 			}
-			if x.ways[0] != "#boot-plain" {
+			if x.links[0] != "#boot-plain" {
 				return
 			}
-			b.takeConsole() // a program that came before the page had looked for graphics has ended for want of them
-			b.do("read plainly", chromedp.Navigate(h.proxyURL+eval[string](b, `document.querySelector("#boot-plain").getAttribute("href")`)))
+			b.takeConsole() // the client may have started before the WebGL check, and then logged its failure
+			b.do("open the HTML reader", chromedp.Navigate(h.proxyURL+eval[string](b, `document.querySelector("#boot-plain").getAttribute("href")`)))
 			b.readWithoutJS(h)
 		})
 	}
@@ -86,11 +88,11 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 	b := newTab(t, browser, phone)
 	h.proxy.setBandwidth(300_000)
 	b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
-	b.waitFor("the page says why", func() bool { return strings.Contains(b.text("#boot-text"), "WebGL") })
+	b.waitFor("the page shows the error", func() bool { return strings.Contains(b.text("#boot-text"), "WebGL") })
 	h.proxy.setBandwidth(0)
 	time.Sleep(2 * time.Second)
 	if b.text("#boot-plain") == "" || eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`) {
-		t.Error("the program came all the same, or there is no way to read")
+		t.Error("the client was downloaded anyway, or the link to the HTML reader is missing")
 	}
 	b.assertNoConsoleErrors()
 }
@@ -99,8 +101,8 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 func (b *browserTab) readWithoutJS(h *testServer) {
 	b.t.Helper()
 	p := h.personWithRole("delegate")
-	b.waitFor("names are there", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
-	b.saveScreenshot("plain-door")
+	b.waitFor("the names are listed", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
+	b.saveScreenshot("plain-sign-in")
 	eval[bool](b, `(() => { document.getElementById("person").value = "`+p.ID+`"; document.getElementById("pin").value = "`+p.PIN+`"; return true })()`)
 	b.clickToNavigate(`document.querySelector("form button")`)
 	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("li a[href^='/read/']")`) })
@@ -110,7 +112,7 @@ func (b *browserTab) readWithoutJS(h *testServer) {
 		time.Sleep(time.Second)
 		b.saveScreenshot("plain-step")
 	}
-	b.waitFor("the page's picture is drawn", func() bool {
+	b.waitFor("the page image is loaded", func() bool {
 		return eval[bool](b, `(i => !!i && i.complete && i.naturalWidth > 100)(document.querySelector("img.sheet"))`)
 	})
 	b.saveScreenshot("plain-page")
@@ -133,14 +135,14 @@ func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), portrait)
 	h.proxy.setBandwidth(600_000)
 	b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
-	b.waitFor("a part has come", func() bool { return eval[float64](b, `document.getElementById("boot-progress").value`) > 0.2 })
+	b.waitFor("the download has started", func() bool { return eval[float64](b, `document.getElementById("boot-progress").value`) > 0.2 })
 	if output := b.text("#boot-text"); !strings.Contains(output, "%") || !strings.Contains(output, "MB") {
-		t.Errorf("how far it has come is not said: %q", output)
+		t.Errorf("the download progress is missing from %q", output)
 	}
 	b.saveScreenshot("progress")
 	h.proxy.setCut(true)
-	b.waitFor("the page says that it tries again", func() bool { return strings.Contains(b.text("#boot-text"), "Đang tự tải lại") })
-	b.saveScreenshot("broken-off")
+	b.waitFor("the page announces a retry", func() bool { return strings.Contains(b.text("#boot-text"), "Đang tự tải lại") })
+	b.saveScreenshot("interrupted")
 	h.proxy.setBandwidth(0)
 	h.proxy.setCut(false)
 	b.waitForClient()
@@ -150,9 +152,7 @@ func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 // With the room's CA installed, the browser trusts the server without any flag.
 func TestInstalledCAIsTrusted(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("certutil"); err != nil {
-		t.Skip("there is no certutil here: apt-get install libnss3-tools")
-	}
+	prereq.Programs(t, "certutil")
 	h := startServer(t)
 	name := h.roomName()
 	for _, installed := range []bool{false, true} {
@@ -167,7 +167,7 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 		cancel()
 		trusted := err == nil && eval[string](b, `document.title`) == name
 		if trusted != installed {
-			t.Errorf("authority installed: %v; the room is trusted: %v (%v)", installed, trusted, err)
+			t.Errorf("CA installed: %v; server trusted: %v (%v)", installed, trusted, err)
 		}
 		if installed {
 			b.saveScreenshot("join")
@@ -225,7 +225,7 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 	b.addInitScript(`window.asked = []; const focus = HTMLElement.prototype.focus;
 		HTMLElement.prototype.focus = function (o) { if (this.id.startsWith("keyboard")) window.asked.push(window.event ? window.event.type : ""); return focus.call(this, o); }`)
 	b.visit(h.proxyURL + "/")
-	b.waitFor("the field for the name is there", func() bool {
+	b.waitFor("the name field has the focus", func() bool {
 		y, ok := b.findFirstWhiteRow(b.screenshot())
 		if !ok {
 			return false
@@ -236,13 +236,13 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 		return eval[bool](b, `document.getElementById("keyboard").className === "open"`)
 	})
 	if asked := eval[string](b, `window.asked.join(" ")`); !strings.Contains(asked, "touchend") {
-		t.Errorf("the focus was given at %q only", asked)
+		t.Errorf("focus was set during the events %q, want touchend", asked)
 	}
 	if !eval[bool](b, `document.activeElement === document.getElementById("keyboard")`) {
 		t.Error("the input has no focus")
 	}
 	b.typeText("Nguyễn")
-	b.waitFor("what was written stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == "Nguyễn" })
+	b.waitFor("the typed text is in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == "Nguyễn" })
 	b.assertNoConsoleErrors()
 }
 
@@ -251,21 +251,21 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 	t.Parallel()
 	h := startServer(t, "--http", "127.0.0.1:0")
 	if h.plainURL == "" {
-		t.Fatal("the server does not listen without encryption")
+		t.Fatal("the server does not serve plain HTTP")
 	}
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
 	b := newTab(t, startBrowser(t, h), portrait)
 	b.visit(h.plainURL + "/")
-	b.saveScreenshot("clear-names")
+	b.saveScreenshot("plain-http-names")
 	b.signIn(h.personWithRole("delegate"))
 	b.tapThroughToPage(all, 1)
-	b.saveScreenshot("clear-page")
+	b.saveScreenshot("plain-http-page")
 	h.present(3)
 	b.waitForPage(all, 3)
 	if eval[string](b, `document.cookie`) != "" {
-		t.Error("a script sees the cookie")
+		t.Error("scripts can read the cookie")
 	}
 	b.visit(h.plainURL + "/") // the cookie persists
 	b.tapThroughToPage(all, 3)

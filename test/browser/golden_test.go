@@ -131,13 +131,13 @@ func (b *browserTab) assertMatchesGolden(name string) {
 	for deadline := time.Now().Add(waitTimeout / 2); ; {
 		share := diffRatio(kept, downscale(b.screenshot()))
 		if share <= maxDiffRatio {
-			b.t.Logf("%s: %.2f %% of the picture differs", name, share*100)
+			b.t.Logf("%s: %.2f %% of the pixels differ", name, share*100)
 			b.saveScreenshot(name)
 			return
 		}
 		if time.Now().After(deadline) {
 			b.saveScreenshot("differs-" + name)
-			b.t.Errorf("%s: %.2f %% of the picture differs, at most %.2f may", name, share*100, maxDiffRatio*100)
+			b.t.Errorf("%s: %.2f %% of the pixels differ, want at most %.2f %%", name, share*100, maxDiffRatio*100)
 			return
 		}
 		time.Sleep(300 * time.Millisecond)
@@ -147,7 +147,7 @@ func (b *browserTab) assertMatchesGolden(name string) {
 // waitLongStable waits until the screen has not changed for three seconds.
 func (b *browserTab) waitLongStable() {
 	b.t.Helper()
-	b.waitFor("the screen rests", func() bool {
+	b.waitFor("the screen is stable for 3 s", func() bool {
 		before := b.waitStable()
 		time.Sleep(3 * time.Second)
 		return changedRatio(before, b.screenshot()) == 0
@@ -184,13 +184,13 @@ func TestDiffRatio(t *testing.T) {
 		}
 	}
 	if d := diffRatio(a, a); d != 0 {
-		t.Errorf("equal pictures differ by %v", d)
+		t.Errorf("equal images: got %v, want 0", d)
 	}
 	if d := diffRatio(a, b); d != 0.01 {
-		t.Errorf("a hundredth differs by %v", d)
+		t.Errorf("1 %% of the pixels changed: got %v, want 0.01", d)
 	}
 	if d := diffRatio(a, image.NewRGBA(image.Rect(0, 0, 100, 99))); d != 1 {
-		t.Errorf("another size differs by %v", d)
+		t.Errorf("different sizes: got %v, want 1", d)
 	}
 }
 
@@ -229,7 +229,7 @@ func (b *browserTab) useBundledFonts() {
 		eval[int](b, `(document.fonts.add(new FontFace("Noto Sans", Uint8Array.from(atob("`+base64.StdEncoding.EncodeToString(font)+`"), c => c.charCodeAt(0)), {weight: "`+weight+`"})), 0)`)
 	}
 	eval[int](b, `(document.querySelectorAll("code").forEach(c => { c.style.fontFamily = "Noto Sans" }), 0)`)
-	b.waitFor("the letters are there", func() bool {
+	b.waitFor("the fonts are loaded", func() bool {
 		return eval[bool](b, `[...document.fonts].length == 2 && [...document.fonts].every(f => f.status == "loaded")`)
 	})
 }
@@ -272,7 +272,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 	h.openVote("v1", delegates)
 	for i, x := range goldenDevices {
 		callCDP(tabs[i], page.BringToFront, cdp.Empty{})
-		tabs[i].waitFor("the ballot asks", func() bool { _, ok := tabs[i].findYesOption(); return ok })
+		tabs[i].waitFor("the ballot is shown", func() bool { _, ok := tabs[i].findYesOption(); return ok })
 		tabs[i].assertMatchesGolden(x.name + "-ballot")
 		tabs[i].assertNoConsoleErrors()
 	}

@@ -81,7 +81,7 @@ func (b *browserTab) findPencil(img image.Image) (point, bool) {
 // openPalette switches to annotating and waits for the palette.
 func (b *browserTab) openPalette() {
 	b.t.Helper()
-	b.waitFor("the palette is there", func() bool {
+	b.waitFor("the palette is shown", func() bool {
 		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.x > float64(b.width)*0.7 && at.y < float64(b.height)*0.3 {
 			return true
 		}
@@ -170,22 +170,22 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	}
 
 	b.drag(10, line(200))
-	has("a finger writes", 1)
+	has("a finger stroke is saved", 1)
 	b.waitStable()
 	before := b.countInkPixels()
 	if before == 0 {
-		t.Error("what was written is not to be seen")
+		t.Error("the stroke is not visible")
 	}
 	b.cancelledDrag(line(260))
 	b.waitStable()
 	if after := b.countInkPixels(); after != before {
-		t.Errorf("a stroke that was taken away is to be seen: %d pixels more", after-before)
+		t.Errorf("a cancelled stroke is visible: %d more pixels", after-before)
 	}
 	b.drag(10, line(320))
-	has("a finger writes after a stroke that was taken away", 2)
+	has("a finger stroke after a cancelled one is saved", 2)
 
 	b.drawWithPalmDown(line)
-	has("a pen writes, not the hand beside it", 3)
+	has("the pen stroke is saved, and the palm is ignored", 3)
 	b.palm(input.DispatchTouchEventTypeTouchStart, point{right, 600})
 	for i := range 8 {
 		b.palm(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
@@ -193,26 +193,26 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.palm(input.DispatchTouchEventTypeTouchEnd)
 	b.cancelledDrag(line(440))
 	b.drawLine(line(500)[0], line(500)[1], nil)
-	has("no hand writes after the pen", 4)
+	has("touches are ignored after pen input", 4)
 	b.saveScreenshot("ink-pen")
 	if n := h.state().Contents[h.item].Shown.Page; n != 1 {
-		t.Errorf("the room was taken to page %d", n)
+		t.Errorf("the presented page changed to %d", n)
 	}
 	for _, s := range h.privateStrokes(token) {
 		if ink.HasPressure(s.Ink) {
-			t.Error("pressure counts, which nobody has asked for")
+			t.Error("a stroke has pressure although the setting is off")
 		}
 	}
 
 	b.writeNote(point{left, 600}, "Số liệu?")
-	has("a note is kept by a touch beside it", 5)
+	has("a tap outside saves the note", 5)
 	if got := h.privateStrokes(token)[4].Text; got != "Số liệu?" {
-		t.Errorf("the note says %q", got)
+		t.Errorf("note text: got %q", got)
 	}
 
 	b.enablePressure()
 	b.drawLine(line(560)[0], line(560)[1], nil)
-	has("a pen writes with pressure", 6)
+	has("a stroke with pressure is saved", 6)
 	b.waitStable()
 	b.saveScreenshot("ink-pressure")
 	pressed := h.privateStrokes(token)[5]
@@ -221,7 +221,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 		t.Fatalf("%s without pressure: %v", pressed, err)
 	}
 	if first, last := points[0].Pressure, points[len(points)-1].Pressure; first > 0.4 || last < 0.6 {
-		t.Errorf("pressed from %.2f to %.2f", first, last)
+		t.Errorf("pressure goes from %.2f to %.2f", first, last)
 	}
 	b.assertNoConsoleErrors()
 }
@@ -238,12 +238,12 @@ func (b *browserTab) writeNote(at point, text string) {
 	b.tap(note.x, note.y)
 	b.waitFrames()
 	b.drawLine(at, at, nil)
-	b.waitFor("a note is asked for", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
+	b.waitFor("the note editor is open", func() bool { return eval[bool](b, `document.activeElement.id === "keyboard-lines"`) })
 	callCDP(b, input.InsertText, input.InsertTextParams{Text: text})
 	b.waitFrames()
 	b.saveScreenshot("ink-note")
 	away := func() bool { return eval[bool](b, `!document.querySelector("#keyboard-lines.open")`) }
-	b.waitFor("nothing lies over the page", func() bool {
+	b.waitFor("the hidden input is closed", func() bool {
 		b.tap(20, float64(b.height)/2)
 		return b.waitBriefly(away)
 	})
@@ -274,7 +274,7 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 // enablePressure taps the pen setting that enables pressure.
 func (b *browserTab) enablePressure() {
 	b.t.Helper()
-	b.waitFor("the pen's own panel is open", func() bool {
+	b.waitFor("the pen settings are open", func() bool {
 		if at, ok := b.findLowestPanelButton(b.screenshot()); ok {
 			b.tap(at.x, at.y)
 			return true

@@ -78,7 +78,7 @@ func (b *browserTab) resetZoom(all referencePages, number int) {
 // tapThroughToPage taps the primary button until the given page is on screen.
 func (b *browserTab) tapThroughToPage(all referencePages, number int) {
 	b.t.Helper()
-	b.waitFor("the button leads to the page", func() bool {
+	b.waitFor("the primary button opens the page", func() bool {
 		if n, _ := b.visiblePage(all); n == number {
 			return true
 		}
@@ -111,7 +111,7 @@ func (b *browserTab) tapField() bool {
 func (b *browserTab) signIn(p person) {
 	b.t.Helper()
 	open := func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }
-	b.waitFor("the field for the name is there", func() bool {
+	b.waitFor("the name field has the focus", func() bool {
 		return b.tapField() && open()
 	})
 	if b.ctx == nil || b.composeNames {
@@ -119,10 +119,10 @@ func (b *browserTab) signIn(p person) {
 	} else { // each letter is a frame
 		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
 	}
-	b.waitFor("the name stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == p.Name })
+	b.waitFor("the name is in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == p.Name })
 	below := eval[float64](b, `document.getElementById("keyboard").getBoundingClientRect().bottom`)
 	b.saveScreenshot("name")
-	b.waitFor("the person is chosen", func() bool {
+	b.waitFor("the person is selected", func() bool {
 		b.tap(float64(b.width)/2, below+55)
 		b.waitFrames()
 		return !open()
@@ -137,7 +137,7 @@ func (b *browserTab) assertNoConsoleErrors() {
 	for _, output := range b.takeConsole() {
 		low := strings.ToLower(output)
 		if strings.Contains(low, "exception") || strings.Contains(low, "content security policy") || strings.Contains(low, "panic") {
-			b.t.Errorf("the page said %q", output)
+			b.t.Errorf("console: %q", output)
 		}
 	}
 }
@@ -156,7 +156,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b := newTab(t, startFullBrowser(t, h), d)
 			b.composeNames = true
 			b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+"/join?fp=x&id=y"))
-			b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
+			b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
 			b.waitForClient()
 			b.signIn(h.personWithRole("delegate"))
 			b.tapThroughToPage(all, 1)
@@ -203,7 +203,7 @@ func (b *browserTab) swipeToPage(all referencePages, number int) (at rect) {
 // waitForClient waits until the client is displayed.
 func (b *browserTab) waitForClient() {
 	b.t.Helper()
-	b.waitFor("the client shows itself", func() bool { return eval[bool](b, `!!document.querySelector("#boot.gone")`) })
+	b.waitFor("the client is displayed", func() bool { return eval[bool](b, `!!document.querySelector("#boot.gone")`) })
 }
 
 // checkPinchZoom zooms with two fingers and checks that the page grew around them by the same factor.
@@ -215,7 +215,7 @@ func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
 	picture := newIntegralImage(h.renderPage(8, 800))
 	view := rect{float64(b.width) * 0.05, float64(b.height) * 0.15, float64(b.width) * 0.9, float64(b.height) * 0.6}
 	least, grown := 255.0, 0.0
-	b.waitFor("the page is magnified", func() bool {
+	b.waitFor("the page is zoomed in", func() bool {
 		screen := newIntegralImage(b.screenshot())
 		least = 255
 		for r := 0.8; r <= 2.6; r += 0.05 {
@@ -232,7 +232,7 @@ func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
 	})
 	b.saveScreenshot("pinched")
 	if grown < ratio*0.88 || grown > ratio*1.12 || least > 14 {
-		b.t.Errorf("two fingers that went apart by %.2f magnified the page by %.2f (the picture differs by %.1f)", ratio, grown, least)
+		b.t.Errorf("a pinch by a factor of %.2f zoomed the page by %.2f (image distance %.1f)", ratio, grown, least)
 	}
 }
 
@@ -286,7 +286,7 @@ func TestVietnameseTextInput(t *testing.T) {
 	const text = "Nguyễn Thị Phượng, quận Bình Thạnh"
 	field := func(want string) {
 		t.Helper()
-		b.waitFor(want+" stands in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == want })
+		b.waitFor(want+" is in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == want })
 	}
 	b.typeText(text)
 	field(text)
@@ -303,19 +303,19 @@ func TestUnsupportedBrowserMessageIsLocalised(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	browser := startBrowser(t, h)
-	for name, c := range map[string]struct{ script, says string }{
+	for name, c := range map[string]struct{ script, message string }{
 		"no WebGL":       {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL"},
 		"no WebAssembly": {`delete window.WebAssembly`, "quá cũ"},
-		"no program":     {`window.fetch = () => Promise.reject(new TypeError("gone"))`, "kiểm tra mạng"},
-		"a broken one":   {`WebAssembly.instantiateStreaming = () => Promise.reject(new Error("broken"))`, "tải lại"},
+		"download fails": {`window.fetch = () => Promise.reject(new TypeError("gone"))`, "kiểm tra mạng"},
+		"corrupt client": {`WebAssembly.instantiateStreaming = () => Promise.reject(new Error("broken"))`, "tải lại"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newTab(t, browser, phone)
 			callCDP(b, page.Enable, page.EnableParams{})
 			callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: c.script})
 			b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
-			b.waitFor("it says why", func() bool {
-				return strings.Contains(eval[string](b, `document.getElementById("boot-text").textContent`), c.says)
+			b.waitFor("the page shows the error", func() bool {
+				return strings.Contains(eval[string](b, `document.getElementById("boot-text").textContent`), c.message)
 			})
 			b.saveScreenshot(strings.ReplaceAll(name, " ", "-"))
 		})
@@ -333,14 +333,14 @@ func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
 		r.setRequestHeader("Content-Type", "application/json"); r.setRequestHeader("X-Phonghop-Cookie", "1");
 		r.send(JSON.stringify({person: "`+p.ID+`", pin: "`+p.PIN+`", device: {id: "d"}})); return r.status + " " + JSON.parse(r.responseText).token + document.cookie; })()`)
 	if got != "201 " {
-		t.Errorf("signed in with %q: a script must not see the sign-in", got)
+		t.Errorf("signed in with %q: scripts must not see the session token", got)
 	}
 	// Deferred, because expressions run by the debugger have more rights than the page.
-	eval[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.smuggled = 1"; document.body.appendChild(s);
-		try { eval("window.smuggled = 1") } catch (e) { window.refused = 1 } }, 0)`)
-	b.waitFor("the page has tried", func() bool { return eval[bool](b, `!!window.refused || !!window.smuggled`) })
-	ran := eval[bool](b, `!!window.smuggled`)
+	eval[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.injected = 1"; document.body.appendChild(s);
+		try { eval("window.injected = 1") } catch (e) { window.refused = 1 } }, 0)`)
+	b.waitFor("the injection has run", func() bool { return eval[bool](b, `!!window.refused || !!window.injected`) })
+	ran := eval[bool](b, `!!window.injected`)
 	if ran {
-		t.Error("a script that was smuggled into the page ran")
+		t.Error("an injected script ran")
 	}
 }

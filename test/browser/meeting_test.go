@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -20,6 +19,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"
 	"phonghop/test/harness"
+	"phonghop/test/prereq"
 )
 
 // mixedMeeting is a meeting with the chair in a desktop window and two delegates in browsers.
@@ -67,13 +67,9 @@ func (h *testServer) peopleWithRole(role string) (out []person) {
 func buildInspectableClient(t *testing.T) (folder string) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("whole windows take minutes")
+		t.Skip("tests in real windows take minutes")
 	}
-	for _, tool := range []string{"Xvfb", "openbox", "import", "xdotool"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			t.Skipf("%s is missing: packaging/debian-packages.sh demo installs it", tool)
-		}
-	}
+	prereq.Check(t, harness.CheckScreenTools())
 	program, err := sharedFixtures.Client()
 	if err != nil {
 		t.Fatal(err)
@@ -136,7 +132,7 @@ func (s *mixedMeeting) saveScreenshot(name string) {
 		err = s.chair.SaveScreenshot(folder, name)
 	}
 	if err != nil {
-		s.t.Logf("photograph of the chair's window: %v", err)
+		s.t.Logf("screenshot of the chair's window: %v", err)
 	}
 }
 
@@ -145,7 +141,7 @@ func (s *mixedMeeting) label(key string, values ...string) string {
 	s.t.Helper()
 	text, ok := s.labels[key]
 	if !ok {
-		s.t.Fatalf("the screens have no words %q", key)
+		s.t.Fatalf("no translation has the key %q", key)
 	}
 	for i, v := range values {
 		text = strings.ReplaceAll(text, "{"+strconv.Itoa(i)+"}", v)
@@ -171,7 +167,7 @@ func (s *mixedMeeting) waitForText(text string) {
 func (s *mixedMeeting) tapUntilGone(text string) {
 	s.t.Helper()
 	s.waitForText(text)
-	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair goes on after "+text, func(ctx context.Context) (bool, error) {
+	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair's window hides "+text, func(ctx context.Context) (bool, error) {
 		if !s.chair.Shows(ctx, text) {
 			return true, nil
 		}
@@ -237,8 +233,8 @@ func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.joinAndOpen()
 	s.turnPages(1, 7)
 	s.waitBothShow(7)
-	s.portraitTab.saveScreenshot("meeting-upright")
-	s.landscapeTab.saveScreenshot("meeting-broad")
+	s.portraitTab.saveScreenshot("meeting-portrait")
+	s.landscapeTab.saveScreenshot("meeting-landscape")
 	s.checkReadingAlone()
 	s.checkOfflineAndReload()
 	s.portraitTab.assertNoConsoleErrors()
@@ -257,10 +253,10 @@ func (s *mixedMeeting) checkReadingAlone() {
 	s.turnPages(8, 9)
 	s.landscapeTab.waitForPage(s.references, 9)
 	if n, _ := b.visiblePage(s.references); n != 8 {
-		s.t.Errorf("who reads apart was taken to page %d", n)
+		s.t.Errorf("a delegate who reads alone was moved to page %d", n)
 	}
 	var back point
-	b.waitFor("a button leads back", func() (ok bool) { back, ok = b.findPrimaryButton(b.screenshot()); return ok })
+	b.waitFor("the button to follow again is shown", func() (ok bool) { back, ok = b.findPrimaryButton(b.screenshot()); return ok })
 	b.tap(back.x, back.y)
 	b.waitForPage(s.references, 9)
 }

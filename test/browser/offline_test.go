@@ -25,7 +25,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.tapThroughToPage(all, 1)
-	b.waitFor("the documents are kept", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
 		h.proxy.setCut(true)
@@ -35,7 +35,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 		from := time.Now()
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateActive})
 		b.waitForPage(all, to)
-		t.Logf("put away and back: in step after %v", time.Since(from).Round(10*time.Millisecond))
+		t.Logf("the resumed tab caught up after %v", time.Since(from).Round(10*time.Millisecond))
 	}
 	b.assertNoConsoleErrors()
 }
@@ -51,7 +51,7 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b.signIn(h.personWithRole("delegate"))
 	b.tapThroughToPage(all, 1)
 	b.waitOfflineReady()
-	b.waitFor("the texts are kept", func() bool { return b.countStoredKeys("pages", `[/]x\d+\.\d+$`) >= 77 })
+	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", `[/]x\d+\.\d+$`) >= 77 })
 	h.proxy.setCut(true)
 	b.reload()
 	b.waitForPage(all, 1)
@@ -60,7 +60,7 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b.waitFor("the field is open", func() bool { return eval[string](b, `document.getElementById("keyboard").className`) == "open" })
 	b.typeText("nông thôn")
 	b.pressKeys("\r")
-	b.waitFor("it found something", func() bool { return countHighlightPixels(b.screenshot()) > 200 })
+	b.waitFor("a match is highlighted", func() bool { return countHighlightPixels(b.screenshot()) > 200 })
 	if changedRatio(before, b.screenshot()) < 0.05 {
 		t.Error("the screen shows no list")
 	}
@@ -85,7 +85,7 @@ func countHighlightPixels(img image.Image) (n int) {
 func (b *browserTab) findYesOption() (point, bool) {
 	img := b.screenshot()
 	size := img.Bounds().Size()
-	broad := min(float64(size.X)/4, 150*b.scale)
+	minWidth := min(float64(size.X)/4, 150*b.scale)
 	for y := 0; y < size.Y; y += 3 {
 		run, last := 0, 0
 		for x := 0; x < size.X; x++ {
@@ -93,7 +93,7 @@ func (b *browserTab) findYesOption() (point, bool) {
 				run, last = run+1, x
 			}
 		}
-		if float64(run) > broad {
+		if float64(run) > minWidth {
 			return point{float64(last-run/2) / b.scale, float64(y)/b.scale + 20}, true
 		}
 	}
@@ -119,7 +119,7 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 
 	plan, ok := meeting.VoteTemplate(meeting.TemplatePersonnel)
 	if !ok || plan.Poll.Mode != poll.Secret {
-		t.Fatal("there is no plan of a secret vote")
+		t.Fatal("no template for a secret vote")
 	}
 	plan.Question = "Nhân sự?"
 	h.do(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
@@ -137,16 +137,16 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 		return b.countRecordsContaining(`"stage":"signed"`) == 1
 	})
 	if n := b.countRecordsContaining(`"stage":"counted"`); n != 0 {
-		t.Fatal("the ballot is cast already")
+		t.Fatal("the ballot was cast before the crash")
 	}
 	b.crash()
-	t.Log("the tab is gone")
+	t.Log("the tab has crashed")
 
 	next := newTab(t, browser, portrait)
 	next.visit(h.proxyURL + "/")
 	next.waitFor("the ballot is cast", func() bool { return next.countRecordsContaining(`"stage":"counted"`) == 1 })
 	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
-	next.waitFor("it is counted", func() bool {
+	next.waitFor("the vote is tallied", func() bool {
 		v, _ := h.state().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
@@ -192,6 +192,6 @@ func (b *browserTab) crash() {
 	select {
 	case <-gone:
 	case <-ctx.Done():
-		b.t.Fatal("the tab lives on")
+		b.t.Fatal("the tab did not crash")
 	}
 }

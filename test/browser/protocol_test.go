@@ -37,7 +37,7 @@ func (s buildOverlay) buildWebClient(t *testing.T) (folder string) {
 	cmd := exec.Command("sh", filepath.Join("..", "..", "packaging", "browser.sh"), "later")
 	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+folder, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.flag(t))
 	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("build the later client: %v\n%s", err, out)
+		t.Fatalf("build the newer client: %v\n%s", err, out)
 	}
 	return folder
 }
@@ -56,7 +56,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	h.replaceServer(b, all, 2, program)
 	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 1 {
-		t.Errorf("the page was loaded anew %d times, want once", n)
+		t.Errorf("the page was reloaded %d times, want 1", n)
 	}
 	b.saveScreenshot("later-protocol")
 	h.waitClientUpdated(b, all, 2, before[0], old)
@@ -67,7 +67,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	h.replaceServer(b, all, 3, first)
 	h.waitCommandSent(b, all, 3)
 	if is := b.clientURL(); is != old {
-		t.Errorf("after the old server came back %s runs, not %s", is, old)
+		t.Errorf("client after the downgrade: got %s, want %s", is, old)
 	}
 	h.waitClientUpdated(b, all, 3, since[0], middle)
 	b.assertNoConsoleErrors()
@@ -83,16 +83,16 @@ func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	program := later.buildServer(t)
 	loads := b.countLoads()
 	h.replaceServer(b, all, 2, program)
-	b.waitFor("the page is loaded anew", func() bool { return loads.Load() > 0 })
+	b.waitFor("the page is reloaded", func() bool { return loads.Load() > 0 })
 	b.waitForClient()
 	time.Sleep(5 * time.Second)
 	b.waitStable()
-	b.saveScreenshot("fits-no-server")
+	b.saveScreenshot("incompatible-client")
 	if n := loads.Load(); n != 1 {
-		t.Errorf("the page was loaded anew %d times, want once", n)
+		t.Errorf("the page was reloaded %d times, want 1", n)
 	}
 	if n := b.countPendingShow(2); n != 1 {
-		t.Errorf("%d outboxes have the wish, want one", n)
+		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
 	h.stop()
 	h.serve(first, nil)

@@ -19,7 +19,7 @@ type tcpProxy struct {
 	target         string
 	cut            bool
 	bytesPerSecond int           // 0 means unlimited
-	latency        time.Duration // one-way
+	latency        time.Duration // one-pair
 	conns          map[net.Conn]bool
 }
 
@@ -70,11 +70,11 @@ func (w *tcpProxy) forward(c net.Conn) {
 	w.conns[c], w.conns[s] = true, true
 	w.mu.Unlock()
 	var both sync.WaitGroup
-	for _, way := range [][2]net.Conn{{s, c}, {c, s}} {
+	for _, pair := range [][2]net.Conn{{s, c}, {c, s}} {
 		both.Go(func() {
-			w.relay(way[0], &throttledReader{w, way[1]})
-			_ = way[0].Close()
-			_ = way[1].Close()
+			w.relay(pair[0], &throttledReader{w, pair[1]})
+			_ = pair[0].Close()
+			_ = pair[1].Close()
 		})
 	}
 	both.Wait()
@@ -128,17 +128,17 @@ func (w *tcpProxy) setLatency(late time.Duration) {
 
 // relay copies data with the configured latency until one side closes.
 func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
-	type parcel struct {
+	type chunk struct {
 		data []byte
 		due  time.Time
 	}
-	under := make(chan parcel, 64) // data in flight; when it is full, reading pauses
+	inFlight := make(chan chunk, 64) // when it is full, reading pauses
 	var writer sync.WaitGroup
 	writer.Go(func() {
-		for p := range under {
+		for p := range inFlight {
 			time.Sleep(time.Until(p.due))
 			if _, err := to.Write(p.data); err != nil {
-				for range under { // the receiver has closed
+				for range inFlight { // the receiver has closed
 				}
 			}
 		}
@@ -150,13 +150,13 @@ func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
 		due := time.Now().Add(w.latency)
 		w.mu.Unlock()
 		if n > 0 {
-			under <- parcel{data[:n], due}
+			inFlight <- chunk{data[:n], due}
 		}
 		if err != nil {
 			break
 		}
 	}
-	close(under)
+	close(inFlight)
 	writer.Wait()
 }
 

@@ -88,7 +88,7 @@ func (h *testServer) measureBaseline(b *testing.B, t *browserTab) (page, frame f
 	eval[int](t, `(window.picture = "`+base64.StdEncoding.EncodeToString(file.Bytes())+`", 0)`)
 	all := t.traceTasks(func() {
 		eval[int](t, baselineScript)
-		t.waitFor("the empty page is done", func() bool { return eval[bool](t, `window.finished`) })
+		t.waitFor("the baseline script has finished", func() bool { return eval[bool](t, `window.finished`) })
 	})
 	for i := range all { // each task sets its own mark at its end
 		all[i].marksBefore++
@@ -110,7 +110,7 @@ func setUpReaderBench(b *testing.B) (h *testServer, all referencePages, t *brows
 	t.visit(h.proxyURL + "/")
 	t.signIn(h.personWithRole("delegate"))
 	t.tapThroughToPage(all, 1)
-	t.waitFor("the documents are kept", func() bool { return t.countStoredKeys("pages", `-800\.\d+$`) >= 77 })
+	t.waitFor("the pages are cached", func() bool { return t.countStoredKeys("pages", `-800\.\d+$`) >= 77 })
 	return h, all, t, page, frame
 }
 
@@ -135,7 +135,7 @@ func (b *browserTab) memoryUsage() (all, program float64) {
 }
 
 // BenchmarkTurning turns 50 pages and then reads on to page 300. It measures how long each turn blocks the thread, the
-// time until the page is on screen, and memory. Metrics named "own" exclude waiting for the emulated GPU and for other
+// time until the page is on screen, and memory. Metrics named "cpu" exclude waiting for the emulated GPU and for other
 // programs.
 func BenchmarkTurning(b *testing.B) {
 	h, all, t, page, _ := setUpReaderBench(b)
@@ -144,16 +144,16 @@ func BenchmarkTurning(b *testing.B) {
 		tasks := t.traceTasks(func() { t.pressRepeatedly(kb.ArrowRight, 50, 400*time.Millisecond) })
 		t.waitForPage(all, 51)
 		stops := longestTaskPerMark(tasks)
-		reportWithLimit(b, quantile(stops, 0.5), "ms-own-stop-p50", blockingLimit)
-		reportWithLimit(b, quantile(stops, 0.95), "ms-own-stop-p95", blockingLimit)
-		reportWithLimit(b, quantile(stops, 1), "ms-own-stop-most", blockingLimit)
+		reportWithLimit(b, quantile(stops, 0.5), "ms-cpu-block-p50", blockingLimit)
+		reportWithLimit(b, quantile(stops, 0.95), "ms-cpu-block-p95", blockingLimit)
+		reportWithLimit(b, quantile(stops, 1), "ms-cpu-block-max", blockingLimit)
 		b.ReportMetric(page, "ms-bare-page")
-		b.ReportMetric(quantile(stops, 0.5)/page, "stop/bare")
+		b.ReportMetric(quantile(stops, 0.5)/page, "block/bare")
 		own, wall := 0.0, 0.0
 		for _, x := range tasks {
 			own, wall = own+x.cpu, wall+x.wall
 		}
-		b.ReportMetric(own/50, "ms-own/page")
+		b.ReportMetric(own/50, "ms-cpu/page")
 		b.ReportMetric((wall-own)/50, "ms-waiting/page")
 		t.pressRepeatedly(kb.ArrowLeft, 50, 150*time.Millisecond)
 		t.waitForPage(all, 1)
@@ -167,7 +167,7 @@ func BenchmarkTurning(b *testing.B) {
 		}
 		t.waitForPage(all, 2)
 		whole, program := t.memoryUsage()
-		b.ReportMetric(program, "MB-program")
+		b.ReportMetric(program, "MB-wasm")
 		reportWithLimit(b, whole, "MB-after-300-pages", memoryLimit)
 		t.saveProfile("turning", func() { t.pressRepeatedly(kb.ArrowRight, 20, 400*time.Millisecond) })
 		t.pressRepeatedly(kb.ArrowLeft, 21, 150*time.Millisecond)
@@ -192,8 +192,8 @@ func BenchmarkPinching(b *testing.B) {
 		reportWithLimit(b, quantile(gaps, 0.95), "ms-frame-p95", frameLimit)
 		b.ReportMetric(frame, "ms-bare-frame-p95")
 		b.ReportMetric(quantile(gaps, 0.95)/frame, "frame/bare")
-		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 0.5), "ms-own-stop-p50", blockingLimit)
-		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 1), "ms-own-stop-most", blockingLimit)
+		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 0.5), "ms-cpu-block-p50", blockingLimit)
+		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 1), "ms-cpu-block-max", blockingLimit)
 		t.saveProfile("pinching", func() {
 			t.drag(30, [2]point{{360, 500}, {200, 500}}, [2]point{{440, 500}, {600, 500}})
 			t.drag(30, [2]point{{200, 500}, {360, 500}}, [2]point{{600, 500}, {440, 500}})

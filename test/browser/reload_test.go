@@ -28,7 +28,7 @@ func (b *browserTab) reload() {
 func (b *browserTab) waitOfflineReady() {
 	b.t.Helper()
 	eval[int](b, `navigator.serviceWorker.ready.then(r => { window.startable = r.active && r.active.state; if (r.active) r.active.onstatechange = () => { window.startable = r.active.state } }), 0`)
-	b.waitFor("the client's files are kept", func() bool { return eval[bool](b, `window.startable === "activated"`) })
+	b.waitFor("the client files are cached", func() bool { return eval[bool](b, `window.startable === "activated"`) })
 }
 
 // countStoredKeys counts the keys in an IndexedDB store that match a pattern.
@@ -60,7 +60,7 @@ func (b *browserTab) countPendingShow(number int) int {
 // waitPendingShow waits until the command to show the page is stored on the device.
 func (b *browserTab) waitPendingShow(number int) {
 	b.t.Helper()
-	b.waitFor("the wish is kept", func() bool { return b.countPendingShow(number) == 1 })
+	b.waitFor("the command is in the outbox", func() bool { return b.countPendingShow(number) == 1 })
 }
 
 func (b *browserTab) countInDB(part, get, which string) int {
@@ -69,7 +69,7 @@ func (b *browserTab) countInDB(part, get, which string) int {
 		open.onsuccess = () => { const db = open.result, all = db.transaction("`+part+`").objectStore("`+part+`").`+get+`();
 		all.onsuccess = () => { window.counted = all.result.filter(`+which+`).length; db.close(); }; };
 		return 0; })()`)
-	b.waitFor("the database answers", func() bool { return eval[bool](b, `window.counted >= 0`) })
+	b.waitFor("IndexedDB responds", func() bool { return eval[bool](b, `window.counted >= 0`) })
 	return eval[int](b, `window.counted`)
 }
 
@@ -117,7 +117,7 @@ func (b *browserTab) turnByKey(all referencePages, number int) {
 // waitPresented waits until the server's state has the page as presented.
 func (h *testServer) waitPresented(b *browserTab, number int) {
 	b.t.Helper()
-	b.waitFor("the server shows the page", func() bool { return h.state().Contents[h.item].Shown.Page == number })
+	b.waitFor("the server has the page turn", func() bool { return h.state().Contents[h.item].Shown.Page == number })
 }
 
 // The presenter's tablet goes offline, turns the page and reloads. It restarts offline on the same page, and sends the
@@ -137,10 +137,10 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	from := time.Now()
 	b.reload()
 	b.waitForPage(all, 1)
-	t.Logf("loaded anew: at the page after %v", time.Since(from).Round(10*time.Millisecond))
+	t.Logf("online reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.turnByKey(all, 2)
 	h.waitPresented(b, 2)
-	b.waitFor("the documents are kept", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 
 	h.proxy.setCut(true)
 	b.turnByKey(all, 3)
@@ -149,19 +149,19 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	from = time.Now()
 	b.reload()
 	b.waitForPage(all, 3)
-	t.Logf("without the network: at the page after %v", time.Since(from).Round(10*time.Millisecond))
+	t.Logf("offline reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.saveScreenshot("without-network")
 	b.turnByKey(all, 4)
 	b.waitPendingShow(4)
 	if n := b.countPendingShow(3); n != 1 {
-		t.Errorf("the first wish is kept %d times", n)
+		t.Errorf("the first command is stored %d times, want 1", n)
 	}
 	if n := len(sent()); n != 0 {
-		t.Errorf("%d commands were sent to nobody", n)
+		t.Errorf("%d commands were sent while offline", n)
 	}
 	h.proxy.setCut(false)
 	h.waitPresented(b, 4)
-	b.waitFor("nothing waits any more", func() bool { return b.countOutboxes() == 0 })
+	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
 	for id, n := range sent() {
 		if n != 1 {
 			t.Errorf("command %s was sent %d times", id, n)
@@ -196,7 +196,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	front(two)
 	two.visit(h.proxyURL + "/")
 	two.tapThroughToPage(all, 1)
-	two.waitFor("the documents are kept", func() bool { return two.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
+	two.waitFor("the pages are cached", func() bool { return two.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 	sent := two.recordCommands()
 	front(one)
 	one.turnByKey(all, 2)
@@ -214,7 +214,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	h.proxy.setCut(false)
 	h.waitPresented(two, 3)
 	two.waitForPage(all, 3)
-	two.waitFor("nothing waits any more", func() bool { return two.countOutboxes() == 0 })
+	two.waitFor("the outbox is empty", func() bool { return two.countOutboxes() == 0 })
 	if got := sent(); len(got) != 1 {
 		t.Errorf("the other tab sent %v", got)
 	}
@@ -244,19 +244,19 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		b.tapThroughToPage(all, 3)
 		b.assertNoConsoleErrors()
 	}
-	t.Run("refused", func(t *testing.T) {
+	t.Run("storage denied", func(t *testing.T) {
 		b := newTab(t, startBrowser(t, h), portrait)
 		callCDP(b, page.Enable, page.EnableParams{})
 		callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
 			Source: `IDBFactory.prototype.open = () => { throw new DOMException("no", "SecurityError") }; ServiceWorkerContainer.prototype.register = () => Promise.reject(new DOMException("no", "SecurityError"))`})
 		try(t, b)
 	})
-	t.Run("full", func(t *testing.T) {
+	t.Run("quota exceeded", func(t *testing.T) {
 		b := newTab(t, startBrowser(t, h), portrait)
 		b.limitQuota(h.proxyURL)
 		try(t, b)
 	})
-	t.Run("private", func(t *testing.T) {
+	t.Run("incognito", func(t *testing.T) {
 		ctx, end := launch(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("incognito", true))
 		t.Cleanup(end)
 		try(t, newTab(t, ctx, portrait))

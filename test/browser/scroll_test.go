@@ -10,12 +10,12 @@ import (
 
 // fling drags a finger upwards and releases it while moving. speed is in CSS pixels per second, by event timestamps,
 // so it does not depend on machine load.
-func (b *browserTab) fling(from point, way, speed float64) {
+func (b *browserTab) fling(from point, distance, speed float64) {
 	b.t.Helper()
 	const steps = 10
 	began := float64(time.Now().UnixMicro()) / 1e6
 	touch := func(kind input.DispatchTouchEventType, part float64, points ...point) {
-		p := input.DispatchTouchEventParams{Type: kind, TouchPoints: []*input.TouchPoint{}, Timestamp: input.TimeSinceEpoch(began + way/speed*part)}
+		p := input.DispatchTouchEventParams{Type: kind, TouchPoints: []*input.TouchPoint{}, Timestamp: input.TimeSinceEpoch(began + distance/speed*part)}
 		for i, at := range points {
 			id := float64(i)
 			p.TouchPoints = append(p.TouchPoints, &input.TouchPoint{X: at.x, Y: at.y, ID: &id})
@@ -25,7 +25,7 @@ func (b *browserTab) fling(from point, way, speed float64) {
 	touch(input.DispatchTouchEventTypeTouchStart, 0, from)
 	for i := 1; i <= steps; i++ {
 		part := float64(i) / steps
-		touch(input.DispatchTouchEventTypeTouchMove, part, point{from.x, from.y - way*part})
+		touch(input.DispatchTouchEventTypeTouchMove, part, point{from.x, from.y - distance*part})
 	}
 	touch(input.DispatchTouchEventTypeTouchEnd, 1.02)
 }
@@ -73,7 +73,7 @@ func TestListsScrollWithMomentum(t *testing.T) {
 			b.waitStable()
 			from := point{float64(b.width) / 2, float64(b.height) * 0.75}
 			left, right, top, below := float64(b.width)*0.1, float64(b.width)*0.9, int(b.height)*45/100, int(b.height)*95/100
-			const way = 60.0
+			const distance = 60.0
 			went := func(least float64, do func()) int {
 				t.Helper()
 				before := b.rowBrightness(b.screenshot(), left, right)
@@ -83,28 +83,28 @@ func TestListsScrollWithMomentum(t *testing.T) {
 				})
 				return scrollOffset(before, b.rowBrightness(b.waitStable(), left, right), top, below)
 			}
-			slow := went(way*0.6, func() { b.fling(from, way, 40) })
-			far := went(way*2, func() { b.fling(from, way, 400) })
+			slow := went(distance*0.6, func() { b.fling(from, distance, 40) })
+			far := went(distance*2, func() { b.fling(from, distance, 400) })
 			short, stopped := 0, false
 			for try := 0; try < 5 && !stopped; try++ {
 				if try > 0 { // the machine was so busy that the touch came too late
 					b.visit(h.proxyURL + "/")
 					b.waitStable()
 				}
-				short = went(way*0.6, func() {
-					b.fling(from, way, 400)
+				short = went(distance*0.6, func() {
+					b.fling(from, distance, 400)
 					time.Sleep(100 * time.Millisecond)
-					b.tap(from.x, from.y-way)
+					b.tap(from.x, from.y-distance)
 				})
 				stopped = short >= 0 && float64(short) <= float64(far)*0.9
 			}
-			t.Logf("a finger went %.0f: put down the list went %d, thrown %d, stopped %d", way, slow, far, short)
+			t.Logf("a finger moved %.0f px; the list scrolled %d px when dragged, %d when flung, %d when stopped", distance, slow, far, short)
 			b.saveScreenshot("glide-" + name)
-			if slow < way*0.6 || slow > way*1.2 {
-				t.Errorf("put down, the list went %d, the finger %.0f", slow, way)
+			if slow < distance*0.6 || slow > distance*1.2 {
+				t.Errorf("a slow drag scrolled %d px, want about %.0f", slow, distance)
 			}
 			if !stopped {
-				t.Errorf("the next finger stopped it after %d of %d", short, far)
+				t.Errorf("a touch did not stop the fling: %d of %d px", short, far)
 			}
 			if open := eval[string](b, `document.getElementById("keyboard").className`); open != "" {
 				t.Errorf("the finger that stopped the list pressed something: the keyboard is %s", open)

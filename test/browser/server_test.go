@@ -8,8 +8,9 @@ import (
 	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"image"
-	_ "image/jpeg" // pages come as one of these
+	_ "image/jpeg" // the formats of page images
 	_ "image/png"
 	"io"
 	"net/http"
@@ -31,6 +32,7 @@ import (
 	"phonghop/shared/protocol"
 	"phonghop/test/fixtures"
 	"phonghop/test/harness"
+	"phonghop/test/prereq"
 )
 
 type person = harness.Person
@@ -72,7 +74,7 @@ func TestMain(m *testing.M) {
 func buildServer(t testing.TB) string {
 	t.Helper()
 	if _, err := os.Stat(filepath.Join(webClientDir, "built.json")); err != nil {
-		t.Skip("the client for browsers was not built: make browser builds it")
+		prereq.Check(t, fmt.Errorf("run make browser first: %w", err))
 	}
 	program, err := serverProgram()
 	if err != nil {
@@ -107,7 +109,7 @@ func startServerWith(t testing.TB, papers fixtures.DocumentSet, more []string) *
 	data := filepath.Join(folder, "data")
 	var err error
 	if h.people, err = sharedFixtures.CopySample(t.Context(), papers, data); err != nil {
-		t.Fatalf("fill the sample: %v", err)
+		t.Fatalf("copy the sample data: %v", err)
 	}
 	t.Cleanup(func() {
 		if err := sharedFixtures.SaveRenderedPages(papers, data); err != nil {
@@ -131,7 +133,7 @@ var (
 func (h *testServer) serve(program string, more []string) {
 	h.t.Helper()
 	args := append([]string{"serve", "--data", filepath.Join(h.folder, "data"), "--listen", "127.0.0.1:0", "--no-mdns"}, more...)
-	cmd := exec.Command(program, args...) //nolint:gosec // as above
+	cmd := exec.Command(program, args...) //nolint:gosec // built by this test
 	log, err := cmd.StderrPipe()
 	if err != nil {
 		h.t.Fatal(err)
@@ -155,14 +157,14 @@ func (h *testServer) serve(program string, more []string) {
 			}
 		}
 		if h.t.Failed() {
-			h.t.Logf("the server said:\n%s", output.String())
+			h.t.Logf("server log:\n%s", output.String())
 		}
 	}()
 	h.stop = sync.OnceFunc(func() {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
 		<-ended
 		if err := cmd.Wait(); err != nil {
-			h.t.Errorf("the server ended with %v", err)
+			h.t.Errorf("the server exited with %v", err)
 		}
 	})
 	h.t.Cleanup(h.stop)
@@ -170,9 +172,9 @@ func (h *testServer) serve(program string, more []string) {
 	case p := <-port:
 		h.url = "https://127.0.0.1:" + p
 	case <-ended:
-		h.t.Fatal("the server ended at once")
+		h.t.Fatal("the server exited during startup")
 	case <-time.After(2 * time.Minute):
-		h.t.Fatal("the server does not listen")
+		h.t.Fatal("timed out waiting for the server to listen")
 	}
 }
 
@@ -245,7 +247,7 @@ func (h *testServer) signInChair() {
 			return
 		}
 	}
-	h.t.Fatal("no meeting waits to be opened")
+	h.t.Fatal("no meeting is in the published phase")
 }
 
 // do sends commands as the chair.

@@ -25,13 +25,13 @@ func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	h.proxy.setLatency(slowDelay)
 	b.signIn(h.personWithRole("delegate"))
 	b.tapThroughToPage(all, 1)
-	for _, way := range [][]int{{9}, {3, 4, 5, 6, 10}} {
+	for _, pages := range [][]int{{9}, {3, 4, 5, 6, 10}} {
 		from := time.Now()
-		for _, to := range way {
+		for _, to := range pages {
 			h.present(to)
 		}
-		b.waitForPage(all, way[len(way)-1])
-		t.Logf("%d turned at once: the last was shown after %v", len(way), time.Since(from).Round(100*time.Millisecond))
+		b.waitForPage(all, pages[len(pages)-1])
+		t.Logf("%d page turns in a row: the last page was shown after %v", len(pages), time.Since(from).Round(100*time.Millisecond))
 	}
 	if n := b.countStoredKeys("pages", `-800\.\d+$`); n >= 77 {
 		t.Errorf("%d pages were fetched before the presented one", n)

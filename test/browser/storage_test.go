@@ -124,7 +124,7 @@ func runTestPage(t *testing.T, program string, page http.Handler, least int) {
 	}
 	callCDP(b, runtime.Enable, cdp.Empty{})
 	b.do("run the tests", chromedp.Navigate(strings.Replace(server.URL, "127.0.0.1", "localhost", 1)+"/"))
-	b.waitFor("the tests have ended", func() bool { return eval[bool](b, `window.ended !== undefined`) })
+	b.waitFor("the tests have finished", func() bool { return eval[bool](b, `window.ended !== undefined`) })
 	var output bytes.Buffer
 	passed := 0
 	for _, line := range b.takeConsole() {
@@ -132,6 +132,6 @@ func runTestPage(t *testing.T, program string, page http.Handler, least int) {
 		passed += strings.Count(line, "--- PASS")
 	}
 	if code := eval[int](b, `window.ended`); code != 0 || passed < least {
-		t.Errorf("ended with %d, %d tests passed:\n%s", code, passed, output.String())
+		t.Errorf("exit code %d, %d tests passed:\n%s", code, passed, output.String())
 	}
 }

@@ -22,7 +22,7 @@ func (b *browserTab) handPoints(reach float64) (all []point) {
 // waitStable waits until the screen stops changing and returns the last screenshot.
 func (b *browserTab) waitStable() (last image.Image) {
 	b.t.Helper()
-	b.waitFor("the screen stands still", func() bool {
+	b.waitFor("the screen is stable", func() bool {
 		before := b.screenshot()
 		time.Sleep(300 * time.Millisecond)
 		last = b.screenshot()
@@ -54,11 +54,11 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 	b.waitStable()
 
 	for name, do := range map[string]func(){
-		"a flat hand":          b.layHand,
-		"a hand that is moved": b.moveHand,
-		"ten fingers spread":   b.spreadHand,
-		"a swipe taken away":   b.cancelledSwipe,
-		"a pinch taken away":   b.cancelledPinch,
+		"a flat hand":        b.layHand,
+		"a moving hand":      b.moveHand,
+		"ten fingers spread": b.spreadHand,
+		"a cancelled swipe":  b.cancelledSwipe,
+		"a cancelled pinch":  b.cancelledPinch,
 	} {
 		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
 			h.t, b.t = t, t
@@ -66,7 +66,7 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 			do()
 			b.waitStable()
 			if n := h.state().Contents[h.item].Shown.Page; n != 3 {
-				t.Errorf("the room was taken to page %d", n)
+				t.Errorf("the presented page changed to %d", n)
 			}
 			switch n, _ := b.visiblePage(all); n {
 			case 3:
@@ -187,11 +187,11 @@ func TestVietnameseByTelex(t *testing.T) {
 		for _, step := range telexSteps(strings.TrimRight(word, ", ")) {
 			at := int64(len([]rune(step)))
 			callCDP(b, input.ImeSetComposition, input.ImeSetCompositionParams{Text: step, SelectionStart: at, SelectionEnd: at})
-			b.waitFor(written+step+" stands in the field", func() bool { return field() == written+step })
+			b.waitFor(written+step+" is in the field", func() bool { return field() == written+step })
 		}
 		callCDP(b, input.InsertText, input.InsertTextParams{Text: word})
 		written += word
-		b.waitFor(written+" stands in the field", func() bool { return field() == written })
+		b.waitFor(written+" is in the field", func() bool { return field() == written })
 	}
 	b.saveScreenshot("telex")
 	b.assertNoConsoleErrors()

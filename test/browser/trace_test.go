@@ -33,14 +33,14 @@ type thread struct {
 	TID int64 `json:"tid"`
 }
 
-// traceEvent is an event of the browser's trace. Times are in µs; Own is thread CPU time.
+// traceEvent is an event of the browser's trace. Times are in µs; CPU is the thread's CPU time.
 type traceEvent struct {
 	thread
 	Name     string  `json:"name"`
 	Phase    string  `json:"ph"`
 	At       float64 `json:"ts"`
 	Duration float64 `json:"dur"`
-	Own      float64 `json:"tdur"`
+	CPU      float64 `json:"tdur"`
 	Args     struct {
 		Name string `json:"name"`
 	} `json:"args"`
@@ -98,7 +98,7 @@ func (b *browserTab) traceTasks(do func()) []threadTask {
 	select {
 	case <-done:
 	case <-time.After(waitTimeout):
-		b.t.Fatal("the browser hands out no trace")
+		b.t.Fatal("timed out waiting for the trace")
 	}
 	mu.Lock()
 	defer mu.Unlock()
@@ -115,7 +115,7 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 	}
 	for _, e := range all {
 		if e.Name == eventRunTask && pages[e.thread] {
-			sums[e.thread] += e.Own
+			sums[e.thread] += e.CPU
 		}
 	}
 	var best thread
@@ -131,7 +131,7 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 		case e.Name == eventTimeStamp:
 			marks++
 		case e.Name == eventRunTask && e.Phase == "X" && e.thread == best:
-			out = append(out, threadTask{e.Duration / 1000, e.Own / 1000, marks})
+			out = append(out, threadTask{e.Duration / 1000, e.CPU / 1000, marks})
 		}
 	}
 	return out
@@ -187,7 +187,7 @@ func TestBusiestThreadTasks(t *testing.T) {
 		return e
 	}
 	ran := func(at thread, from, wall, own float64) traceEvent {
-		return traceEvent{thread: at, Name: eventRunTask, Phase: "X", At: from, Duration: wall, Own: own}
+		return traceEvent{thread: at, Name: eventRunTask, Phase: "X", At: from, Duration: wall, CPU: own}
 	}
 	got := busiestThreadTasks([]traceEvent{
 		ran(gpu, 0, 90_000, 90_000), named(one, "CrRendererMain"), named(other, "CrRendererMain"), named(gpu, "CrGpuMain"),
@@ -198,9 +198,9 @@ func TestBusiestThreadTasks(t *testing.T) {
 		t.Fatalf("the tasks are %v, want %v", got, want)
 	}
 	if got, want := longestTaskPerMark(got), []float64{1, 6}; !slices.Equal(got, want) {
-		t.Errorf("the longest after each mark are %v, want %v", got, want)
+		t.Errorf("longest task after each mark: got %v, want %v", got, want)
 	}
 	if got := quantile([]float64{1, 2, 3, 4}, 0.5); got != 3 {
-		t.Errorf("the middle is %v", got)
+		t.Errorf("median: got %v, want 3", got)
 	}
 }

@@ -129,7 +129,7 @@ func (b *browserTab) clientURL() string {
 func (b *browserTab) clientCaches() []string {
 	b.t.Helper()
 	eval[int](b, `(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`)
-	b.waitFor("the caches answer", func() bool { return eval[bool](b, `!!window.kept`) })
+	b.waitFor("the cache names are listed", func() bool { return eval[bool](b, `!!window.kept`) })
 	return eval[[]string](b, `window.kept`)
 }
 
@@ -148,7 +148,7 @@ func (h *testServer) waitCommandSent(b *browserTab, all referencePages, page int
 	h.t.Helper()
 	h.waitPresented(b, page)
 	b.waitForPage(all, page)
-	b.waitFor("nothing waits any more", func() bool { return b.countOutboxes() == 0 })
+	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
 }
 
 // countLoads counts the tab's page loads from now on.
@@ -188,7 +188,7 @@ func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page i
 	h.t.Helper()
 	var now string
 	// Do not stop a worker while it is activating: it must be waiting or active.
-	b.waitFor("the new client's files are there", func() bool {
+	b.waitFor("the new client files are cached", func() bool {
 		eval[int](b, `navigator.serviceWorker.getRegistration().then(r => { window.waiting = !!r.waiting }), 0`)
 		sets := b.clientCaches()
 		return len(sets) > 1 && eval[bool](b, `!!window.waiting`) || !slices.Contains(sets, before)
@@ -196,7 +196,7 @@ func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page i
 	// With a debugger attached, the browser does not stop an idle worker, which blocks the next one.
 	callCDP(b, serviceworker.Enable, cdp.Empty{})
 	callCDP(b, serviceworker.StopAllWorkers, cdp.Empty{})
-	b.waitFor("one set of files is kept, a new one", func() bool {
+	b.waitFor("only the new client is cached", func() bool {
 		sets := b.clientCaches()
 		if len(sets) == 1 {
 			now = sets[0]
@@ -205,13 +205,13 @@ func (h *testServer) waitClientUpdated(b *browserTab, all referencePages, page i
 	})
 	running := b.clientURL()
 	if running == old {
-		h.t.Errorf("the client that runs is still %s", old)
+		h.t.Errorf("the old client %s is still running", old)
 	}
 	h.proxy.setCut(true)
 	b.reload()
 	b.waitForPage(all, page)
 	if is := b.clientURL(); is != running {
-		h.t.Errorf("without the network %s runs, not %s", is, running)
+		h.t.Errorf("client after an offline reload: got %s, want %s", is, running)
 	}
 	h.proxy.setCut(false)
 }
@@ -226,15 +226,15 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	program := other.buildServer(t)
 	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
 	if len(before) != 1 {
-		t.Fatalf("the browser keeps %v", before)
+		t.Fatalf("unexpected client caches: %v", before)
 	}
 	h.replaceServer(b, all, 2, program)
 	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 0 {
-		t.Errorf("the page was loaded anew %d times in a reader's hands", n)
+		t.Errorf("the page was reloaded %d times while in use", n)
 	}
 	if b.clientURL() != old {
-		t.Error("the open page is another one")
+		t.Error("the open tab switched to another client")
 	}
 	b.reload()
 	b.waitForPage(all, 2)
@@ -250,19 +250,19 @@ func TestClientFilesAreCachedAfterNetworkReturns(t *testing.T) {
 	h := startServer(t)
 	b := newTab(t, startBrowser(t, h), portrait)
 	b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
-	b.waitFor("the program has come", func() bool {
+	b.waitFor("the client is downloaded", func() bool {
 		return eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`)
 	})
 	h.proxy.setCut(true)
 	b.waitForClient()
 	time.Sleep(2 * time.Second)
 	if eval[bool](b, `!!navigator.serviceWorker.controller`) {
-		t.Error("the files were kept without the network")
+		t.Error("the client files were cached while offline")
 	}
 	h.proxy.setCut(false)
 	b.waitOfflineReady()
 	if sets := b.clientCaches(); len(sets) != 1 {
-		t.Errorf("the browser keeps %v", sets)
+		t.Errorf("unexpected client caches: %v", sets)
 	}
 	b.assertNoConsoleErrors()
 }
@@ -276,14 +276,14 @@ func TestStaleClientCachesAreDeleted(t *testing.T) {
 	b.waitOfflineReady()
 	b.reload() // now controlled by the service worker
 	eval[int](b, `(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`)
-	b.waitFor("the old files are there", func() bool { return eval[bool](b, `window.planted`) })
+	b.waitFor("the stale cache is created", func() bool { return eval[bool](b, `window.planted`) })
 	if sets := b.clientCaches(); len(sets) != 2 {
-		t.Fatalf("the browser keeps %v", sets)
+		t.Fatalf("unexpected client caches: %v", sets)
 	}
 	b.reload()
-	b.waitFor("the old files are gone", func() bool { return len(b.clientCaches()) == 1 })
+	b.waitFor("the stale cache is deleted", func() bool { return len(b.clientCaches()) == 1 })
 	if sets := b.clientCaches(); sets[0] == "phonghop-client-earlier" {
-		t.Errorf("the browser keeps %v", sets)
+		t.Errorf("unexpected client caches: %v", sets)
 	}
 	b.assertNoConsoleErrors()
 }

@@ -28,7 +28,7 @@ func BenchmarkVisits(b *testing.B) {
 				for visit := range visitLimits {
 					t := newTab(b, browser, portrait)
 					took[visit] = append(took[visit], t.timeVisit(h))
-					t.do("let the rest come", chromedp.Sleep(3*time.Second))
+					t.do("wait for background downloads", chromedp.Sleep(3*time.Second))
 					reportWithLimit(b, t.receivedBytes()/1e3, "kB-"+visitNames[visit], visitLimits[visit].kB)
 					t.closeTab()
 				}
@@ -38,7 +38,7 @@ func BenchmarkVisits(b *testing.B) {
 					t := newTab(b, browser, portrait)
 					callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
 					slow[visit] = append(slow[visit], t.timeVisit(h))
-					t.do("let the rest come", chromedp.Sleep(5*time.Second))
+					t.do("wait for background downloads", chromedp.Sleep(5*time.Second))
 					t.closeTab()
 				}
 			})

@@ -18,7 +18,7 @@ func (h *testServer) joinByQRLink(b *browserTab, p person) {
 		b.t.Fatal(err)
 	}
 	b.do("open the link of the QR code", chromedp.Navigate(h.proxyURL+link.RequestURI()))
-	b.do("go into the room", chromedp.Click(chromedp.CSS("a.go")))
+	b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
 	b.waitForClient()
 	b.signIn(p)
 }
@@ -28,7 +28,7 @@ func (h *testServer) openVotePlan(electors []person) meeting.VotePlan {
 	h.t.Helper()
 	plan, ok := meeting.VoteTemplate(meeting.TemplateResolution)
 	if !ok || plan.Poll.Mode == poll.Secret {
-		h.t.Fatal("there is no plan of an open vote")
+		h.t.Fatal("no template for an open vote")
 	}
 	plan.Question, plan.Electors = "Thông qua dự thảo Nghị quyết", meeting.Named
 	for _, p := range electors {
@@ -56,9 +56,9 @@ func (h *testServer) ballotCount(vote meeting.VoteID) int {
 // voteYes taps "yes" and confirms, until taken reports true.
 func (b *browserTab) voteYes(picture string, taken func() bool) {
 	b.t.Helper()
-	b.waitFor("the ballot asks", func() bool { _, ok := b.findYesOption(); return ok })
+	b.waitFor("the ballot is shown", func() bool { _, ok := b.findYesOption(); return ok })
 	b.saveScreenshot(picture)
-	b.waitFor("the ballot is taken", func() bool {
+	b.waitFor("the server has the ballot", func() bool {
 		if taken() {
 			return true
 		}
@@ -80,19 +80,19 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	h.signInChair()
 	h.item = h.state().Agenda[0]
 	electors := h.peopleWithRole("delegate")[:2]
-	upright, broad := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
-	h.joinByQRLink(upright, electors[0])
-	h.joinByQRLink(broad, electors[1])
+	portraitTab, landscapeTab := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
+	h.joinByQRLink(portraitTab, electors[0])
+	h.joinByQRLink(landscapeTab, electors[1])
 	h.openMeeting()
 	all := h.renderReferencePages()
-	upright.tapThroughToPage(all, 1)
-	broad.tapThroughToPage(all, 1)
+	portraitTab.tapThroughToPage(all, 1)
+	landscapeTab.tapThroughToPage(all, 1)
 
 	h.openVote("v1", electors)
-	upright.voteYes("vote-upright", func() bool { return h.ballotCount("v1") == 1 })
-	broad.voteYes("vote-broad", func() bool { return h.ballotCount("v1") == 2 })
+	portraitTab.voteYes("vote-portrait", func() bool { return h.ballotCount("v1") == 1 })
+	landscapeTab.voteYes("vote-landscape", func() bool { return h.ballotCount("v1") == 2 })
 	h.do(meeting.CloseVote{Item: h.item, Vote: "v1"})
-	upright.waitFor("it is counted", func() bool {
+	portraitTab.waitFor("the vote is tallied", func() bool {
 		v, _ := h.state().Contents[h.item].FindVote("v1")
 		return v.State == meeting.Tallied
 	})
@@ -101,6 +101,6 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}
-	upright.assertNoConsoleErrors()
-	broad.assertNoConsoleErrors()
+	portraitTab.assertNoConsoleErrors()
+	landscapeTab.assertNoConsoleErrors()
 }

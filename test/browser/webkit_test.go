@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -15,6 +16,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
+
+	"phonghop/test/prereq"
 )
 
 // webkit drives WebKitGTK's MiniBrowser over WebDriver. It uses a mouse, because the driver does not support touch.
@@ -58,7 +61,7 @@ func miniBrowserPath(t testing.TB) string {
 			return found[0]
 		}
 	}
-	t.Skip("there is no WebKitGTK here: packaging/debian-packages.sh browser installs it")
+	prereq.Check(t, errors.New("MiniBrowser is not installed: run packaging/debian-packages.sh browser"))
 	return ""
 }
 
@@ -67,9 +70,7 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 	t.Helper()
 	program := miniBrowserPath(t)
 	driver, err := exec.LookPath("WebKitWebDriver")
-	if err != nil {
-		t.Skip("there is no driver of WebKitGTK here: packaging/debian-packages.sh browser installs it")
-	}
+	prereq.Check(t, err)
 	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -79,7 +80,7 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 	startProcess(t, startXvfb(t, d), driver, "--port="+strconv.Itoa(port))
 	w := &webkit{session: "http://127.0.0.1:" + strconv.Itoa(port)}
 	b := &browserTab{t: t, driver: w, device: d}
-	b.waitFor("WebKitGTK can be driven", func() bool {
+	b.waitFor("WebKitGTK accepts WebDriver connections", func() bool {
 		var ready struct{ Ready bool }
 		return w.call(t.Context(), "GET", "/status", nil, &ready) == nil
 	})

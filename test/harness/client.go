@@ -33,7 +33,8 @@ type Client struct {
 	clientID string
 }
 
-func newClient(at discovery.Address) *Client {
+// NewClient returns a client for the server at an address. It trusts the first key that it sees.
+func NewClient(at discovery.Address) *Client {
 	r := &Client{Address: at, pin: keypin.New(keypin.Fingerprint{}), clientID: uuid.NewString()}
 	r.http = &http.Client{
 		Timeout:   time.Minute,
@@ -42,21 +43,18 @@ func newClient(at discovery.Address) *Client {
 	return r
 }
 
-// NewClient returns a client for the server at an address. It trusts the first key that it sees.
-func NewClient(at discovery.Address) *Client { return newClient(at) }
-
 // NewSession returns a new client for the same server that is not signed in.
-func (r *Client) NewSession() *Client { return newClient(r.Address) }
+func (r *Client) NewSession() *Client { return NewClient(r.Address) }
 
 // Call sends one request with JSON in and out; either may be nil. To upload a PDF pass a []byte, and to download a
 // file pass a *[]byte.
 func (r *Client) Call(ctx context.Context, method, path string, in, out any) (err error) {
 	kind := "application/pdf"
-	sent, file := in.([]byte)
-	if !file {
+	sent, isFile := in.([]byte)
+	if !isFile {
 		kind = "application/json"
 	}
-	if !file && in != nil {
+	if !isFile && in != nil {
 		if sent, err = json.Marshal(in); err != nil {
 			return err
 		}

@@ -106,7 +106,7 @@ func (h *Env) StartServer(ctx context.Context, listen string, announce bool) err
 	if err != nil {
 		return err
 	}
-	h.API = newClient(discovery.Address{Host: "127.0.0.1", Port: uint16(number)})
+	h.API = NewClient(discovery.Address{Host: "127.0.0.1", Port: uint16(number)})
 	return h.RestartServer(ctx)
 }
 
@@ -119,13 +119,13 @@ func (h *Env) RestartServer(ctx context.Context) (err error) {
 	if h.Server, err = h.Start("server", filepath.Join(h.BinDir, "phonghop-server"), args, os.Environ()); err != nil {
 		return err
 	}
-	err = h.WaitFor(ctx, "the server answers", func(ctx context.Context) (bool, error) {
+	err = h.WaitFor(ctx, "the server is healthy", func(ctx context.Context) (bool, error) {
 		return h.API.Call(ctx, http.MethodGet, "/healthz", nil, nil) == nil, nil
 	})
 	if err != nil {
 		return err
 	}
-	h.logf("the server answers at %s", h.API.Address.URL())
+	h.logf("the server is running at %s", h.API.Address.URL())
 	return nil
 }
 
@@ -175,7 +175,7 @@ func (h *Env) WaitFor(ctx context.Context, what string, condition func(context.C
 			return nil
 		}
 		if p := h.FirstExited(); p != nil {
-			return fmt.Errorf("%s: %s has ended (%w)\n%s", what, p.Name, p.Err, p.LogTail())
+			return fmt.Errorf("%s: %s exited (%w)\n%s", what, p.Name, p.Err, p.LogTail())
 		}
 		select {
 		case <-ctx.Done():

@@ -130,14 +130,14 @@ func (p *Process) Stop() {
 
 // LogTail returns the last 16 KiB of the process's output, indented.
 func (p *Process) LogTail() string {
-	const most = 16 << 10
+	const maxBytes = 16 << 10
 	f, err := os.Open(p.Log)
 	if err != nil {
 		return err.Error()
 	}
 	defer func() { _ = f.Close() }()
-	if info, err := f.Stat(); err == nil && info.Size() > most {
-		_, _ = f.Seek(-most, io.SeekEnd)
+	if info, err := f.Stat(); err == nil && info.Size() > maxBytes {
+		_, _ = f.Seek(-maxBytes, io.SeekEnd)
 	}
 	text, _ := io.ReadAll(f)
 	return "    " + strings.ReplaceAll(strings.TrimSpace(string(text)), "\n", "\n    ")

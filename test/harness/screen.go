@@ -50,7 +50,7 @@ func (h *Env) NewScreen(ctx context.Context, s WindowSpec) (*Screen, error) {
 		return nil, err
 	}
 	sc := &Screen{Spec: s}
-	err = h.WaitFor(ctx, p.Name+" is there", func(context.Context) (bool, error) {
+	err = h.WaitFor(ctx, p.Name+" is ready", func(context.Context) (bool, error) {
 		text, err := os.ReadFile(p.Log)
 		for line := range strings.Lines(string(text)) {
 			if n, err := strconv.Atoi(strings.TrimSuffix(line, "\n")); err == nil && strings.HasSuffix(line, "\n") {

@@ -26,35 +26,35 @@ func fill(img *image.RGBA, r image.Rectangle, c color.Color) {
 func TestHasContent(t *testing.T) {
 	img := filled(dark)
 	if HasContent(img) {
-		t.Error("one colour passes for a picture")
+		t.Error("an image of one colour counts as content")
 	}
 	fill(img, image.Rect(10, 10, 300, 300), blue)
 	if HasContent(img) {
-		t.Error("two colours pass for a picture")
+		t.Error("an image of two colours counts as content")
 	}
 	for i := range 100 {
 		fill(img, image.Rect(i*6, 300, i*6+6, 340), color.RGBA{byte(i), byte(2 * i), 90, 255})
 	}
 	if !HasContent(img) {
-		t.Error("a picture of a hundred colours passes for blank")
+		t.Error("an image of 100 colours counts as blank")
 	}
 }
 
 func TestDiffRatio(t *testing.T) {
 	a, b := filled(dark), filled(dark)
 	if d := DiffRatio(a, b); d != 0 {
-		t.Errorf("equal pictures differ by %v", d)
+		t.Errorf("equal images: got %v, want 0", d)
 	}
 	fill(b, image.Rect(0, 0, 64, 40), grey)
 	if d := DiffRatio(a, b); d != 0 {
-		t.Errorf("a shade differs by %v", d)
+		t.Errorf("a slightly different shade: got %v, want 0", d)
 	}
 	fill(b, image.Rect(0, 0, 64, 40), blue)
 	if d := DiffRatio(a, b); d != 0.01 {
-		t.Errorf("a hundredth differs by %v", d)
+		t.Errorf("1 %% of the pixels changed: got %v, want 0.01", d)
 	}
 	if d := DiffRatio(nil, b); d != 1 {
-		t.Errorf("no picture differs by %v", d)
+		t.Errorf("nil image: got %v, want 1", d)
 	}
 }
 
@@ -65,7 +65,7 @@ func TestFindPrimaryButton(t *testing.T) {
 	fill(img, image.Rect(12, 12, 398, 98), grey)
 	fill(img, image.Rect(10, 150, 400, 240), grey)
 	if at, ok := FindPrimaryButton(img); ok {
-		t.Fatalf("a button at %v where there is none", at)
+		t.Fatalf("found a button at %v, want none", at)
 	}
 	fill(img, image.Rect(420, 300, 620, 360), blue)
 	fill(img, image.Rect(450, 320, 590, 340), dark) // its label

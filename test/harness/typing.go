@@ -66,7 +66,7 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 	if k == Fcitx {
 		program, args = "fcitx5", []string{"--disable=wayland,waylandim,notifications,notificationitem,kimpanel"}
 	}
-	if _, err := h.Start("keyboard of "+sc.Spec.Name, program, args, env); err != nil {
+	if _, err := h.Start("input method of "+sc.Spec.Name, program, args, env); err != nil {
 		return nil, err
 	}
 	output := func(ctx context.Context, program string, args ...string) string {
@@ -75,7 +75,7 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 		out, _ := cmd.Output() // the caller polls
 		return strings.TrimSpace(string(out))
 	}
-	return client, h.WaitFor(ctx, string(k)+" takes keys", func(ctx context.Context) (bool, error) {
+	return client, h.WaitFor(ctx, string(k)+" is ready", func(ctx context.Context) (bool, error) {
 		if !strings.Contains(output(ctx, "xprop", "-root", "XIM_SERVERS"), "@server="+string(k)) {
 			return false, nil
 		}
@@ -100,10 +100,10 @@ func (h *Env) startSessionBus(ctx context.Context, seat string, env []string) ([
 	}
 	env = append(slices.Clone(env), "HOME="+home, "XDG_CONFIG_HOME="+home, "XDG_CACHE_HOME="+home, "XDG_RUNTIME_DIR="+home,
 		"DBUS_SESSION_BUS_ADDRESS=unix:path="+bus, "GSETTINGS_BACKEND=memory", "NO_AT_BRIDGE=1")
-	if _, err := h.Start("bus of "+seat, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env); err != nil {
+	if _, err := h.Start("D-Bus of "+seat, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env); err != nil {
 		return nil, err
 	}
-	return env, h.WaitFor(ctx, "the bus is there", func(context.Context) (bool, error) {
+	return env, h.WaitFor(ctx, "D-Bus is ready", func(context.Context) (bool, error) {
 		_, err := os.Stat(bus)
 		if errors.Is(err, fs.ErrNotExist) {
 			return false, nil

@@ -18,7 +18,7 @@ import (
 )
 
 // Window is a client on its own virtual screen, driven by real key and pointer events. The client must be built with
-// the tag "sight", so that it reports its visible elements.
+// the tag "inspect", so that it reports its visible elements.
 type Window struct {
 	*Screen
 	Client *Process
@@ -33,7 +33,7 @@ type Element struct {
 	Kind       string // the widget's type, or "line" for a line of text
 	Text       string // its visible text
 	X, Y, W, H int
-	Held       bool // it or a descendant has the keyboard focus
+	Focused    bool `json:"held"` // it or a descendant has the keyboard focus
 }
 
 // Centre returns the point to click.
@@ -46,7 +46,7 @@ func (h *Env) OpenWindow(ctx context.Context, s WindowSpec, args ...string) (*Wi
 	if err != nil {
 		return nil, err
 	}
-	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, s.Name+".sight")}
+	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, s.Name+".inspect")}
 	// Each client has its own settings.
 	env := sc.Env()
 	if s.InputMethod != "" {
@@ -54,7 +54,7 @@ func (h *Env) OpenWindow(ctx context.Context, s WindowSpec, args ...string) (*Wi
 			return nil, err
 		}
 	}
-	w.env = append(env, "PHONGHOP_SIGHT="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, s.Name+".config"))
+	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "XDG_CONFIG_HOME="+filepath.Join(h.Dir, s.Name+".config"))
 	if args == nil {
 		w.Client, err = h.StartClient(s, w.env)
 	} else {
@@ -190,8 +190,8 @@ func (w *Window) PressKeys(ctx context.Context, names ...string) error {
 // TabTo presses Tab until an element that contains the text has the focus, and returns the number of presses. It gives
 // up after 80, more than a user would try.
 func (w *Window) TabTo(ctx context.Context, words string) (presses int, err error) {
-	const most = 80
-	for ; presses <= most; presses++ {
+	const maxPresses = 80
+	for ; presses <= maxPresses; presses++ {
 		before, err := w.focused(ctx)
 		if err != nil {
 			return presses, err
@@ -218,7 +218,7 @@ func (w *Window) focused(ctx context.Context) (Element, error) {
 	elements, err := w.Elements(ctx)
 	var at Element
 	for _, t := range elements {
-		if t.Held && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
+		if t.Focused && t.Text != "" && (at.Text == "" || t.W*t.H <= at.W*at.H) {
 			at = t
 		}
 	}

@@ -27,6 +27,6 @@ func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
 		}
 	}
 	if at := elements[1].Centre(); at.X != 100 || at.Y != 24 {
-		t.Errorf("the middle is %v", at)
+		t.Errorf("Centre: got %v, want (100,24)", at)
 	}
 }

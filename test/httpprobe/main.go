@@ -14,7 +14,7 @@ const requestTimeout = 4 * time.Second
 
 func main() {
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: reach URL")
+		fmt.Fprintln(os.Stderr, "usage: httpprobe URL")
 		os.Exit(2)
 	}
 	if err := probe(os.Args[1]); err != nil {

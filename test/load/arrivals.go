@@ -19,7 +19,7 @@ import (
 // devices bring their own CPUs and take none from those already connected.
 type arrivalPlan struct {
 	At      string         `json:"at"`
-	Meeting string         `json:"meeting"` // "" when the target is the bare server
+	Meeting string         `json:"meeting"` // "" when the target is the baseline server
 	Over    time.Duration  `json:"over"`
 	People  []arrivingUser `json:"people"`
 }
@@ -50,9 +50,9 @@ func (r *benchRun) startArrivals(ctx context.Context, order arrivalPlan) (done <
 		return nil, nil, err
 	}
 	args := []string{program, "-arrive"}
-	if exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
+	if r.lowPriority && exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
 		args = append([]string{"chrt", "--idle", "0"}, args...)
-	} else if nice, err := exec.LookPath("nice"); err == nil {
+	} else if nice, err := exec.LookPath("nice"); err == nil && r.lowPriority {
 		args = append([]string{nice, "-n", "19"}, args...)
 	}
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // this program

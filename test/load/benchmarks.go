@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"phonghop/shared/domain/floor"
@@ -25,7 +26,8 @@ type benchRun struct {
 	devices     int             // maximum number of devices
 	rounds      int             // repetitions of each fast measurement
 	oldMeetings int             // number of old meetings for benchGrowth
-	idleTime    time.Duration   // wait before measuring their memory again; 0 skips it
+	idleTime    time.Duration   // wait before measuring memory a second time; 0 skips that
+	lowPriority bool            // arriving devices use only idle CPU time, and starve on a busy machine
 	logf        func(string, ...any)
 }
 
@@ -35,13 +37,16 @@ type benchmark struct {
 	do   func(*benchRun, context.Context) ([]Row, error)
 }
 
+// formerBenchmarkNames are still accepted by -only.
+var formerBenchmarkNames = strings.NewReplacer("pens", "strokes", "storm", "arrivals")
+
 // benchmarks are in running order: those that change the room most come last.
 var benchmarks = []benchmark{
 	{"turns", (*benchRun).benchPageTurns},
-	{"pens", (*benchRun).benchAnnotations},
+	{"strokes", (*benchRun).benchAnnotations},
 	{"votes", (*benchRun).benchVotes},
 	{"ballots", (*benchRun).benchBallots},
-	{"storm", (*benchRun).benchArrivalBurst},
+	{"arrivals", (*benchRun).benchArrivalBurst},
 	{"long", (*benchRun).benchLongMeeting},
 	{"growth", (*benchRun).benchGrowth},
 }
@@ -78,7 +83,7 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 			}
 			targets = append(targets, f)
 		}
-		r.logf("%d devices, %d page turns each by %d programs", n, r.rounds, len(targets))
+		r.logf("%d devices, %d page turns on each of %d servers", n, r.rounds, len(targets))
 		err = measureInterleaved(targets, r.rounds)
 		for _, f := range targets {
 			f.close()
@@ -92,16 +97,16 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 }
 
 func costRows(n int, cost, baseline Measurement) []Row {
-	work := fmt.Sprintf("processor time of a page turn with %d participants, nobody connected", n)
-	rows := []Row{newRow(work, cost, "goal", Measurement{0.3, "ms"}, 1)}
+	work := fmt.Sprintf("CPU time of a page turn with %d participants, nobody connected", n)
+	rows := []Row{newRow(work, cost, "target", Measurement{0.3, "ms"}, 1)}
 	if baseline.Value > 0 { // if the system reports CPU time
-		rows = append(rows, newRow(work, cost, "one durable write and its answer", baseline, 0))
+		rows = append(rows, newRow(work, cost, "one durable write and its response", baseline, 0))
 	}
 	return rows
 }
 
 // turnRows compares our server, the first broadcaster, with each of the others.
-func turnRows(n int, targets []*broadcaster, weigh bool) (rows []Row) {
+func turnRows(n int, targets []*broadcaster, withMemory bool) (rows []Row) {
 	ours := targets[0]
 	for i, f := range targets[1:] {
 		limit := 1.0
@@ -110,13 +115,13 @@ func turnRows(n int, targets []*broadcaster, weigh bool) (rows []Row) {
 		}
 		rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: median", n), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), limit))
 	}
-	rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: 99 of 100", n), millis(ours.latencies.quantile(0.99)), targets[1].name, millis(targets[1].latencies.quantile(0.99)), 0))
-	if !weigh {
+	rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: p99", n), millis(ours.latencies.quantile(0.99)), targets[1].name, millis(targets[1].latencies.quantile(0.99)), 0))
+	if !withMemory {
 		return rows
 	}
-	rows = append(rows, newRow("memory of the server for each device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, "goal", Measurement{60, "KB"}, 1))
+	rows = append(rows, newRow("server memory per device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, "target", Measurement{60, "KB"}, 1))
 	for _, f := range targets[1:] {
-		rows = append(rows, newRow("memory of the server for each device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, f.name, Measurement{f.bytesPerDevice / 1e3, "KB"}, 0))
+		rows = append(rows, newRow("server memory per device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, f.name, Measurement{f.bytesPerDevice / 1e3, "KB"}, 0))
 	}
 	return rows
 }
@@ -174,12 +179,12 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	rest, err := r.newBroadcaster(ctx, id, r.devices)
+	idle, err := r.newBroadcaster(ctx, id, r.devices)
 	if err != nil {
 		return nil, err
 	}
-	rows, err := r.measureOtherBroadcasts(ctx, id, rest)
-	rest.close()
+	rows, err := r.measureOtherBroadcasts(ctx, id, idle)
+	idle.close()
 	if err != nil {
 		return nil, err
 	}
@@ -198,18 +203,18 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	turn := millis(rest.latencies.quantile(0.5))
-	work := fmt.Sprintf("%d people vote within 5 s, by name, from the tap to \"counted\": ", r.devices)
+	turn := millis(idle.latencies.quantile(0.5))
+	work := fmt.Sprintf("%d people cast named ballots within 5 s, until each is acknowledged: ", r.devices)
 	return append(rows,
-		newRow(work+"median", millis(elapsed.quantile(0.5)), "a page turn at rest", turn, 2),
-		newRow(work+"99 of 100", millis(elapsed.quantile(0.99)), "a page turn at rest", turn, 0),
+		newRow(work+"median", millis(elapsed.quantile(0.5)), "a page turn when idle", turn, 2),
+		newRow(work+"p99", millis(elapsed.quantile(0.99)), "a page turn when idle", turn, 0),
 	), nil
 }
 
 // measureOtherBroadcasts measures two other broadcasts, the opening of a vote and a request to speak, and compares
 // them with a page turn.
-func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, rest *broadcaster) ([]Row, error) {
-	if err := measureInterleaved([]*broadcaster{rest}, r.rounds); err != nil {
+func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, idle *broadcaster) ([]Row, error) {
+	if err := measureInterleaved([]*broadcaster{idle}, r.rounds); err != nil {
 		return nil, err
 	}
 	chair, err := r.room.connect(ctx, r.room.people[0], nil)
@@ -218,33 +223,33 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, id string, rest *
 	}
 	defer chair.close()
 	do := func(c meeting.Command) error { _, err := chair.do(protocol.MeetingStream(id), c); return err }
-	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("told-", i)) }
+	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("vote-", i)) }
 	prepare := func(i int) error {
 		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: openVotePlan(false)})
 	}
 	if err := prepare(0); err != nil {
 		return nil, err
 	}
-	opened, err := rest.measure(min(20, r.rounds), func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
+	opened, err := idle.measure(min(20, r.rounds), func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
 		func(i int) error {
 			return errors.Join(do(meeting.CancelVote{Item: itemID, Vote: vote(i), Reason: "Thử"}), prepare(i+1))
 		})
 	if err != nil {
 		return nil, err
 	}
-	asked, err := rest.measure(r.rounds, func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
+	asked, err := idle.measure(r.rounds, func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
 		func(int) error {
 			return do(meeting.CancelFloorRequest{Item: itemID, Person: meeting.PersonID(r.room.people[0].id)})
 		})
-	turn := millis(rest.latencies.quantile(0.5))
+	turn := millis(idle.latencies.quantile(0.5))
 	return []Row{
-		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has unpacked who may vote: median", r.devices), millis(opened.quantile(0.5)), "a page turn", turn, 0),
-		newRow(fmt.Sprintf("somebody asks to speak, until the last of %d devices has it: median", r.devices), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
+		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has decompressed the voter roll: median", r.devices), millis(opened.quantile(0.5)), "a page turn", turn, 0),
+		newRow(fmt.Sprintf("a request to speak, until the last of %d devices has it: median", r.devices), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
 	}, err
 }
 
 // writtenItemID returns the ID of item i of those that are voted on in writing.
-func writtenItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("asked-", i)) }
+func writtenItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("written-", i)) }
 
 // benchBallots has everybody cast ballots in five advance votes, all at once.
 func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {

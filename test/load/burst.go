@@ -29,12 +29,12 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
 			return nil, err
 		}
 	}
-	work, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d times", r.devices, len(w.arrival)), millis(w.arrival.quantile(0.5))
+	work, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.devices, len(w.arrival)), millis(w.arrival.quantile(0.5))
 	return []Row{
-		newRow(work, elapsed, "their arrival", millis(burstDuration), 1.2),
-		newRow(work, elapsed, "their connections to a bare server", millis(w.baseline.quantile(0.5)), 0),
-		newRow("ten page turns a second while they arrive: median", millis(w.burstTurns.quantile(0.5)), "at rest", millis(w.idleTurns.quantile(0.5)), 0),
-		newRow("ten page turns a second while they arrive: 99 of 100", millis(w.burstTurns.quantile(0.99)), "at rest", millis(w.idleTurns.quantile(0.99)), 5),
+		newRow(work, elapsed, "the arrival period", millis(burstDuration), 1.2),
+		newRow(work, elapsed, "the same connections to the baseline server", millis(w.baseline.quantile(0.5)), 0),
+		newRow("ten page turns a second while they arrive: median", millis(w.burstTurns.quantile(0.5)), "when idle", millis(w.idleTurns.quantile(0.5)), 0),
+		newRow("ten page turns a second while they arrive: p99", millis(w.burstTurns.quantile(0.99)), "when idle", millis(w.idleTurns.quantile(0.99)), 5),
 	}, nil
 }
 
@@ -58,7 +58,7 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 	}
 	calm := make(chan arrivalResult, 1)
 	time.AfterFunc(burstDuration, func() { calm <- arrivalResult{} })
-	rest, _, err := early.turnPagesUntil(calm)
+	idleTurns, _, err := early.turnPagesUntil(calm)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 	defer leave()
 	meanwhile, elapsed, err := early.turnPagesUntil(done)
 	w.arrival, w.baseline = append(w.arrival, elapsed), append(w.baseline, baseline)
-	w.idleTurns, w.burstTurns = append(w.idleTurns, rest...), append(w.burstTurns, meanwhile...)
+	w.idleTurns, w.burstTurns = append(w.idleTurns, idleTurns...), append(w.burstTurns, meanwhile...)
 	return err
 }
 
@@ -141,7 +141,7 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 	}
 	payload := []byte(`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` + sample.Stroke.Ink + `"}}}`)
 	targets := []*broadcaster{ours}
-	for _, p := range r.peersFor("pens") {
+	for _, p := range r.peersFor("strokes") {
 		f, err := r.peers.newBroadcaster(ctx, p, viewers, `"stroke.added"`, payload, writers)
 		if err != nil {
 			return nil, err
@@ -149,13 +149,13 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 		defer f.close()
 		targets = append(targets, f)
 	}
-	r.logf("%d people write before %d devices", writers, viewers)
+	r.logf("%d people draw, %d devices watch", writers, viewers)
 	if err := measureInterleaved(targets, r.rounds); err != nil {
 		return nil, err
 	}
 	var rows []Row
 	for _, f := range targets[1:] {
-		rows = append(rows, newRow(fmt.Sprintf("%d people write a word at once, until the last of %d devices has all: median", writers, viewers), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), 0))
+		rows = append(rows, newRow(fmt.Sprintf("%d people add a stroke at once, until the last of %d devices has all: median", writers, viewers), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), 0))
 	}
 	return rows, nil
 }
@@ -183,13 +183,13 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	work := fmt.Sprintf("a command in a meeting with %d strokes: 999 of 1,000", 20*r.devices)
+	work := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.devices)
 	rows := []Row{newRow(work, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
 	baseline, err := r.baselineLatencies(ctx, len(elapsed))
 	if err != nil {
 		return rows, err
 	}
-	return append(rows, newRow(work, millis(elapsed.quantile(0.999)), "one durable write and its answer: 999 of 1,000", millis(baseline.quantile(0.999)), 0)), nil
+	return append(rows, newRow(work, millis(elapsed.quantile(0.999)), "one durable write and its response: p99.9", millis(baseline.quantile(0.999)), 0)), nil
 }
 
 // measureStrokes fills two documents with 20 strokes per device (20,000 by default), then times further strokes, sent

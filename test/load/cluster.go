@@ -32,8 +32,8 @@ type clusterBench struct {
 var hosts = []string{"127.0.0.1", "127.0.0.2", "127.0.0.3"}
 
 const (
-	oneServer = "one server on SQLite, as many meetings in its one room"
-	// maxFailoverTime is how long the rooms of a server that dies may stand still.
+	oneServer = "one SQLite server with as many meetings"
+	// maxFailoverTime is how long the rooms of a failed server may be unavailable.
 	maxFailoverTime = 3 * time.Second
 )
 
@@ -72,15 +72,15 @@ func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 
 func (c *clusterBench) compare(many, alone clusterResult) []Row {
 	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.rooms, len(hosts), c.devices)
-	stroke := "a written word meanwhile, until it is durable: "
+	stroke := "a concurrent stroke, until it is durable: "
 	return []Row{
 		newRow(turn+"median", millis(many.turns.quantile(0.5)), oneServer, millis(alone.turns.quantile(0.5)), 0),
-		newRow(turn+"99 of 100", millis(many.turns.quantile(0.99)), oneServer, millis(alone.turns.quantile(0.99)), 2),
+		newRow(turn+"p99", millis(many.turns.quantile(0.99)), oneServer, millis(alone.turns.quantile(0.99)), 2),
 		newRow(stroke+"median", millis(many.strokes.quantile(0.5)), oneServer, millis(alone.strokes.quantile(0.5)), 0),
-		newRow(stroke+"99 of 100", millis(many.strokes.quantile(0.99)), oneServer, millis(alone.strokes.quantile(0.99)), 0),
-		newRow("processor time of the servers for a device that comes", Measurement{many.arrivalCPU, "ms"}, oneServer, Measurement{alone.arrivalCPU, "ms"}, 0),
-		newRow("processor time of the servers for a page turn, with all that is written meanwhile", Measurement{many.serverCPU, "ms"}, oneServer, Measurement{alone.serverCPU, "ms"}, 0),
-		newRow("processor time of PostgreSQL for a page turn, with all that is written meanwhile", Measurement{many.databaseCPU, "ms"}, "the servers", Measurement{many.serverCPU, "ms"}, 0),
+		newRow(stroke+"p99", millis(many.strokes.quantile(0.99)), oneServer, millis(alone.strokes.quantile(0.99)), 0),
+		newRow("CPU time of the servers per joining device", Measurement{many.arrivalCPU, "ms"}, oneServer, Measurement{alone.arrivalCPU, "ms"}, 0),
+		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{many.serverCPU, "ms"}, oneServer, Measurement{alone.serverCPU, "ms"}, 0),
+		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{many.databaseCPU, "ms"}, "the servers", Measurement{many.serverCPU, "ms"}, 0),
 	}
 }
 
@@ -92,7 +92,7 @@ func (c *clusterBench) runSingleServer(ctx context.Context) (p clusterResult, er
 	defer c.env.Server.Kill()
 	all, err := newTestRoom(ctx, c.env, c.env.API, testPIN)
 	if err == nil {
-		logf("%d people come to one server", c.rooms*c.devices)
+		logf("creating %d people on one server", c.rooms*c.devices)
 		err = all.ensurePeople(ctx, c.rooms*c.devices)
 	}
 	if err != nil {
@@ -121,7 +121,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	if c.ports, err = freePorts(ctx, c.rooms+1, hosts...); err != nil {
 		return nil, err
 	}
-	logf("%d rooms are made", c.rooms)
+	logf("creating %d rooms", c.rooms)
 	server := filepath.Join(c.env.BinDir, "phonghop-server")
 	for i, port := range c.ports[1:] {
 		add := exec.CommandContext(ctx, server, "add-room", fmt.Sprint("xa_", i+1), "--port", strconv.Itoa(port), "--name", hosts[0]) //nolint:gosec // our own program
@@ -157,7 +157,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	if err != nil {
 		return nil, err
 	}
-	logf("%d people come to %d servers", c.rooms*c.devices, len(hosts))
+	logf("creating %d people on %d servers", c.rooms*c.devices, len(hosts))
 	meetings = make([]*liveMeeting, c.rooms)
 	return meetings, forEachParallel(c.rooms, func(i int) (err error) {
 		meetings[i], err = c.openRoom(ctx, i)
@@ -235,7 +235,7 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 			victim = i
 		}
 	}
-	logf("the server at %s is killed, which has %d rooms", hosts[victim], len(has[victim]))
+	logf("killing the server at %s, which owns %d rooms", hosts[victim], len(has[victim]))
 	var stops []func() error
 	for _, h := range meetings {
 		stops = append(stops, h.startWriters(ctx))
@@ -245,8 +245,8 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 	c.servers[victim].Kill()
 	back, err := spreadOver(len(meetings), 0, func(i int) (time.Duration, error) { return meetings[i].turnPage(ctx, at) })
 	sleep(ctx, writeInterval)
-	for _, rest := range stops {
-		err = errors.Join(err, rest())
+	for _, stopWriters := range stops {
+		err = errors.Join(err, stopWriters())
 	}
 	if err != nil {
 		return nil, err
@@ -260,8 +260,8 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 		}
 	}
 	rows := []Row{
-		newRow(fmt.Sprintf("a server is killed that has %d of the %d rooms, until each has taken a command and all its devices know of it", len(has[victim]), c.rooms), millis(its), "goal", millis(maxFailoverTime), 1),
-		newRow("the same in the other rooms, of whose devices a third had come through that server", millis(others), "goal", millis(maxFailoverTime), 1),
+		newRow(fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices", len(has[victim]), c.rooms), millis(its), "target", millis(maxFailoverTime), 1),
+		newRow("the same in the other rooms, where a third of the devices were connected through the killed server", millis(others), "target", millis(maxFailoverTime), 1),
 	}
 	lost, err := c.checkStrokes(ctx, meetings)
 	return append(rows, lost), err
@@ -281,7 +281,7 @@ func (c *clusterBench) checkStrokes(ctx context.Context, meetings []*liveMeeting
 	if wrong > 0 {
 		err = fmt.Errorf("%d of %d acknowledged strokes are lost or duplicated", wrong, all)
 	}
-	return newRow("words that were acknowledged, and are lost or there twice", Measurement{Value: float64(wrong)}, "acknowledged", Measurement{Value: float64(all)}, 0), err
+	return newRow("acknowledged strokes that are lost or duplicated", Measurement{Value: float64(wrong)}, "acknowledged", Measurement{Value: float64(all)}, 0), err
 }
 
 // close stops all processes and removes the files outside the environment's directory.

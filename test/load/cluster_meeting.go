@@ -162,7 +162,7 @@ func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Durat
 
 // run turns pages while people annotate. The first tenth of the rounds is a warm-up.
 func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
-	rest := h.startWriters(ctx)
+	stopWriters := h.startWriters(ctx)
 	for i := 0; i < rounds && err == nil; i++ {
 		var elapsed time.Duration
 		if elapsed, err = h.turnPage(ctx, time.Now()); i >= rounds/10 {
@@ -170,17 +170,17 @@ func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
 		}
 		sleep(ctx, turnInterval-elapsed)
 	}
-	return errors.Join(err, rest())
+	return errors.Join(err, stopWriters())
 }
 
-// startWriters has people annotate until the returned function is called, which waits for all acknowledgements.
-func (h *liveMeeting) startWriters(ctx context.Context) (rest func() error) {
+// startWriters has people annotate, at least once each, until stopWriters is called. That waits for all acknowledgements.
+func (h *liveMeeting) startWriters(ctx context.Context) (stopWriters func() error) {
 	writing, stop := context.WithCancel(ctx)
-	var hands sync.WaitGroup
+	var wg sync.WaitGroup
 	failed := make([]error, len(h.writers))
 	for i, w := range h.writers {
-		hands.Go(func() {
-			for failed[i] == nil && writing.Err() == nil {
+		wg.Go(func() {
+			for failed[i] == nil && (writing.Err() == nil || len(w.acked) == 0) {
 				failed[i] = w.write(ctx, protocol.InkStream(h.meeting, itemID, documentID))
 				sleep(writing, writeInterval)
 			}
@@ -188,7 +188,7 @@ func (h *liveMeeting) startWriters(ctx context.Context) (rest func() error) {
 	}
 	return func() error {
 		stop()
-		hands.Wait()
+		wg.Wait()
 		return errors.Join(failed...)
 	}
 }

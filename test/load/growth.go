@@ -68,7 +68,7 @@ func (r *benchRun) measureRestart(ctx context.Context, id string) (Row, error) {
 	if err != nil {
 		return Row{}, err
 	}
-	r.logf("a start with %.0f MB kept", size)
+	r.logf("restarting with %.0f MB of data", size)
 	begin, back := time.Now(), make(chan error, 1)
 	var elapsed time.Duration
 	go func() {
@@ -83,7 +83,7 @@ func (r *benchRun) measureRestart(ctx context.Context, id string) (Row, error) {
 	if err := errors.Join(c.env.RestartServer(ctx), <-back); err != nil {
 		return Row{}, err
 	}
-	return newRow(fmt.Sprintf("start after a power cut with %.0f MB kept, until a device has its meeting", size), millis(elapsed), "goal", Measurement{1000, "ms"}, 1), nil
+	return newRow(fmt.Sprintf("cold start with %.0f MB of data, until a device has its meeting", size), millis(elapsed), "target", Measurement{1000, "ms"}, 1), nil
 }
 
 // measureOldMeetings measures the server's memory after old meetings were opened, and again after idleTime.
@@ -93,7 +93,7 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 	if err != nil {
 		return nil, err
 	}
-	weigh := func(work string) error {
+	addMemoryRow := func(work string) error {
 		now, err := r.room.fetchMetrics(ctx)
 		if err == nil {
 			rows = append(rows, newRow(work, Measurement{now[metricMemory] / 1e6, "MB"}, "before", Measurement{before[metricMemory] / 1e6, "MB"}, 0))
@@ -106,15 +106,15 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 		}
 	}
 	work := fmt.Sprintf("memory after %d old meetings were opened once", len(old))
-	if err := weigh(work); err != nil || r.idleTime <= 0 {
+	if err := addMemoryRow(work); err != nil || r.idleTime <= 0 {
 		return rows, err
 	}
-	r.logf("a rest of %v", r.idleTime)
+	r.logf("idling for %v", r.idleTime)
 	select {
 	case <-ctx.Done():
 	case <-time.After(r.idleTime):
 	}
-	err = weigh(fmt.Sprintf("%s, %.0f minutes later", work, r.idleTime.Minutes()))
+	err = addMemoryRow(fmt.Sprintf("%s, %.0f minutes later", work, r.idleTime.Minutes()))
 	return rows, err
 }
 

@@ -50,13 +50,13 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 		name string
 		do   func(context.Context) ([]Row, error)
 		rows int
-	}{{"storm", r.benchArrivalBurst, 4}, {"ballots", r.benchBallots, 1}, {"long", r.benchLongMeeting, 2}, {"wishes and votes", func(ctx context.Context) ([]Row, error) { return runBroadcastSteps(ctx, r) }, 2}} {
+	}{{"arrivals", r.benchArrivalBurst, 4}, {"ballots", r.benchBallots, 1}, {"long", r.benchLongMeeting, 2}, {"floor requests and votes", func(ctx context.Context) ([]Row, error) { return runBroadcastSteps(ctx, r) }, 2}} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)
 		}
 		if len(rows) != w.rows {
-			t.Fatalf("%s: %d rows, not %d", w.name, len(rows), w.rows)
+			t.Fatalf("%s: %d rows, want %d", w.name, len(rows), w.rows)
 		}
 		for _, row := range rows {
 			if row.Ours.Value <= 0 {
@@ -86,7 +86,7 @@ func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
 	}
 	defer late.close()
 	if _, err := late.do(protocol.MeetingStream(id), showPage(1)); err == nil {
-		return nil, errors.New("a refused command counts as done")
+		return nil, errors.New("a rejected command was reported as successful")
 	}
 	return r.measureOtherBroadcasts(ctx, id, f)
 }
@@ -128,20 +128,20 @@ func TestTable(t *testing.T) {
 		Versions: map[string]string{"centrifuge": "0.40.1", "Go": "1.26.8"},
 		Rows: []Row{
 			newRow("page turn", Measurement{19.84, "ms"}, "centrifuge", Measurement{16.6, "ms"}, 1),
-			newRow("memory", Measurement{48.2, "KB"}, "goal", Measurement{60, "KB"}, 1),
+			newRow("memory", Measurement{48.2, "KB"}, "target", Measurement{60, "KB"}, 1),
 			newRow("start", Measurement{1532.4, "ms"}, "nothing", Measurement{}, 0),
 		},
-		Missing: []string{"socket.io: npm is not there"},
+		Missing: []string{"socket.io: npm is not installed"},
 	}
-	const want = `| Work | Ours | Beside it, in the same run | Ratio | Target |
+	const want = `| Benchmark | phonghop | Compared with, in the same run | Ratio | Target |
 |---|---|---|---|---|
 | page turn | 19.8 ms | centrifuge: 16.6 ms | 1.20 | at most 1: **no** |
-| memory | 48.2 KB | goal: 60.0 KB | 0.80 | at most 1: yes |
+| memory | 48.2 KB | target: 60.0 KB | 0.80 | at most 1: yes |
 | start | 1532 ms | – | – | – |
 
-Measured on 2026-12-24 at abc1234: 2 cores (Some CPU), linux/amd64, Go 1.26.8, centrifuge 0.40.1. Other programs took 1.3 cores as it began: times are longer than they are on a machine at rest, and ratios less sure.
+Measured on 2026-12-24 at abc1234: 2 cores (Some CPU), linux/amd64, Go 1.26.8, centrifuge 0.40.1. Other programs used 1.3 cores at the start, so times are higher and ratios less reliable than on an idle machine.
 
-Not measured: socket.io: npm is not there
+Not measured: socket.io: npm is not installed
 `
 	var text bytes.Buffer
 	if err := table.writeMarkdown(&text); err != nil {
@@ -156,7 +156,7 @@ Not measured: socket.io: npm is not there
 	}
 	var back Table
 	if err := json.Unmarshal(text.Bytes(), &back); err != nil || !reflect.DeepEqual(&back, table) {
-		t.Errorf("%v: as JSON it says something else:\n%s", err, &text)
+		t.Errorf("%v: the JSON does not round-trip:\n%s", err, &text)
 	}
 }
 
@@ -169,7 +169,7 @@ func TestParseSystemMetrics(t *testing.T) {
 		t.Error(got, ok)
 	}
 	if _, ok := parseBusySeconds("intr 1"); ok {
-		t.Error("that is no load")
+		t.Error("a line other than cpu was accepted")
 	}
 }
 
@@ -204,9 +204,9 @@ func TestCheckGrowth(t *testing.T) {
 		memory func(i int) float64
 		good   bool
 	}{
-		"warms up, and stays": {func(i int) float64 { return 200 + 100*float64(min(i, 20)) }, true},
-		"garbage":             {func(i int) float64 { return 200 + 40*float64(i%10) }, true},
-		"grows":               {func(i int) float64 { return 200 + float64(i) }, false},
+		"stable after warm-up":      {func(i int) float64 { return 200 + 100*float64(min(i, 20)) }, true},
+		"garbage collection cycles": {func(i int) float64 { return 200 + 40*float64(i%10) }, true},
+		"grows":                     {func(i int) float64 { return 200 + float64(i) }, false},
 	} {
 		if text, passed := run(c.memory); passed != c.good || strings.Contains(text, "GROWS") == passed {
 			t.Errorf("%s: %v\n%s", name, passed, text)

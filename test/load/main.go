@@ -23,14 +23,14 @@ import (
 )
 
 type options struct {
-	programs, at, only, out string
-	devices, rounds, old    int
-	skipPeers               bool
-	soak, rest              time.Duration
-	cluster                 bool
-	rooms                   int
-	simulate                bool
-	costs                   string
+	programs, at, only, out      string
+	devices, rounds, oldMeetings int
+	skipPeers                    bool
+	soak, idle                   time.Duration
+	cluster                      bool
+	rooms                        int
+	simulate                     bool
+	costs                        string
 }
 
 // testPIN is the PIN of every user.
@@ -53,20 +53,23 @@ func main() {
 		names = append(names, w.name)
 	}
 	o := options{}
-	flag.StringVar(&o.programs, "programs", "bin", "the `folder` with the phonghop-server that is measured")
-	flag.StringVar(&o.at, "at", "", "the `address` of a server on this machine that is measured instead; PHONGHOP_PIN has its secretary's PIN. It gets people and meetings of its own for that: never a room that is in use")
-	flag.StringVar(&o.only, "only", "", "some of the `works` only: "+strings.Join(names, ","))
-	flag.StringVar(&o.out, "out", "", "a `folder` for the results, too")
-	flag.IntVar(&o.devices, "devices", 0, "how many come at most; 0: 1000, 200 to a soak, and 40 to each room of a city")
-	flag.IntVar(&o.rounds, "rounds", 0, "how often what is quick is measured; 0: 200, and 60 in each room of a city")
-	flag.IntVar(&o.old, "old", 30, "how many meetings the room has kept when the power is cut, each with as many strokes as there are devices")
-	flag.DurationVar(&o.rest, "rest", 0, "weigh the server's memory again so long after they were opened; meetings are let go within 10 minutes")
-	flag.BoolVar(&o.skipPeers, "alone", false, "install no other programs to compare with")
-	flag.DurationVar(&o.soak, "soak", 0, "let a meeting go on for so long instead, and see whether the server grows")
-	flag.BoolVar(&o.cluster, "city", false, "measure many rooms on three servers over PostgreSQL and an S3 store instead, beside one server, and kill one")
-	flag.IntVar(&o.rooms, "rooms", 20, "how many rooms a city has")
-	flag.BoolVar(&o.simulate, "simulate", false, "say what 2, 4 and 8 machines carry when all rooms of a province meet at once; nothing is measured")
-	flag.StringVar(&o.costs, "costs", "", "processor `times` for it, where others were measured than on 2026-12-24: turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms")
+	flag.StringVar(&o.programs, "programs", "bin", "`folder` that contains the phonghop-server to measure")
+	flag.StringVar(&o.at, "at", "", "`address` of a running local server to measure, with its secretary's PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room")
+	flag.StringVar(&o.only, "only", "", "run only these `benchmarks`: "+strings.Join(names, ","))
+	flag.StringVar(&o.out, "out", "", "also write the results to this `folder`")
+	flag.IntVar(&o.devices, "devices", 0, "maximum number of devices (default 1000; 200 with -soak; 40 per room with -cluster)")
+	flag.IntVar(&o.rounds, "rounds", 0, "repetitions of each fast measurement (default 200; 60 per room with -cluster)")
+	flag.IntVar(&o.oldMeetings, "old-meetings", 30, "number of stored meetings in the growth benchmark, each with one stroke per device")
+	flag.DurationVar(&o.idle, "idle", 0, "measure memory again after this idle time; idle meetings are evicted within 10 minutes")
+	flag.BoolVar(&o.skipPeers, "no-peers", false, "do not install other programs to compare with")
+	flag.DurationVar(&o.soak, "soak", 0, "run one meeting for this long instead, and check the server for leaks")
+	flag.BoolVar(&o.cluster, "cluster", false, "compare three nodes on PostgreSQL and S3 with one server instead, then kill a node")
+	flag.IntVar(&o.rooms, "rooms", 20, "number of rooms with -cluster")
+	flag.BoolVar(&o.simulate, "simulate", false, "simulate all rooms of a province meeting at once on 2, 4 and 8 machines; measures nothing")
+	flag.StringVar(&o.costs, "costs", "", "CPU `times` for -simulate (default turn=0.55ms,device=0.013ms,arrival=4ms,pin=30ms)")
+	for former, name := range map[string]string{"old": "old-meetings", "rest": "idle", "alone": "no-peers", "city": "cluster"} {
+		flag.Var(flag.Lookup(name).Value, former, "former name of -"+name)
+	}
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	err := o.run(ctx)
@@ -113,7 +116,7 @@ func (o *options) run(ctx context.Context) error {
 		}
 		return soak(ctx, c, o)
 	}
-	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetings: o.old, idleTime: o.rest, logf: logf})
+	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, devices: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetings: o.oldMeetings, idleTime: o.idle, lowPriority: true, logf: logf})
 }
 
 func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
@@ -154,7 +157,7 @@ func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, er
 		return nil, err
 	}
 	if !isLocalHost(at.Host) {
-		return nil, errors.New("only a server on this machine is measured: " + o.at)
+		return nil, errors.New("-at must name a server on this machine: " + o.at)
 	}
 	return newTestRoom(ctx, nil, harness.NewClient(at), os.Getenv("PHONGHOP_PIN"))
 }
@@ -171,7 +174,7 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 	t.Versions = r.versions()
 	var failed error
 	for _, w := range benchmarks {
-		if o.only != "" && !slices.Contains(strings.Split(o.only, ","), w.name) {
+		if o.only != "" && !slices.Contains(strings.Split(formerBenchmarkNames.Replace(o.only), ","), w.name) {
 			continue
 		}
 		if ctx.Err() != nil {

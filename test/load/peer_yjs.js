@@ -1,4 +1,4 @@
-// y-websocket (https://yjs.dev) as its package has it, over TLS.
+// The stock y-websocket server (https://yjs.dev) over TLS, for comparison.
 const [address, folder] = process.argv.slice(2)
 const fs = require('fs')
 const [host, port] = address.split(':')

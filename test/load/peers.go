@@ -60,7 +60,7 @@ type peerSet struct {
 // barePeer returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and TLS.
 func barePeer(folder string) *peer {
 	program, _ := os.Executable()
-	return &peer{name: "one durable write and a bare fan-out", path: "/", ready: "ready", encode: func(p []byte) any { return string(p) },
+	return &peer{name: "baseline (one durable write and a broadcast)", path: "/", ready: "ready", encode: func(p []byte) any { return string(p) },
 		start: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
 }
 
@@ -76,7 +76,7 @@ func (t *peerSet) centrifugePeer() *peer {
 // socketIOPeer returns https://socket.io, without persistence.
 func (t *peerSet) socketIOPeer() *peer {
 	return &peer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", hello: "40", ready: `40{`,
-		encode: func(p []byte) any { return `42["said",` + string(p) + `]` },
+		encode: func(p []byte) any { return `42["event",` + string(p) + `]` },
 		start:  func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
 }
 
@@ -186,7 +186,7 @@ func (t *peerSet) start(ctx context.Context, p *peer) error {
 	if p.process, err = t.env.Start(strings.Fields(p.name)[0], program, args, os.Environ()); err != nil {
 		return err
 	}
-	return t.env.WaitFor(ctx, p.name+" answers", func(ctx context.Context) (bool, error) {
+	return t.env.WaitFor(ctx, p.name+" is ready", func(ctx context.Context) (bool, error) {
 		ws, err := t.dial(ctx, p)
 		if err != nil {
 			return false, nil //nolint:nilerr // not yet

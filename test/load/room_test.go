@@ -76,9 +76,9 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
-	way := startProxy(t, strings.TrimPrefix(room.URL, "https://"))
+	proxy := startProxy(t, strings.TrimPrefix(room.URL, "https://"))
 	other := *c
-	through, err := discovery.ParseAddress("https://" + way.listen.Addr().String())
+	through, err := discovery.ParseAddress("https://" + proxy.listen.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,22 +94,22 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if err := h.connectAll(ctx); err != nil {
 		t.Fatal(err)
 	}
-	rest := h.startWriters(ctx)
-	way.cut()
+	stopWriters := h.startWriters(ctx)
+	proxy.cut()
 	for range pageCount + 2 { // more turns than the document has pages
 		if _, err := h.turnPage(ctx, time.Now()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := rest(); err != nil {
+	if err := stopWriters(); err != nil {
 		t.Fatal(err)
 	}
 	if n, err := h.countBadStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.writers) {
-		t.Errorf("%d of %d are wrong: %v", n, len(h.strokeLatencies()), err)
+		t.Errorf("%d of %d strokes are lost or duplicated: %v", n, len(h.strokeLatencies()), err)
 	}
 	h.writers[0].acked = append(h.writers[0].acked, 0)
 	if n, err := h.countBadStrokes(ctx); n != 1 || err != nil {
-		t.Errorf("a word that is not there is not missed: %d, %v", n, err)
+		t.Errorf("one missing stroke: counted %d, %v", n, err)
 	}
 }
 
@@ -121,7 +121,7 @@ func TestTurnTracker(t *testing.T) {
 	b.recordPage(1, showPage(turn-1).PageRef.Page)
 	select {
 	case <-all:
-		t.Fatal("one device does not know it yet")
+		t.Fatal("the turn completed before the second device saw it")
 	default:
 	}
 	b.recordPage(1, showPage(turn).PageRef.Page)

@@ -28,11 +28,11 @@ type column struct {
 var columns = []column{
 	{"seconds", "", "", func(s Sample) float64 { return s.At.Seconds() }, 0},
 	{"memory_mb", "Memory", "MB", func(s Sample) float64 { return s.Memory }, 20},
-	{"heap_mb", "Memory in use by the program", "MB", func(s Sample) float64 { return s.Heap }, 10},
+	{"heap_mb", "Go heap in use", "MB", func(s Sample) float64 { return s.Heap }, 10},
 	{"goroutines", "Goroutines", "", func(s Sample) float64 { return s.Goroutines }, 20},
 	{"files", "Open files and connections", "", func(s Sample) float64 { return s.Files }, 10},
 	{"turn_median_ms", "Page turn, median", "ms", func(s Sample) float64 { return s.Median }, 0},
-	{"turn_99_ms", "Page turn, 99 of 100", "ms", func(s Sample) float64 { return s.P99 }, 0},
+	{"turn_99_ms", "Page turn, p99", "ms", func(s Sample) float64 { return s.P99 }, 0},
 }
 
 // relativeTolerance is the relative growth that is always allowed.
@@ -45,7 +45,7 @@ const minSamples = 12
 // (after warm-up), and uses lower quartiles to ignore garbage collection cycles.
 func checkGrowth(all []Sample) (text string, passed bool) {
 	if len(all) < minSamples {
-		return fmt.Sprintf("%d samples are too few to say whether the server grows", len(all)), true
+		return fmt.Sprintf("%d samples are too few to detect growth", len(all)), true
 	}
 	var b strings.Builder
 	passed = true
@@ -56,7 +56,7 @@ func checkGrowth(all []Sample) (text string, passed bool) {
 		}
 		n := len(values)
 		from, to := lowerQuartile(values[n/4:n/2]), lowerQuartile(values[n-n/4:])
-		word := "told only"
+		word := "not checked"
 		if c.tolerance > 0 {
 			word = "steady"
 			if to-from > max(c.tolerance, from*relativeTolerance) {

@@ -41,7 +41,7 @@ func startStorage(ctx context.Context, env *harness.Env, rooms int) (*clusterSto
 			return e, fmt.Errorf("the S3 store: %w", err)
 		}
 	} else {
-		e.missing = append(e.missing, fmt.Sprintf("an S3 store; documents lie in a folder that all servers see: %.300v", err))
+		e.missing = append(e.missing, fmt.Sprintf("S3; documents are in a shared folder instead: %.300v", err))
 	}
 	if err := e.startDatabase(ctx, rooms); err != nil {
 		return e, fmt.Errorf("PostgreSQL: %w", err)
@@ -82,7 +82,7 @@ func (e *clusterStorage) startS3(ctx context.Context, program string) (files str
 	if _, err := e.testEnv.Start("versitygw", program, []string{"--access", accessKey, "--secret", testPIN, "--port", address, "posix", folder}, os.Environ()); err != nil {
 		return "", err
 	}
-	return "s3://rooms/city?endpoint=http://" + address, e.testEnv.WaitFor(ctx, "the store answers", func(ctx context.Context) (bool, error) {
+	return "s3://rooms/city?endpoint=http://" + address, e.testEnv.WaitFor(ctx, "the S3 store is ready", func(ctx context.Context) (bool, error) {
 		var d net.Dialer
 		c, err := d.DialContext(ctx, "tcp", address)
 		if err != nil {
@@ -119,7 +119,7 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	if e.database, err = e.testEnv.Start("postgresql", run[0], run[1:], os.Environ()); err != nil {
 		return err
 	}
-	err = e.testEnv.WaitFor(ctx, "PostgreSQL answers", func(ctx context.Context) (bool, error) {
+	err = e.testEnv.WaitFor(ctx, "PostgreSQL is ready", func(ctx context.Context) (bool, error) {
 		version, err := e.query(ctx, "postgres", `SHOW server_version`)
 		e.versions["PostgreSQL"], _, _ = strings.Cut(version, " ")
 		return err == nil, nil

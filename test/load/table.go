@@ -76,7 +76,7 @@ func (t *Table) writeJSON(w io.Writer) error {
 // writeMarkdown writes the table as Markdown.
 func (t *Table) writeMarkdown(w io.Writer) error {
 	var b strings.Builder
-	b.WriteString("| Work | Ours | Beside it, in the same run | Ratio | Target |\n|---|---|---|---|---|\n")
+	b.WriteString("| Benchmark | phonghop | Compared with, in the same run | Ratio | Target |\n|---|---|---|---|---|\n")
 	for _, r := range t.Rows {
 		target := "–"
 		if r.MaxRatio > 0 {
@@ -94,7 +94,7 @@ func (t *Table) writeMarkdown(w io.Writer) error {
 	}
 	b.WriteString(".")
 	if t.Machine.Busy >= 0.5 {
-		fmt.Fprintf(&b, " Other programs took %.1f cores as it began: times are longer than they are on a machine at rest, and ratios less sure.", t.Machine.Busy)
+		fmt.Fprintf(&b, " Other programs used %.1f cores at the start, so times are higher and ratios less reliable than on an idle machine.", t.Machine.Busy)
 	}
 	b.WriteString("\n")
 	for _, m := range t.Missing {

@@ -108,7 +108,7 @@ func (c *scenario) annotate() error {
 		c.waitForText(d, c.label("ink.private_note")),
 		func() (err error) {
 			if d.Last, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.Last, firstLine) > 50 {
-				err = errors.New("the page is blue before anybody wrote on it")
+				err = errors.New("the page has ink before the first stroke")
 			}
 			return err
 		},

@@ -16,8 +16,8 @@ import (
 )
 
 var (
-	monkeyFor  = flag.Duration("monkey", 45*time.Second, "how long windows are pressed at random")
-	monkeySeed = flag.Uint64("monkey-seed", 1, "the first seed of what is pressed")
+	monkeyFor  = flag.Duration("monkey", 45*time.Second, "duration of the random input")
+	monkeySeed = flag.Uint64("monkey-seed", 1, "random seed of the first window")
 )
 
 // monkey sends random input to a window.
@@ -42,7 +42,7 @@ func TestMonkey(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		seed := *monkeySeed + uint64(i) //nolint:gosec // three of them
+		seed := *monkeySeed + uint64(i) //nolint:gosec // i is small
 		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancel: labelLookup(t)("toolkit.Cancel")})
 	}
 	until := time.Now().Add(*monkeyFor)
@@ -51,7 +51,7 @@ func TestMonkey(t *testing.T) {
 		wg.Go(func() {
 			for time.Now().Before(until) {
 				if err := m.act(t.Context()); err != nil {
-					t.Errorf("%s: %v; before:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.history, "\n  "), m.Client.LogTail())
+					t.Errorf("%s: %v; last actions:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.history, "\n  "), m.Client.LogTail())
 					return
 				}
 			}
@@ -59,7 +59,7 @@ func TestMonkey(t *testing.T) {
 	}
 	wg.Wait()
 	if p := h.FirstExited(); p != nil {
-		t.Errorf("%s has ended: %v\n%s", p.Name, p.Err, p.LogTail())
+		t.Errorf("%s exited: %v\n%s", p.Name, p.Err, p.LogTail())
 	}
 	for _, m := range monkeys {
 		if strings.Contains(m.Client.LogTail(), "panic") {
@@ -70,21 +70,21 @@ func TestMonkey(t *testing.T) {
 
 // act performs one random action. It fails if the window does not report its elements in time.
 func (m *monkey) act(ctx context.Context) error {
-	things, err := m.Elements(ctx)
+	elements, err := m.Elements(ctx)
 	if err != nil {
-		return fmt.Errorf("the window does not answer: %w", err)
+		return fmt.Errorf("the window does not respond: %w", err)
 	}
 	// Skip Fyne's own file dialog, which hangs in /dev.
-	_, files := findElement(things, "widget.GridWrap", "")
-	if cancel, ok := findElement(things, "widget.Button", m.cancel); ok && files {
+	_, files := findElement(elements, "widget.GridWrap", "")
+	if cancel, ok := findElement(elements, "widget.Button", m.cancel); ok && files {
 		return m.Click(ctx, cancel.Centre())
 	}
 	area := image.Rect(0, 0, m.Spec.Width, m.Spec.Height)
 	point := func() image.Point { return image.Pt(m.rand.IntN(area.Dx()), m.rand.IntN(area.Dy())) }
 	var did string
 	switch n := m.rand.IntN(20); {
-	case n < 12 && len(things) > 0:
-		t := things[m.rand.IntN(len(things))]
+	case n < 12 && len(elements) > 0:
+		t := elements[m.rand.IntN(len(elements))]
 		if t.W < 1 || t.H < 1 {
 			return nil
 		}
@@ -117,10 +117,10 @@ func (m *monkey) act(ctx context.Context) error {
 }
 
 // findElement finds an element of a kind with exactly this text, or with any text if it is empty.
-func findElement(things []harness.Element, kind, text string) (harness.Element, bool) {
-	i := slices.IndexFunc(things, func(t harness.Element) bool { return t.Kind == kind && (text == "" || t.Text == text) })
+func findElement(elements []harness.Element, kind, text string) (harness.Element, bool) {
+	i := slices.IndexFunc(elements, func(t harness.Element) bool { return t.Kind == kind && (text == "" || t.Text == text) })
 	if i < 0 {
 		return harness.Element{}, false
 	}
-	return things[i], true
+	return elements[i], true
 }

@@ -34,7 +34,7 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 			c.delegate, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820})
 			return err
 		}},
-		step{"a delegate calls, and the secretary sees it", func() error {
+		step{"a delegate makes a request, and the secretary sees it", func() error {
 			d, s := c.delegate, c.secretary
 			return runAll(
 				c.tap(d, c.label("call.title")),

@@ -39,11 +39,11 @@ func TestTypicalMeeting(t *testing.T) {
 		step{"a delegate reads", c.read},
 		step{"a delegate searches without accents", c.search},
 		step{"a secretary adds an item", c.addItem},
-		step{"the chair opens the meeting and calls an item", c.openMeeting},
-		step{"a delegate follows, reads apart and comes back", c.followPresenter},
-		step{"a delegate writes on a page", c.annotate},
+		step{"the chair opens the meeting and starts an item", c.openMeeting},
+		step{"a delegate follows, reads alone and follows again", c.followPresenter},
+		step{"a delegate draws on a page", c.annotate},
 		step{"a delegate writes a note", c.addTextNote},
-		step{"the server is killed, and all go on", c.killServerWhileDrawing},
+		step{"strokes survive a server kill", c.killServerWhileDrawing},
 		step{"the chair ends the item and closes the meeting", c.closeMeeting},
 	)
 }
@@ -81,7 +81,7 @@ func (c *scenario) saveScreenshots(folder, step string) {
 		if w.Last, err = w.Screenshot(context.Background()); err == nil {
 			err = w.SaveScreenshot(folder, "-"+step)
 		}
-		c.t.Logf("photograph of %s: %v", w.Spec.Name, err)
+		c.t.Logf("screenshot of %s: %v", w.Spec.Name, err)
 	}
 }
 
@@ -104,7 +104,7 @@ func (c *scenario) tap(w *harness.Window, text string) func() error {
 // second.
 func (c *scenario) tapUntilGone(w *harness.Window, text string) func() error {
 	return func() error {
-		return c.WaitFor(c.ctx, w.Spec.Name+" goes on after "+text, func(ctx context.Context) (bool, error) {
+		return c.WaitFor(c.ctx, w.Spec.Name+" hides "+text, func(ctx context.Context) (bool, error) {
 			if err := w.Tap(ctx, text, "widget.Button"); err != nil {
 				return false, err
 			}

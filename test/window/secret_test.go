@@ -1,6 +1,7 @@
 package window
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -37,19 +38,19 @@ func TestSecretVote(t *testing.T) {
 	s := &secretVote{before: map[*harness.Window]*image.RGBA{}, scenario: &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}}
 	s.run(
 		step{"the vote is prepared", s.prepare},
-		step{"three take their seats", s.openWindows},
-		step{"the question is put to the room, and the vote opens", s.pose},
-		step{"the server is killed between the right to vote and the vote, and others vote without it", s.vote},
-		step{"the ballots arrive by themselves", s.restartAndWaitCounted},
+		step{"three voters open their windows", s.openWindows},
+		step{"the chair poses the question and opens the vote", s.pose},
+		step{"the server is killed between credential and ballot, and the others vote offline", s.vote},
+		step{"the ballots are sent automatically after the restart", s.restartAndWaitCounted},
 		step{"the chair closes, sees the result first and announces it", s.announce},
 		step{"every device finds its ballot in the list", s.checkOwnBallots},
-		step{"the list is counted again", s.verify},
+		step{"verify-vote recounts the ballot list", s.verify},
 	)
 }
 
-// maybeSaveScreenshots saves a screenshot of each window if PHONGHOP_SIGHT_PICTURES names a directory.
+// maybeSaveScreenshots saves a screenshot of each window if PHONGHOP_PICTURES names a directory.
 func (s *secretVote) maybeSaveScreenshots(step string) {
-	if folder := os.Getenv("PHONGHOP_SIGHT_PICTURES"); folder != "" {
+	if folder := cmp.Or(os.Getenv("PHONGHOP_PICTURES"), os.Getenv("PHONGHOP_SIGHT_PICTURES")); folder != "" { // the second is its former name
 		s.scenario.saveScreenshots(folder, step)
 	}
 }
@@ -129,7 +130,7 @@ func (s *secretVote) captureBefore() error {
 // waitBallotDrawn waits until the ballot is actually drawn, that is, much of the window has changed.
 func (s *secretVote) waitBallotDrawn(w *harness.Window) func() error {
 	return func() error {
-		return s.WaitFor(s.ctx, w.Spec.Name+" is painted with the ballot", func(ctx context.Context) (bool, error) {
+		return s.WaitFor(s.ctx, w.Spec.Name+" draws the ballot", func(ctx context.Context) (bool, error) {
 			img, err := w.Screenshot(ctx)
 			return err == nil && harness.DiffRatio(s.before[w], img) > 0.3, err
 		})
@@ -154,7 +155,7 @@ func (s *secretVote) vote() error {
 		func() error { s.maybeSaveScreenshots("confirm"); return nil },
 		s.tapUntilGone(s.chair, s.label("vote.send")),
 		func() error {
-			return s.WaitFor(s.ctx, "the chair was given a ballot", func(ctx context.Context) (bool, error) {
+			return s.WaitFor(s.ctx, "the chair has a credential", func(ctx context.Context) (bool, error) {
 				v, err := s.voting(ctx)
 				return v.Voted.Len() > 0, err
 			})
@@ -189,12 +190,12 @@ func (s *secretVote) restartAndWaitCounted() error {
 }
 
 func (s *secretVote) announce() error {
-	closes, says := s.label("vote.chair.close"), s.label("vote.chair.announce")
+	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
 	return runAll(
-		s.tap(s.chair, closes),
-		s.waitForText(s.chair, closes+"?"),
-		s.tapUntilGone(s.chair, closes),
-		s.waitForText(s.chair, says),
+		s.tap(s.chair, closeLabel),
+		s.waitForText(s.chair, closeLabel+"?"),
+		s.tapUntilGone(s.chair, closeLabel),
+		s.waitForText(s.chair, announceLabel),
 		func() error { s.maybeSaveScreenshots("closed"); return nil },
 		func() error {
 			if s.delegate.Shows(s.ctx, s.label("vote.result")) {
@@ -202,8 +203,8 @@ func (s *secretVote) announce() error {
 			}
 			return nil
 		},
-		s.tapUntilShown(s.chair, says, says+"?"),
-		s.tapUntilGone(s.chair, says),
+		s.tapUntilShown(s.chair, announceLabel, announceLabel+"?"),
+		s.tapUntilGone(s.chair, announceLabel),
 	)
 }
 

@@ -35,13 +35,13 @@ func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 	t.Setenv("HOME", home) // the file dialog starts there
 	w := &keyboardSession{scenario: c}
 	c.run(
-		step{"the desk opens", w.open},
-		step{"a meeting is made of the earlier one", w.copyMeeting},
-		step{"twenty documents are taken in", w.importDocuments},
-		step{"a title is written and taken back", w.editAndUndo},
-		step{"the meeting is sent", w.publish},
+		step{"the secretary opens the meeting editor", w.open},
+		step{"an earlier meeting is copied", w.copyMeeting},
+		step{"twenty documents are imported", w.importDocuments},
+		step{"a title change is undone", w.editAndUndo},
+		step{"the meeting is published", w.publish},
 	)
-	t.Logf("%d steps, %d keys, %v until the program had done it", w.steps, w.keys, w.waited.Round(10*time.Millisecond))
+	t.Logf("%d steps, %d keys, %v spent waiting for the client", w.steps, w.keys, w.waited.Round(10*time.Millisecond))
 }
 
 // writeDocuments creates one-page PDFs whose names start with their item's number.

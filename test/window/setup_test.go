@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/translations"
 	"phonghop/test/fixtures"
 	"phonghop/test/harness"
+	"phonghop/test/prereq"
 )
 
 // stepTimeout is generous, for slow machines.
@@ -28,11 +29,9 @@ func startServerWithAllDocuments(t testing.TB) *harness.Env {
 func startServerWith(t testing.TB, papers fixtures.DocumentSet) *harness.Env {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("whole windows take minutes")
+		t.Skip("tests in real windows take minutes")
 	}
-	if err := harness.CheckScreenTools(); err != nil {
-		t.Skip(err)
-	}
+	prereq.Check(t, harness.CheckScreenTools())
 	// t.TempDir is too long for socket paths.
 	dir, err := os.MkdirTemp("", "windows-")
 	if err != nil {
@@ -45,7 +44,7 @@ func startServerWith(t testing.TB, papers fixtures.DocumentSet) *harness.Env {
 			t.Error(err)
 		}
 		for _, p := range h.Crashed() {
-			t.Errorf("%s broke down:\n%s", p.Name, p.LogTail())
+			t.Errorf("%s crashed:\n%s", p.Name, p.LogTail())
 		}
 		if err := os.RemoveAll(dir); err != nil {
 			t.Error(err)
@@ -94,7 +93,7 @@ func labelLookup(t testing.TB) func(key string, values ...string) string {
 		t.Helper()
 		text, ok := all[key]
 		if !ok {
-			t.Fatalf("the screens have no words %q", key)
+			t.Fatalf("no translation has the key %q", key)
 		}
 		for i, v := range values {
 			text = strings.ReplaceAll(text, "{"+string(rune('0'+i))+"}", v)

@@ -53,7 +53,7 @@ func BenchmarkStart(b *testing.B) {
 	middle := all[len(all)/2]
 	b.ReportMetric(agendas[len(agendas)/2].Seconds(), "agenda-p50-s")
 	b.ReportMetric(middle.Seconds(), "page-p50-s")
-	b.ReportMetric(all[len(all)-1].Seconds(), "page-most-s")
+	b.ReportMetric(all[len(all)-1].Seconds(), "page-max-s")
 	b.ReportMetric(middle.Seconds()/startLimit.Seconds(), "page/limit")
 }
 
@@ -99,12 +99,12 @@ func waitForFirstPage(ctx context.Context, w *harness.Window, enter string) (age
 		if ctx.Err() != nil {
 			return agenda, w.VisibleTextError(context.WithoutCancel(ctx))
 		}
-		things, err := w.Elements(ctx)
+		elements, err := w.Elements(ctx)
 		if err != nil { // no window yet
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
-		if b, ok := findElement(things, "widget.Button", enter); ok {
+		if b, ok := findElement(elements, "widget.Button", enter); ok {
 			if agenda.IsZero() {
 				agenda = time.Now()
 			}
@@ -113,7 +113,7 @@ func waitForFirstPage(ctx context.Context, w *harness.Window, enter string) (age
 			}
 			continue
 		}
-		page, ok := findElement(things, "pageview.PageView", "")
+		page, ok := findElement(elements, "pageview.PageView", "")
 		if !ok {
 			time.Sleep(5 * time.Millisecond)
 			continue

@@ -4,14 +4,13 @@ import (
 	"testing"
 
 	"phonghop/test/harness"
+	"phonghop/test/prereq"
 )
 
 // TestVietnameseIsTyped types titles with Telex through a real input method. It deletes a letter inside a word, and
 // commits the last word by clicking a button.
 func TestVietnameseIsTyped(t *testing.T) {
-	if err := harness.CheckInputMethodTools(); err != nil {
-		t.Skip(err)
-	}
+	prereq.Check(t, harness.CheckInputMethodTools())
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
 		c.run(step{string(k), func() error { return c.writeTitles(k) }})

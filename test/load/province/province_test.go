@@ -24,7 +24,7 @@ func forEachScenario(t *testing.T, check func(t *testing.T, seed uint64, l provi
 func assertNotBetter(t *testing.T, what string, less, more province.Result) {
 	t.Helper()
 	if more.Late < less.Late || more.PeakCPU < less.PeakCPU || more.ArrivalP99 < less.ArrivalP99 {
-		t.Errorf("%s is better: %+v, and before %+v", what, more, less)
+		t.Errorf("%s improves the result: %+v, was %+v", what, more, less)
 	}
 }
 
@@ -45,7 +45,7 @@ func TestTwiceTheLoadIsNeverBetter(t *testing.T) {
 		once := province.Simulate(seed, l, c, m)
 		slow := c
 		slow.Turn, slow.Device, slow.Arrival, slow.PIN = 2*c.Turn, 2*c.Device, 2*c.Arrival, 2*c.PIN
-		assertNotBetter(t, "twice the work of everything", once, province.Simulate(seed, l, slow, m))
+		assertNotBetter(t, "twice the CPU cost", once, province.Simulate(seed, l, slow, m))
 		l.Rooms *= 2
 		assertNotBetter(t, "twice as many rooms", once, province.Simulate(seed, l, c, m))
 	})
@@ -57,10 +57,10 @@ func TestSimulateIsDeterministic(t *testing.T) {
 		return province.Simulate(seed, province.DefaultLoad, province.DefaultCosts, m)
 	}
 	if run(1) != run(1) {
-		t.Error("the same seed gives another morning")
+		t.Error("the same seed gives different results")
 	}
 	if run(1) == run(2) {
-		t.Error("another seed gives the same morning")
+		t.Error("different seeds give the same result")
 	}
 }
 
@@ -86,7 +86,7 @@ func TestParseCosts(t *testing.T) {
 	}
 	for _, wrong := range []string{"pin", "pin=25", "pins=25ms", "turn=-1ms"} {
 		if _, err := province.ParseCosts(wrong); err == nil {
-			t.Errorf("%q is taken", wrong)
+			t.Errorf("%q was accepted", wrong)
 		}
 	}
 }

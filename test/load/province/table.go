@@ -58,17 +58,17 @@ func Assumptions(l Load, c Costs) []Assumption {
 		return fmt.Sprint(v)
 	}
 	return []Assumption{
-		{"rooms that meet on this morning", text(l.Rooms), "all communes of a province; as a rule a body meets once a month, and they share the days out"},
-		{"devices in each room", text(l.Devices), "15 to 20 members, and those who are invited for single items"},
-		{"all come within", "8:00 and " + text(l.ArrivalWindow), "they sit down together"},
-		{"of them enter a PIN", fmt.Sprintf("%.0f %%", 100*l.PINShare), "shared devices and guests; others are remembered"},
-		{"a room turns a page every", text(l.TurnInterval) + " on average", "a presenter leafs, and then speaks; by chance, not in step"},
+		{"rooms that meet on this morning", text(l.Rooms), "all communes of a province; the worst case, because they normally meet monthly on different days"},
+		{"devices in each room", text(l.Devices), "15 to 20 members, and guests for single items"},
+		{"all devices join by", "8:00 + " + text(l.ArrivalWindow), "people take their seats together"},
+		{"share that enters a PIN", fmt.Sprintf("%.0f %%", 100*l.PINShare), "shared devices and guests; the others stay signed in"},
+		{"a room turns a page every", text(l.TurnInterval) + " on average", "at random times, independently in each room"},
 		{"a room votes every", text(l.VoteInterval) + " on average, all within " + text(l.VoteDuration), "two or three votes in a morning"},
-		{"a page turn takes", text(c.Turn) + " of one core, and " + text(c.Device) + " for each device", "measured; what else is said to all takes as much, a ballot as a page turn that nobody is told of"},
-		{"a device that comes takes", text(c.Arrival) + ", and " + text(c.PIN) + " with a PIN", "encryption and the meeting's state; a PIN is to be dear to guess"},
-		{"a machine has", text(cores) + " cores", "what is asked of it is done in the order in which it comes"},
-		{"a machine that dies does so at", "8:00 + " + text(failAt), "while people come; its rooms go on elsewhere after " + text(failoverTime) + ", and its devices come again"},
-		{"left out", "the database, the network", "both are on machines of their own; a durable write adds a few ms to each page turn"},
+		{"a page turn takes", text(c.Turn) + " of one core, and " + text(c.Device) + " for each device", "measured; other broadcasts cost the same, and a ballot costs a page turn without the broadcast"},
+		{"a joining device takes", text(c.Arrival) + ", and " + text(c.PIN) + " with a PIN", "the TLS handshake and the snapshot; PIN hashing is slow on purpose"},
+		{"a machine has", text(cores) + " cores", "requests are served first come, first served"},
+		{"a machine fails at", "8:00 + " + text(failAt), "while people join; its rooms fail over after " + text(failoverTime) + ", and its devices reconnect"},
+		{"not simulated", "the database, the network", "they use other machines; a durable write adds a few ms to each page turn"},
 	}
 }
 
@@ -76,18 +76,18 @@ func Assumptions(l Load, c Costs) []Assumption {
 func Write(w io.Writer, l Load, c Costs) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%d rooms of %d devices that all begin at 8:00, simulated:\n\n", l.Rooms, l.Devices)
-	fmt.Fprintf(&b, "| Machines | Page turns later than %s | The busiest machine, in its busiest minute | 99 of 100 devices have the meeting within | Rooms of which at most 1 of 100 page turns is late |\n|---|---|---|---|---|\n", formatDuration(LateAfter))
+	fmt.Fprintf(&b, "| Machines | Page turns slower than %s | Peak CPU of the busiest machine, per minute | Time to join, p99 | Maximum rooms with at most 1 %% slow page turns |\n|---|---|---|---|---|\n", formatDuration(LateAfter))
 	for _, count := range []int{2, 4, 8} {
 		for _, m := range []Machines{{Count: count, Cores: cores}, {Count: count, Cores: cores, FailAt: failAt, FailoverTime: failoverTime}} {
 			name := fmt.Sprint(count)
 			if m.FailAt > 0 {
-				name += ", and one dies"
+				name += ", one fails"
 			}
 			r := Simulate(seed, l, c, m)
 			fmt.Fprintf(&b, "| %s | %.2f %% | %.0f %% | %s | %d |\n", name, 100*r.lateShare(), 100*r.PeakCPU, formatDuration(r.ArrivalP99), MaxRooms(l, c, m))
 		}
 	}
-	b.WriteString("\n| Assumed | | Because |\n|---|---|---|\n")
+	b.WriteString("\n| Assumption | Value | Reason |\n|---|---|---|\n")
 	for _, a := range Assumptions(l, c) {
 		fmt.Fprintf(&b, "| %s | %s | %s |\n", a.What, a.Value, a.Why)
 	}

@@ -4,19 +4,17 @@ import (
 	"archive/zip"
 	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"phonghop/test/harness"
+	"phonghop/test/prereq"
 )
 
 // TestWordUploadSurvivesServerKill has a secretary add an unconverted Word file while the server is killed. A delegate
 // then reads it.
 func TestWordUploadSurvivesServerKill(t *testing.T) {
-	if _, err := exec.LookPath("soffice"); err != nil {
-		t.Skip("LibreOffice is not installed: packaging/debian-packages.sh office")
-	}
+	prereq.Programs(t, "soffice")
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meeting: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	home := filepath.Join(c.Dir, "home")
 	if err := os.MkdirAll(filepath.Join(home, "Downloads"), 0o750); err != nil {
@@ -29,8 +27,8 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 	w := &keyboardSession{scenario: c}
 	send := w.label("desk.files_send.other", "1")
 	c.run(
-		step{"the desk opens", w.open},
-		step{"the server is killed while it reads the file", func() error {
+		step{"the secretary opens the meeting editor", w.open},
+		step{"the server is killed during the conversion", func() error {
 			return runAll(
 				w.activate(w.label("desk.add_folder"), send),
 				w.activate(send, w.label("desk.files_sort")),

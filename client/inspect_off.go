@@ -1,8 +1,8 @@
-//go:build !sight
+//go:build !inspect
 
 package main
 
 import "fyne.io/fyne/v2"
 
-// serveUIInspector does nothing in release builds. See sight_on.go.
+// serveUIInspector does nothing in release builds. See inspect_on.go.
 func serveUIInspector(fyne.Window) (stop func()) { return func() {} }
