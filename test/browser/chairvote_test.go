@@ -40,7 +40,7 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
 	s.tapUntilShown(closeLabel, announceLabel)
 	s.tapUntilShown(announceLabel, announceLabel+"?")
-	portraitView, landscapeView := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
+	portraitBefore, landscapeBefore := s.portraitTab.screenshot(), s.landscapeTab.screenshot()
 	s.tapUntilGone(announceLabel)
 
 	s.portraitTab.waitFor("the result is announced", func() bool {
@@ -53,7 +53,7 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	}
 	s.waitForText(s.label("vote.state.announced"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
-		return changedRatio(portraitView, s.portraitTab.screenshot()) > 0.01 && changedRatio(landscapeView, s.landscapeTab.screenshot()) > 0.01
+		return changedRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 && changedRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
 	})
 	s.portraitTab.saveScreenshot("chairvote-result-portrait")
 	s.landscapeTab.saveScreenshot("chairvote-result-landscape")

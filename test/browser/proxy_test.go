@@ -19,7 +19,7 @@ type tcpProxy struct {
 	target         string
 	cut            bool
 	bytesPerSecond int           // 0 means unlimited
-	latency        time.Duration // one-pair
+	latency        time.Duration // one-way
 	conns          map[net.Conn]bool
 }
 

@@ -13,6 +13,7 @@ import (
 // Without mDNS announcements, clients fail over to the fallback node, including clients that were off during the
 // failover.
 func TestAppsFindTheFallbackNode(t *testing.T) {
+	t.Parallel()
 	room := servertest.New(t)
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.2:0")

@@ -59,6 +59,7 @@ func TestSharedWebDeviceResumesOnlySameTab(t *testing.T) {
 
 // The sign-out survives a restart and reaches the server later.
 func TestWebSignOutWorksOffline(t *testing.T) {
+	t.Parallel()
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(false)

@@ -74,6 +74,7 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 }
 
 func TestManualTallyForEveryMethod(t *testing.T) {
+	t.Parallel()
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	options := []string{"Nguyễn Văn A", "Trần Thị B"}
 	for _, c := range []struct {

@@ -259,6 +259,7 @@ func TestProjectorShowsMeetingEnd(t *testing.T) {
 
 // The list also offers to forget the old room.
 func TestRoomListReportsChangedKey(t *testing.T) {
+	t.Parallel()
 	first, second := servertest.New(t), servertest.New(t)
 	dir := t.TempDir()
 	d := startDevice(t, dir)

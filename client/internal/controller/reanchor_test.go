@@ -138,6 +138,7 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 
 // Clearing a page must not erase strokes that have the same page number in another version.
 func TestClearingAPageOfANewVersion(t *testing.T) {
+	t.Parallel()
 	b := newInkFixture(t)
 	d, id := b.secretary, b.m.id
 	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads", 2))
@@ -164,6 +165,7 @@ func TestClearingAPageOfANewVersion(t *testing.T) {
 
 // This applies when the document is replaced before the vote opens.
 func TestVoteSubjectIsReanchored(t *testing.T) {
+	t.Parallel()
 	b := newInkFixture(t)
 	d, id := b.secretary, b.m.id
 	replace := func(title string, pages, version int) {

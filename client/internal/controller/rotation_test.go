@@ -9,6 +9,7 @@ import (
 
 // Rotations survive a restart, corrupt records are ignored, and the number is limited.
 func TestDocumentRotation(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	for range 5 {

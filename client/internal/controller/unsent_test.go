@@ -17,6 +17,7 @@ import (
 
 // A shared device reports the unsent ballot, retains only that, and sends it when the same user signs in again.
 func TestUnsentBallotSurvivesSignOut(t *testing.T) {
+	t.Parallel()
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
 		for _, restarted := range []bool{false, true} {
 			name := string(mode)

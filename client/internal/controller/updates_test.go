@@ -23,6 +23,7 @@ func kinds(all []agenda.ToReadEntry) (out []agenda.UpdateKind) {
 // Changes stay new on all the user's devices until one of them shows the meeting. A replaced document stays new until
 // it is opened.
 func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
+	t.Parallel()
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)

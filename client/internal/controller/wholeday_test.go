@@ -77,6 +77,7 @@ const standIn = "stand-in"
 // stand-in. The chair is handed over, the chair's device fails, and so does the server. The final state must match the
 // ledger.
 func TestAWholeSession(t *testing.T) {
+	t.Parallel()
 	d := newSessionScenario(t)
 	d.gatherAndOpen()
 	d.firstItems()
