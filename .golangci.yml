@@ -172,7 +172,7 @@ linters:
       analyze-types: true
       forbid:
         - pattern: ^time\.(Now|Since|Until|Sleep|After|AfterFunc|NewTimer|NewTicker|Tick)$
-          msg: time comes in as data
+          msg: pass the time in as a parameter
     funlen:
       lines: 60
       statements: 50

@@ -151,7 +151,7 @@ RACE_TEST = PHONGHOP_TEST_TIER=$(TIER) $(GO) test -race $(NO_RACE:%='-gcflags=%=
 
 .PHONY: race
 race: build-packages ## run the race detector on every package that uses goroutines
-	$(RACE_TEST) $$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/unshared.sh)")
+	$(RACE_TEST) $$($(GO) list ./... | grep -v $(SLOW) | grep -vxF "$$(GO='$(GO)' packaging/list-sequential-packages.sh)")
 
 .PHONY: race-core
 race-core: build-packages ## run the race detector on the most concurrent packages
@@ -196,12 +196,12 @@ load-program: server-program
 microbench: build-packages ## run the Go benchmarks of single packages
 	@$(DEBIAN) bench
 	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem -benchtime $(BENCHTIME) -timeout 60m -p 1 \
-		$$($(GO) list ./... | packaging/with-tests.sh Benchmark)
+		$$($(GO) list ./... | packaging/filter-packages.sh Benchmark)
 
 .PHONY: compare
 compare: ## compare rendering and text extraction with Poppler (PDFS: files and folders)
 	@$(DEBIAN) bench
-	$(GO) run ./server/compare -pictures '$(BIN)/compare' $(PDFS)
+	$(GO) run ./server/compare -images '$(BIN)/compare' $(PDFS)
 
 .PHONY: chaos
 chaos: ## kill and pause the server and fill its disk during a meeting; check that nothing is lost
@@ -226,7 +226,7 @@ package: build-packages $(NFPM) ## build packages and installers for all platfor
 package-test: $(NFPM) ## install, upgrade and remove the server's .deb and .rpm in a chroot
 	@$(DEBIAN) rpm
 	CGO_ENABLED=0 $(GO) build -ldflags '-s -w' -o $(BIN)/phonghop-server-packed ./server
-	@NFPM='$(NFPM)' packaging/linux/try.sh $(BIN)/phonghop-server-packed
+	@NFPM='$(NFPM)' packaging/linux/test-packages.sh $(BIN)/phonghop-server-packed
 
 # Former target names.
 .PHONY: faults city bench-parts

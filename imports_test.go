@@ -117,7 +117,7 @@ func TestDomainIsPure(t *testing.T) {
 		for _, i := range p.Imports {
 			switch {
 			case isUnderAny(i, "math/rand"):
-				t.Errorf("%s, %s: the domain has no randomness, yet imports %s", p.ImportPath, system, i)
+				t.Errorf("%s, %s: the domain must be deterministic, but imports %s", p.ImportPath, system, i)
 			case isUnderAny(i, pureStdlib...), isUnderAny(i, "golang.org/x/text"):
 			case isUnderAny(i, withModulePrefix(domainPackages)...):
 			default:
@@ -148,7 +148,7 @@ func TestDomainHasNoClock(t *testing.T) {
 			}
 			for _, use := range usedSymbols(file, "time") {
 				if slices.Contains(clockFuncs, use) {
-					t.Errorf("%s uses time.%s: time comes in as data", path, use)
+					t.Errorf("%s uses time.%s: pass the time in as a parameter", path, use)
 				}
 			}
 		}
@@ -172,7 +172,7 @@ func TestServerNeverUsesLocalTimeZone(t *testing.T) {
 					return true
 				}
 				if of, ok := s.X.(*ast.SelectorExpr); !ok || of.Sel.Name != "Name" { // xml.Name.Local is unrelated
-					t.Errorf("%s/%s takes the machine's zone", p.ImportPath, name)
+					t.Errorf("%s/%s uses the machine's time zone", p.ImportPath, name)
 				}
 				return true
 			})
@@ -226,8 +226,8 @@ func TestUsedSymbols(t *testing.T) {
 // Transitive imports count too.
 func TestClientServerAndSharedAreIndependent(t *testing.T) {
 	for _, rule := range []struct {
-		folders []string
-		unknown []string
+		folders   []string
+		forbidden []string
 	}{
 		{[]string{"shared"}, []string{module + "server", module + "client", "fyne.io"}},
 		{[]string{"client"}, []string{module + "server", "modernc.org", "github.com/klippa-app/go-pdfium", "github.com/tetratelabs/wazero"}},
@@ -243,8 +243,8 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 	} {
 		forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 			for _, d := range p.Deps {
-				if isUnderAny(d, rule.unknown...) {
-					t.Errorf("%s, %s: reaches %s", p.ImportPath, system, d)
+				if isUnderAny(d, rule.forbidden...) {
+					t.Errorf("%s, %s: depends on %s", p.ImportPath, system, d)
 				}
 			}
 		}, rule.folders...)
@@ -276,7 +276,7 @@ func TestFeatureImportsAreAllowed(t *testing.T) {
 		allowed, listed := featureImports[strings.TrimPrefix(p.ImportPath, module)]
 		for _, i := range p.Imports {
 			if listed && isUnderAny(i, all...) && !isUnderAny(i, withModulePrefix(allowed)...) {
-				t.Errorf("%s, %s: knows %s, which is not on its list", p.ImportPath, system, i)
+				t.Errorf("%s, %s: imports %s, which featureImports does not allow", p.ImportPath, system, i)
 			}
 		}
 	}, slices.Collect(maps.Keys(featureImports))...)
@@ -299,14 +299,14 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 			case system != "js/wasm":
 				natively[d] = true
 			case isUnderAny(d, forbidden...):
-				t.Errorf("the client for browsers reaches %s", d)
+				t.Errorf("the browser client depends on %s", d)
 			default:
 				seen = true
 			}
 		}
 	}, "client")
 	if !seen || !natively["github.com/alecthomas/kong"] || !natively["github.com/grandcat/zeroconf"] {
-		t.Error("the client was not looked at, or the wall has lost its sense")
+		t.Error("the client was not checked, or the native client no longer uses the libraries that this test forbids")
 	}
 }
 
@@ -349,14 +349,14 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 				found[library] = true
 				// The client's main package wires everything together.
 				if p.ImportPath != module+"client" && !isUnderAny(p.ImportPath, withModulePrefix(folders)...) {
-					t.Errorf("%s, %s: imports %s, which is for %v", p.ImportPath, system, i, folders)
+					t.Errorf("%s, %s: imports %s, which only %v may import", p.ImportPath, system, i, folders)
 				}
 			}
 		}
 	}, "shared", "server", "client", "assets")
 	for library := range importers {
 		if !found[library] {
-			t.Errorf("nobody imports %s: take it off the list", library)
+			t.Errorf("no package imports %s: remove it from the list", library)
 		}
 	}
 }

@@ -15,7 +15,7 @@ func TestMigrationsAreNumbered(t *testing.T) {
 	}
 	for i, f := range files {
 		if number := fmt.Sprintf("%04d_", i+1); !strings.HasPrefix(f.Name(), number) {
-			t.Errorf("%s: its number is to be %s", f.Name(), number)
+			t.Errorf("%s: want the prefix %s", f.Name(), number)
 		}
 	}
 }

@@ -51,45 +51,45 @@ func TestCheckDisplay(t *testing.T) {
 
 // They apply until the user chooses different ones in this room.
 func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
-	kept := test.NewTempApp(t).Preferences()
+	prefs := test.NewTempApp(t).Preferences()
 	var s settings
 	s.parseInitialPrefs("en 2 150")
 	want := screen.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
-	if p := s.preferences(kept); p != want {
-		t.Errorf("the first time: %+v", p)
+	if p := s.preferences(prefs); p != want {
+		t.Errorf("first start: %+v", p)
 	}
 	chosen := screen.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 2}
-	s.savePreferences(kept, chosen)
-	if p := s.preferences(kept); p != chosen {
-		t.Errorf("after a choice: %+v", p)
+	s.savePreferences(prefs, chosen)
+	if p := s.preferences(prefs); p != chosen {
+		t.Errorf("after saving: %+v", p)
 	}
-	for _, nonsense := range []string{"", "en", "xx 77 -5", "en 1 99999999999999999999"} {
+	for _, invalid := range []string{"", "en", "xx 77 -5", "en 1 99999999999999999999"} {
 		var s settings
-		s.parseInitialPrefs(nonsense)
+		s.parseInitialPrefs(invalid)
 		if p := s.preferences(test.NewTempApp(t).Preferences()); p.Scale != theme.MinScale || p.Mode != theme.Light || p.Language != i18n.Vietnamese {
-			t.Errorf("%q: %+v", nonsense, p)
+			t.Errorf("%q: %+v", invalid, p)
 		}
 	}
 }
 
 func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
-	kept := test.NewTempApp(t).Preferences()
+	prefs := test.NewTempApp(t).Preferences()
 	s := settings{}
-	if p := s.preferences(kept); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
+	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
 		t.Errorf("first start: %+v", p)
 	}
 	want := screen.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
-	s.savePreferences(kept, want)
-	if p := s.preferences(kept); p != want {
+	s.savePreferences(prefs, want)
+	if p := s.preferences(prefs); p != want {
 		t.Errorf("%+v, want %+v", p, want)
 	}
 	other := settings{Data: "/elsewhere"}
-	if p := other.preferences(kept); p.Language != i18n.Vietnamese || p.Scale != 1 {
-		t.Errorf("another folder has them too: %+v", p)
+	if p := other.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 {
+		t.Errorf("another data folder shares the preferences: %+v", p)
 	}
-	s.savePreferences(kept, screen.Preferences{Language: "xx", Mode: 17, Scale: 40})
-	if p := s.preferences(kept); p.Language != i18n.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
-		t.Errorf("damaged: %+v", p)
+	s.savePreferences(prefs, screen.Preferences{Language: "xx", Mode: 17, Scale: 40})
+	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
+		t.Errorf("invalid saved values: %+v", p)
 	}
 }
 
@@ -116,17 +116,17 @@ func (d *fakeSignInFlow) SignInAs(p meeting.PersonID, pin string, _ bool) {
 
 func TestAutoSignInRunsOnce(t *testing.T) {
 	d := &fakeSignInFlow{stage: device.StageRooms}
-	own := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
-	own.step(d)
-	own.step(d)
+	auto := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
+	auto.step(d)
+	auto.step(d)
 	d.stage, d.view = device.StageSignIn, device.SignInView{FirstTime: true}
-	own.step(d) // nobody is listed yet
+	auto.step(d) // nobody is listed yet
 	d.view.People = []device.PersonRow{{ID: "p1", Name: "Trần Minh Khôi"}, {ID: "p2", Name: "Lê Thu Hà"}}
-	own.step(d)
+	auto.step(d)
 	d.view.Code = "wrong_pin"
-	own.step(d)
+	auto.step(d)
 	d.stage = device.StageRooms // a manual leave must not trigger another sign-in
-	own.step(d)
+	auto.step(d)
 	if want := []string{"enter room", "confirm", "sign in p2 135790"}; !slices.Equal(d.calls, want) {
 		t.Errorf("%q, want %q", d.calls, want)
 	}
@@ -135,16 +135,16 @@ func TestAutoSignInRunsOnce(t *testing.T) {
 func TestFindPersonRejectsAmbiguousName(t *testing.T) {
 	people := []device.PersonRow{{ID: "p1", Name: "Lê Thu Hà"}, {ID: "p2", Name: "Lê Thu Hà"}, {ID: "p3", Name: "Hồ Sỹ Quyền"}}
 	if who, ok := findPerson(people, "Lê Thu Hà"); ok {
-		t.Errorf("two have this name, %s was taken", who)
+		t.Errorf("an ambiguous name matched %s", who)
 	}
 	if who, ok := findPerson(people, "p2"); !ok || who != "p2" {
-		t.Error("an id does not find its person")
+		t.Error("lookup by ID failed")
 	}
 	if who, ok := findPerson(people, norm.NFD.String(" Hồ Sỹ Quyền ")); !ok || who != "p3" {
-		t.Error("a decomposed name does not find its person")
+		t.Error("lookup by an NFD name failed")
 	}
 	if _, ok := findPerson(people, "Nobody"); ok {
-		t.Error("somebody was found for a name nobody has")
+		t.Error("an unknown name matched")
 	}
 }
 

@@ -24,28 +24,28 @@ func newConsoles(device *controller.Controller) screen.Consoles {
 			votescreen.NewSaver(on)(name, data, done)
 		},
 		Pick: func(on fyne.Window, chosen func([]admin.File)) { deskscreen.Dialogs{Window: on}.Pick(chosen) },
-		Ballot: func(on fyne.Window, see func(votes.BallotView)) screen.BallotOverlay {
+		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) screen.BallotOverlay {
 			b := votescreen.NewBallot(device.VoteService, device.AnnotationService)
-			b.OnViewDocument, b.Save = see, votescreen.NewSaver(on)
+			b.OnViewDocument, b.Save = onViewDocument, votescreen.NewSaver(on)
 			return b
 		},
-		Chair: func(id string, on fyne.Window, leads screen.Navigation) screen.Console {
+		Chair: func(id string, on fyne.Window, nav screen.Navigation) screen.Console {
 			services := chairscreen.Services{Chair: device.ChairService, Reader: device.ReaderService, Conclusions: device.ConclusionService,
 				RollCall: device.RollCallService, Drafts: device.AnnotationService}
-			return chairscreen.New(services, id, chairscreen.Options{OnLeave: leads.Leave, OnRead: func(item meeting.ItemID) { leads.Read(id, item, "") },
-				OnAttendance: func() { leads.Attendance(id) },
-				OnConclusion: func(item meeting.ItemID) { leads.Conclusion(id, item) },
+			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnRead: func(item meeting.ItemID) { nav.Read(id, item, "") },
+				OnAttendance: func() { nav.Attendance(id) },
+				OnConclusion: func(item meeting.ItemID) { nav.Conclusion(id, item) },
 				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(device.SpeakerService, id)})
 		},
-		Desk: func(id string, on fyne.Window, leads screen.Navigation) screen.Console {
-			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: leads.Leave, OnRead: leads.Read,
+		Desk: func(id string, on fyne.Window, nav screen.Navigation) screen.Console {
+			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
 				Votes: votescreen.NewDesk(device.VoteService, newVotePanel("", on), device.Rules), Save: votescreen.NewPrintSaver(on)})
-			takes := &dropTarget{Screen: desk}
-			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { takes.drop(files) })
-			return takes
+			target := &dropTarget{Screen: desk}
+			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
+			return target
 		},
-		Machine: func(on fyne.Window, leads screen.Navigation) screen.Console {
-			return deskscreen.NewStatusScreen(device, deskscreen.Callbacks{OnLeave: leads.Leave, Save: votescreen.NewPrintSaver(on)})
+		Machine: func(on fyne.Window, nav screen.Navigation) screen.Console {
+			return deskscreen.NewStatusScreen(device, deskscreen.Callbacks{OnLeave: nav.Leave, Save: votescreen.NewPrintSaver(on)})
 		},
 	}
 }

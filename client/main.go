@@ -130,14 +130,14 @@ func startWatchdog(settings settings, device *controller.Controller, shell *scre
 
 // subscribeShell forwards changes and notices to the UI, and drives the automatic sign-in.
 func subscribeShell(ctrl *controller.Controller, shell *screen.Shell, settings settings) (stop func()) {
-	own := newAutoSignIn(settings)
+	auto := newAutoSignIn(settings)
 	changed := ctrl.Subscribe(func() {
 		reloadOnVersionMismatch(ctrl)
-		own.step(ctrl)
+		auto.step(ctrl)
 		shell.Changed()
 	})
 	noticed := ctrl.OnNotice(func(n device.Notice) { shell.Notify(n.Code) })
-	own.step(ctrl)
+	auto.step(ctrl)
 	return func() {
 		changed()
 		noticed()

@@ -37,7 +37,7 @@ func TestAndroidManifest(t *testing.T) {
 		t.Fatal(err)
 	}
 	if m.Package != appID {
-		t.Errorf("the app is %s, its manifest is of %s", appID, m.Package)
+		t.Errorf("app ID %s, manifest package %s", appID, m.Package)
 	}
 	described, err := os.ReadFile("../packaging/FyneApp.toml")
 	if err != nil {
@@ -51,7 +51,7 @@ func TestAndroidManifest(t *testing.T) {
 	}
 	a := m.Application.Activity
 	if a.Name != "org.golang.app.GoNativeActivity" || len(a.Meta) != 1 || a.Meta[0].Name != "android.app.lib_name" || a.Meta[0].Value == "" {
-		t.Errorf("the toolkit does not start with %+v", a)
+		t.Errorf("Fyne cannot start with the activity %+v", a)
 	}
 	var asked []string
 	for _, p := range m.Permissions {

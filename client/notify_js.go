@@ -9,26 +9,26 @@ import (
 // newNotifier returns a function that shows a browser notification while the page has no focus, or nil if that is
 // unsupported. It asks for permission on first use and never again after a denial.
 func newNotifier(fyne.App, func() bool) func(title, text string) {
-	way, page := js.Global().Get("Notification"), js.Global().Get("document")
-	if way.Type() != js.TypeFunction {
+	api, page := js.Global().Get("Notification"), js.Global().Get("document")
+	if api.Type() != js.TypeFunction {
 		return nil
 	}
 	return func(title, text string) {
-		switch way.Get("permission").String() {
+		switch api.Get("permission").String() {
 		case "default":
-			if asked := way.Call("requestPermission"); asked.Truthy() {
+			if asked := api.Call("requestPermission"); asked.Truthy() {
 				asked.Call("catch", ignoreRejection)
 			}
 		case "granted":
 			if !page.Call("hasFocus").Bool() {
-				tell(way, title, text)
+				showNotification(api, title, text)
 			}
 		}
 	}
 }
 
-// tell shows a notification. On some tablets the API exists but throws an exception.
-func tell(way js.Value, title, text string) {
+// showNotification shows a notification. On some tablets the API exists but throws an exception.
+func showNotification(api js.Value, title, text string) {
 	defer func() { _ = recover() }()
-	way.New(title, map[string]any{"body": text, "tag": "phonghop"})
+	api.New(title, map[string]any{"body": text, "tag": "phonghop"})
 }

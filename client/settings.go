@@ -25,7 +25,7 @@ type settings struct {
 	PIN       string `name:"pin" help:"That person's PIN. Prefer the environment variable, which other users cannot see." env:"PHONGHOP_PIN"`
 	Projector bool   `help:"Run full screen as the projector and follow the open meeting. Sign in with a projector account." env:"PHONGHOP_PROJECTOR"`
 	Data      string `help:"Folder for cached documents and settings; \"-\" stores nothing." placeholder:"DIR" env:"PHONGHOP_DATA"`
-	Lang      string `help:"Language of the screens: vi or en." enum:",vi,en" default:"" env:"PHONGHOP_LANG"`
+	Lang      string `help:"User interface language: vi or en." enum:",vi,en" default:"" env:"PHONGHOP_LANG"`
 	Version   bool   `help:"Print the version and exit."`
 
 	// For scripted screenshots only.
@@ -42,10 +42,10 @@ type settings struct {
 
 // parseInitialPrefs parses the language, theme mode and font percentage passed by another room's page. The preferences
 // method corrects invalid values.
-func (s *settings) parseInitialPrefs(said string) {
+func (s *settings) parseInitialPrefs(text string) {
 	var language string
 	var mode, percent int
-	if n, err := fmt.Sscanf(said, "%s %d %d", &language, &mode, &percent); n == 3 && err == nil {
+	if n, err := fmt.Sscanf(text, "%s %d %d", &language, &mode, &percent); n == 3 && err == nil {
 		s.initialPrefs = screen.Preferences{Language: i18n.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
 	}
 }
@@ -138,24 +138,24 @@ func (s *settings) scopedPrefs(all fyne.Preferences) scopedPrefs {
 
 // preferences loads the saved preferences. A language given at startup takes priority.
 func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
-	kept, first := s.scopedPrefs(all), s.initialPrefs
+	prefs, first := s.scopedPrefs(all), s.initialPrefs
 	if first == (screen.Preferences{}) {
 		first = defaultPrefs
 	}
 	p := screen.Preferences{
-		Language: i18n.Parse(kept.StringWithFallback(keyLanguage+kept.suffix, string(first.Language))),
-		Mode:     theme.Mode(kept.IntWithFallback(keyMode+kept.suffix, int(first.Mode))),
-		Scale:    float32(kept.FloatWithFallback(keyScale+kept.suffix, float64(first.Scale))),
-		Paper:    pageview.ColorMode(kept.IntWithFallback(keyPageColour+kept.suffix, int(pageview.ColorModeNormal))),
+		Language: i18n.Parse(prefs.StringWithFallback(keyLanguage+prefs.suffix, string(first.Language))),
+		Mode:     theme.Mode(prefs.IntWithFallback(keyMode+prefs.suffix, int(first.Mode))),
+		Scale:    float32(prefs.FloatWithFallback(keyScale+prefs.suffix, float64(first.Scale))),
+		Paper:    pageview.ColorMode(prefs.IntWithFallback(keyPageColour+prefs.suffix, int(pageview.ColorModeNormal))),
 	}
-	switch l := pageview.PageLayout(kept.IntWithFallback(keyLayout+kept.suffix, int(pageview.OnePage))); l {
+	switch l := pageview.PageLayout(prefs.IntWithFallback(keyLayout+prefs.suffix, int(pageview.OnePage))); l {
 	case pageview.TwoPages, pageview.Continuous:
 		p.Layout = l
 	}
-	p.Cover = kept.BoolWithFallback(keyCover+kept.suffix, false)
-	p.LeftHand = kept.BoolWithFallback(keyLeftHanded+kept.suffix, false)
-	p.Still = kept.BoolWithFallback(keyReduceMotion+kept.suffix, false)
-	p.Contrast = kept.BoolWithFallback(keyContrast+kept.suffix, false)
+	p.Cover = prefs.BoolWithFallback(keyCover+prefs.suffix, false)
+	p.LeftHand = prefs.BoolWithFallback(keyLeftHanded+prefs.suffix, false)
+	p.Still = prefs.BoolWithFallback(keyReduceMotion+prefs.suffix, false)
+	p.Contrast = prefs.BoolWithFallback(keyContrast+prefs.suffix, false)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
 		p.Paper = pageview.ColorModeNormal
 	}

@@ -14,7 +14,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 echo "building the browser client (the first build takes a few minutes)"
-GO=$go packaging/toolkit.sh "$work/go.mod"
+GO=$go packaging/patch-fyne.sh "$work/go.mod"
 GOOS=js GOARCH=wasm $go build -trimpath -modfile "$work/go.mod" -tags no_emoji,no_metadata \
     -ldflags "-s -w -X main.version=$version" -o "$work/phonghop.wasm" ./client
 

@@ -4,7 +4,7 @@
 #   client.sh PROGRAM [GO_BUILD_FLAG]...
 #
 # On Linux, GLFW forwards keys that an input method has already consumed and drops the preedit text on a click,
-# so Vietnamese input loses letters. The client is therefore built from a copy of GLFW with the patch in packaging/glfw.
+# so Vietnamese input loses letters. The client is therefore built from a copy of GLFW with the patch in packaging/patches/glfw.
 # The copy is named after a hash of the version and the patch, so concurrent builds are safe and a new patch gets a new copy.
 set -eu
 program=$1
@@ -21,7 +21,7 @@ if [ "$($go env GOOS)" != linux ]; then
 fi
 
 module=github.com/go-gl/glfw/v3.3/glfw
-patch=$(pwd)/packaging/glfw/input-method.patch
+patch=$(pwd)/packaging/patches/glfw/input-method.patch
 version=$($go list -m -f '{{.Version}}' $module)
 sum=$({ echo "$version"; cat "$patch"; } | sha256sum | cut -c1-16)
 copy=.cache/glfw-$sum

@@ -6,36 +6,36 @@ time=${1:-10s}
 go=${GO:-go}
 cd "$(dirname "$0")/.."
 
-# Internal form that runs one target: fuzz.sh TIME FOLDER TARGET PROGRAM FOUND.
+# Internal form that runs one target: fuzz.sh TIME FOLDER TARGET PROGRAM CORPUS_DIR.
 # Up to Go 1.26, reaching the time limit is sometimes reported as a failure (golang/go#75804).
 # Such a failure has no failing input, so the target is retried.
 if [ $# -gt 1 ]; then
-    folder=$2 target=$3 program=$4 found=$5 passed=''
-    said=$program.$target
-    echo "== $folder $target" >"$said"
+    folder=$2 target=$3 program=$4 corpus=$5 passed=''
+    log=$program.$target
+    echo "== $folder $target" >"$log"
     for try in 1 2 3; do
-        if (cd "$folder" && "$program" -test.run '^$' -test.fuzz "^$target\$" -test.fuzztime "$time" -test.parallel 1 -test.fuzzcachedir "$found") >"$said.now" 2>&1; then
+        if (cd "$folder" && "$program" -test.run '^$' -test.fuzz "^$target\$" -test.fuzztime "$time" -test.parallel 1 -test.fuzzcachedir "$corpus") >"$log.attempt" 2>&1; then
             passed=yes
         fi
-        cat "$said.now" >>"$said"
-        if [ -n "$passed" ] || grep -q 'Failing input' "$said.now" || ! grep -q '^ *context deadline exceeded$' "$said.now"; then
+        cat "$log.attempt" >>"$log"
+        if [ -n "$passed" ] || grep -q 'Failing input' "$log.attempt" || ! grep -q '^ *context deadline exceeded$' "$log.attempt"; then
             break
         fi
-        echo "(the time limit was reported as a failure: attempt $try)" >>"$said"
+        echo "(the time limit was reported as a failure: attempt $try)" >>"$log"
     done
-    cat "$said"
+    cat "$log"
     [ -n "$passed" ]
     exit
 fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-found=$($go env GOCACHE)/fuzz/$($go list -m)
-for folder in $($go list ./... | packaging/with-tests.sh Fuzz); do
+corpus=$($go env GOCACHE)/fuzz/$($go list -m)
+for folder in $($go list ./... | packaging/filter-packages.sh Fuzz); do
     program=$work/$(echo "$folder" | tr -c 'a-z0-9\n' '-')
     $go test -vet=off -c -fuzz . -ldflags '-s -w' -o "$program" "$folder"
     sed -n 's/^func \(Fuzz[A-Za-z0-9_]*\)(.*/\1/p' "$folder"/*_test.go | while read -r target; do
-        echo "$folder $target $program $found/${folder#./}"
+        echo "$folder $target $program $corpus/${folder#./}"
     done
 done >"$work/targets"
 

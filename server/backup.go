@@ -87,7 +87,7 @@ func (f recoveryKeyFlag) key() (*backup.RecoveryKey, error) {
 	}
 	key, err := backup.ParseKey(f.RecoveryKey)
 	if err != nil { // a mistyped key must not be echoed as a file name
-		return nil, fmt.Errorf("--recovery-key names no file, and %w", err)
+		return nil, fmt.Errorf("--recovery-key is neither a file nor a valid key: %w", err)
 	}
 	return key, nil
 }

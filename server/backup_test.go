@@ -74,41 +74,41 @@ func (a *apiClient) page(t *testing.T, method, path, form string) (int, string) 
 
 func TestRecoverySheetIsForSecretariesUntilConfirmed(t *testing.T) {
 	dir, p := newRoom(t)
-	desk := p.signIn(firstID, firstPIN)
+	secretary := p.signIn(firstID, firstPIN)
 	sheet := runCLI(t, 0, "backup-key", "show", "--data", dir)
 	wantText(t, sheet, "Phòng họp số 2", "Phiếu khôi phục", "Recovery sheet", "phonghop-server restore", "█")
 	key := recoveryKeyPattern.FindString(sheet)
 	code := key[len(key)-6:]
 	warned := func() (bool, bool) {
-		_, report := desk.page(t, "GET", "/v1/health-report?lang=en", "")
-		return desk.maintenanceAlerts(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
+		_, report := secretary.page(t, "GET", "/v1/health-report?lang=en", "")
+		return secretary.maintenanceAlerts(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
 	}
 	if atDesk, byDoctor := warned(); !atDesk || !byDoctor {
-		t.Errorf("the desk warns: %t, doctor warns: %t", atDesk, byDoctor)
+		t.Errorf("maintenance alert: %t, doctor warning: %t; want both", atDesk, byDoctor)
 	}
 	person := protocol.CreatePersonRequest{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
-	if status, err := desk.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
+	if status, err := secretary.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
 	for _, other := range []*apiClient{p.signIn("hung", "730164"), {http: p.anonymousClient(), url: p.url}} {
 		for _, method := range []string{"GET", "POST"} {
 			if _, page := other.page(t, method, "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") {
-				t.Errorf("%s shows the key to someone who is no secretary", method)
+				t.Errorf("%s shows the key to someone who is not a secretary", method)
 			}
 		}
 	}
-	status, page := desk.page(t, "POST", "/recovery", "code=BBBBBB")
+	status, page := secretary.page(t, "POST", "/recovery", "code=BBBBBB")
 	if wantText(t, page, "Phòng họp số 2", code, "<svg"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
-	if _, page = desk.page(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || desk.maintenanceAlerts(t).RecoverySheet {
+	if _, page = secretary.page(t, "POST", "/recovery", "code="+code); strings.Contains(page, "AGE-SECRET") || secretary.maintenanceAlerts(t).RecoverySheet {
 		t.Errorf("after the confirmation: %s", page)
 	}
 	wantText(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
 
 	next := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "replace", "--data", dir))
 	runCLI(t, 1, "backup-key", "confirm", "--data", dir, code)
-	if next == key || !desk.maintenanceAlerts(t).RecoverySheet {
+	if next == key || !secretary.maintenanceAlerts(t).RecoverySheet {
 		t.Error("a replaced key must be new and unconfirmed")
 	}
 	runCLI(t, 0, "backup-key", "confirm", "--data", dir, next[len(next)-6:])
@@ -145,11 +145,11 @@ func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
 func TestBreaksAndCloseAreBackedUp(t *testing.T) {
 	share := t.TempDir()
 	p := start(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
-	desk, sent := p.signIn(firstID, firstPIN), 0
-	give := func(commands ...meeting.Command) {
+	secretary, sent := p.signIn(firstID, firstPIN), 0
+	send := func(commands ...meeting.Command) {
 		for _, c := range commands {
 			sent++
-			if answer, status, err := desk.command(fmt.Sprint("c", sent), c); status != http.StatusOK {
+			if answer, status, err := secretary.command(fmt.Sprint("c", sent), c); status != http.StatusOK {
 				t.Fatalf("%T: %d %+v %v", c, status, answer, err)
 			}
 		}
@@ -158,14 +158,14 @@ func TestBreaksAndCloseAreBackedUp(t *testing.T) {
 		found, _ := filepath.Glob(filepath.Join(share, "*", "*.json"))
 		return len(found)
 	}
-	give(meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
+	send(meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: firstID, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},
 		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{})
 	for _, commands := range [][]meeting.Command{
 		{meeting.PauseSitting{}, meeting.ResumeSitting{}}, {meeting.EndSitting{}}, {meeting.OpenSitting{}, meeting.Close{}},
 	} {
 		before := count()
-		give(commands...)
+		send(commands...)
 		awaitTrue(t, fmt.Sprintf("a backup after %T", commands[0]), func() bool { return count() > before })
 	}
 }
@@ -194,9 +194,9 @@ func writeOldFormat(t *testing.T, dir, file string) {
 
 func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
 	dir, p := newRoom(t)
-	desk := p.signIn(firstID, firstPIN)
+	secretary := p.signIn(firstID, firstPIN)
 	var feed protocol.TaskCalendar
-	if _, err := desk.call("POST", "/v1/task-calendar", nil, &feed); err != nil || feed.Path == "" {
+	if _, err := secretary.call("POST", "/v1/task-calendar", nil, &feed); err != nil || feed.Path == "" {
 		t.Fatal("no calendar feed", err)
 	}
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
@@ -206,17 +206,17 @@ func TestRestoreStatesTheAgeAndEndsSignIns(t *testing.T) {
 	wantText(t, runCLI(t, 0, "restore", "--check", encrypted), "origin is not checked")
 	wantText(t, runCLI(t, 0, "restore", "--check", "--recovery-key", key, encrypted), "is intact")
 	wantText(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
-	if said := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(said, key[16:40]) {
-		t.Errorf("a mistyped key is echoed: %s", said)
+	if output := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(output, key[16:40]) {
+		t.Errorf("a mistyped key is echoed: %s", output)
 	}
 	for _, args := range [][]string{{"--recovery-key", key, encrypted}, {old}} {
 		to := filepath.Join(t.TempDir(), "data")
-		said := runCLI(t, 0, append([]string{"restore", "--data", to}, args...)...)
-		if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(said) {
-			t.Errorf("restore printed:\n%s", said)
+		output := runCLI(t, 0, append([]string{"restore", "--data", to}, args...)...)
+		if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(output) {
+			t.Errorf("restore printed:\n%s", output)
 		}
 		back := start(t, to)
-		stale := &apiClient{http: back.anonymousClient(), url: back.url, token: desk.token}
+		stale := &apiClient{http: back.anonymousClient(), url: back.url, token: secretary.token}
 		if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {
 			t.Errorf("%q: the old token gets %d", args, status)
 		}

@@ -29,7 +29,7 @@ func offerRecoverySheet(out io.Writer, data, room string, newKey bool) {
 		return
 	}
 	if newKey && isInteractive(out) && os.Getpid() != 1 && os.Getppid() != 1 {
-		_ = printSheet(out, key, room) // the reminder names another way
+		_ = printSheet(out, key, room) // on failure, the reminder explains how to print it
 	}
 	_, _ = io.WriteString(out, sheetReminder)
 }

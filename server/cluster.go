@@ -106,15 +106,15 @@ func (c serveCommand) serveCluster(ctx context.Context, opt app.Options, out io.
 		return fmt.Errorf("listen on %s: %w", c.Cluster, err)
 	}
 	config.Registry = registry
-	node := newNode(config, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Register: registry}, opt)
+	node := newNode(config, app.Location{Dir: c.Data, Database: c.Database, Files: c.Files, Keys: keys, Tools: tools, Registry: registry}, opt)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.Cluster)
 	return errors.Join(err, node.Run(ctx))
 }
 
-// newNode returns a node that opens its rooms below the given place.
+// newNode returns a node that derives each room's location from at.
 func newNode(config cluster.Config, at app.Location, opt app.Options) (node *cluster.Node) {
 	config.Open = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
-		place, err := at.ForRoom(r.Name, &r)
+		location, err := at.ForRoom(r.Name, &r)
 		if err != nil {
 			return nil, err
 		}
@@ -128,7 +128,7 @@ func newNode(config cluster.Config, at app.Location, opt app.Options) (node *clu
 			opt.Cluster.Host = r.Host
 		}
 		opt.Log = slog.New(logbuffer.New(opt.Log.With("room", r.Name).Handler())) // secretaries see only their own room's log
-		return app.OpenTenant(ctx, place, opt)
+		return app.OpenTenant(ctx, location, opt)
 	}
 	return cluster.New(config)
 }
@@ -195,7 +195,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := app.Location{Dir: folder, Database: c.Database, Files: c.Files, Register: registry}.ForRoom(c.Name, nil)
+	at, err := app.Location{Dir: folder, Database: c.Database, Files: c.Files, Registry: registry}.ForRoom(c.Name, nil)
 	if err != nil {
 		return err
 	}

@@ -47,7 +47,7 @@ func freePortOnBothIPs(t *testing.T) string {
 // and resends the unanswered command; each command is applied once.
 func TestClusterFailoverMidCommand(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("each server needs an address of its own")
+		t.Skip("each node needs its own loopback address")
 	}
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
 	port, inner := freePortOnBothIPs(t), freePortOnBothIPs(t)
@@ -64,10 +64,10 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 		for status := 0; status != http.StatusOK; time.Sleep(10 * time.Millisecond) {
 			select {
 			case <-p.done:
-				t.Fatalf("the server at %s has ended: %s", host, &p.stderr)
+				t.Fatalf("the server at %s exited: %s", host, &p.stderr)
 			default:
 			}
-			status, _ = at.call("GET", "/healthz", nil, nil) // it begins
+			status, _ = at.call("GET", "/healthz", nil, nil) // fails until the server is ready
 		}
 		return p, at
 	}
@@ -103,17 +103,17 @@ func TestClusterFailoverMidCommand(t *testing.T) {
 		}
 		seq := answer.Positions[0].Seq
 		if last != 0 && seq != last+1 {
-			t.Fatalf("%s came as %d, after %d", id, seq, last)
+			t.Fatalf("%s has sequence number %d after %d", id, seq, last)
 		}
 		last = seq
 	}
 	var view protocol.MeetingView
 	if status, err := b.call("GET", "/v1/meetings/m", nil, &view); status != http.StatusOK || view.Streams[0].Seq != last {
-		t.Errorf("the meeting is at %d, and %d was answered last (%v)", view.Streams[0].Seq, last, err)
+		t.Errorf("the stream is at %d, want the last acknowledged %d (%v)", view.Streams[0].Seq, last, err)
 	}
-	for room, want := range map[string]string{"xa_1": "as they were written", "xa_2": "no such room", "": "--room"} {
-		if said, err := command(t, "verify-log", "--room="+room).CombinedOutput(); !strings.Contains(string(said), want) || (err == nil) != (room == "xa_1") {
-			t.Errorf("the log of %q: %v\n%s", room, err, said)
+	for room, want := range map[string]string{"xa_1": "lines, unmodified", "xa_2": "no such room", "": "--room"} {
+		if output, err := command(t, "verify-log", "--room="+room).CombinedOutput(); !strings.Contains(string(output), want) || (err == nil) != (room == "xa_1") {
+			t.Errorf("the log of %q: %v\n%s", room, err, output)
 		}
 	}
 }

@@ -65,13 +65,13 @@ func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 
 // terminalWidth returns the width of the terminal in columns, or a default.
 func terminalWidth(out io.Writer) int {
-	const usual, least = 100, 40
+	const defaultWidth, minWidth = 100, 40
 	if f, ok := out.(*os.File); ok {
 		if width, _, err := term.GetSize(int(f.Fd())); err == nil { //nolint:gosec // a descriptor is a small number
-			return max(width, least)
+			return max(width, minWidth)
 		}
 	}
-	return usual
+	return defaultWidth
 }
 
 // resolveFromServiceEnv resolves unset flags of the doctor and backup-key commands from the environment file of the

@@ -15,7 +15,7 @@ import (
 func TestDoctor(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	p := start(t, dir, "--room", "Phòng họp số 1", "--secretary", "Trần Thị An", "--pin", "480263")
-	look := func() map[string]protocol.HealthCheck {
+	runDoctor := func() map[string]protocol.HealthCheck {
 		t.Helper()
 		cmd := command(t, "doctor", "--json", "--lang", "en", "--no-mdns", "--data", dir, "--listen", strings.TrimPrefix(p.url, "https://"))
 		out, err := cmd.Output()
@@ -32,14 +32,14 @@ func TestDoctor(t *testing.T) {
 		}
 		return all
 	}
-	running := look()
+	running := runDoctor()
 	for id, want := range map[string]string{"port": "The server serves “Phòng họp số 1”", "backup": "the server makes the first one soon", "certificate": "the room's own", "database": "was sound", "multicast": "does not announce itself"} {
 		if c := running[id]; c.State != protocol.CheckGood || !strings.Contains(c.Summary, want) {
 			t.Errorf("%s: %+v", id, c)
 		}
 	}
 	p.kill()
-	stopped := look()
+	stopped := runDoctor()
 	if c := stopped["port"]; c.State != protocol.CheckWarning || !strings.Contains(c.Summary, "does not run") {
 		t.Errorf("%+v", c)
 	}

@@ -28,31 +28,31 @@ func TestDocumentsInS3(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	paper, err := os.ReadFile("compare/papers/watermark.pdf")
+	content, err := os.ReadFile("compare/samples/watermark.pdf")
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept, err := f.Documents.Upload(t.Context(), "a.pdf", bytes.NewReader(paper))
+	acked, err := f.Documents.Upload(t.Context(), "a.pdf", bytes.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
 	}
 	store.SetUnavailable(true)
-	if d, err := f.Documents.Upload(t.Context(), "b.pdf", io.MultiReader(bytes.NewReader(paper), strings.NewReader("\n"))); err == nil {
-		t.Errorf("a document that is kept nowhere was taken: %+v", d)
+	if d, err := f.Documents.Upload(t.Context(), "b.pdf", io.MultiReader(bytes.NewReader(content), strings.NewReader("\n"))); err == nil {
+		t.Errorf("an upload was accepted while S3 is unavailable: %+v", d)
 	}
 	if err := errors.Join(f.Close(), os.RemoveAll(filepath.Join(dir, "cache", "documents"))); err != nil {
 		t.Fatal(err)
 	}
 	if f, err = open(store.Address); err != nil {
-		t.Fatalf("while the store is away: %v", err)
+		t.Fatalf("open while S3 is unavailable: %v", err)
 	}
 	store.SetUnavailable(false)
-	file, err := f.Documents.Open(t.Context(), kept.Hash)
+	file, err := f.Documents.Open(t.Context(), acked.Hash)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := io.ReadAll(file); err != nil || !bytes.Equal(got, paper) {
-		t.Errorf("%d bytes, %v, want %d", len(got), err, len(paper))
+	if got, err := io.ReadAll(file); err != nil || !bytes.Equal(got, content) {
+		t.Errorf("%d bytes, %v, want %d", len(got), err, len(content))
 	}
 	if err := errors.Join(file.Close(), f.Close()); err != nil {
 		t.Fatal(err)

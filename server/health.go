@@ -29,20 +29,20 @@ func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
-	said, err := checkHealth(ctx, net.JoinHostPort("127.0.0.1", port))
+	output, err := checkHealth(ctx, net.JoinHostPort("127.0.0.1", port))
 	if ip := net.ParseIP(host); err != nil && host != "" && !ip.IsUnspecified() {
-		said, err = checkHealth(ctx, c.Listen)
+		output, err = checkHealth(ctx, c.Listen)
 	}
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintln(out, said)
+	_, err = fmt.Fprintln(out, output)
 	return err
 }
 
 // checkHealth requests /healthz over plain HTTP. The setup page answers directly, and a running room redirects to
 // HTTPS.
-func checkHealth(ctx context.Context, address string) (said string, err error) {
+func checkHealth(ctx context.Context, address string) (output string, err error) {
 	// Verification is skipped because nothing secret is sent and the certificate may not name this host.
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // see above
 	defer client.CloseIdleConnections()
@@ -59,7 +59,7 @@ func checkHealth(ctx context.Context, address string) (said string, err error) {
 	case resp.StatusCode != http.StatusOK:
 		return "", fmt.Errorf("%w: status %s", errUnhealthy, resp.Status)
 	case resp.TLS == nil:
-		return "the server waits for its room's name", nil
+		return "the server is waiting for setup", nil
 	}
 	return "the room is open", nil
 }

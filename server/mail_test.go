@@ -29,7 +29,7 @@ func TestMailConfig(t *testing.T) {
 	}
 	for _, wrong := range []struct {
 		c    serveCommand
-		said string
+		want string
 	}{
 		{serveCommand{SMTP: "mail.hailam.vn", MailFrom: "vp@hailam.vn"}, "host:port"},
 		{serveCommand{SMTP: ":25", MailFrom: "vp@hailam.vn"}, "host:port"},
@@ -38,7 +38,7 @@ func TestMailConfig(t *testing.T) {
 		{serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPUser: "vp"}, "go together"},
 		{serveCommand{SMTP: "mail.hailam.vn:587", MailFrom: "vp@hailam.vn", SMTPPassword: "1"}, "go together"},
 	} {
-		if _, _, err := wrong.c.mailConfig(); err == nil || !strings.Contains(err.Error(), wrong.said) {
+		if _, _, err := wrong.c.mailConfig(); err == nil || !strings.Contains(err.Error(), wrong.want) {
 			t.Errorf("%+v: %v", wrong.c, err)
 		}
 	}

@@ -46,46 +46,46 @@ func TestBackupFailureIsReported(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	p := start(t, dir, "--backups", filepath.Join(t.TempDir(), "usb", "room"),
 		"--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
-	desk := p.signIn(firstID, firstPIN)
-	for end := time.Now().Add(20 * time.Second); desk.maintenanceAlerts(t).Backup == "" && time.Now().Before(end); {
+	secretary := p.signIn(firstID, firstPIN)
+	for end := time.Now().Add(20 * time.Second); secretary.maintenanceAlerts(t).Backup == "" && time.Now().Before(end); {
 		time.Sleep(20 * time.Millisecond) // the folder is checked in the background
 	}
-	if got := desk.maintenanceAlerts(t); got.Backup != "missing" || !got.LastBackup.IsZero() {
-		t.Errorf("the secretary is told %+v", got)
+	if got := secretary.maintenanceAlerts(t); got.Backup != "missing" || !got.LastBackup.IsZero() {
+		t.Errorf("the secretary's alerts are %+v", got)
 	}
-	if f := desk.metrics(t); !strings.Contains(f, "\nphonghop_backup_trouble 1\n") || !strings.Contains(f, "\nphonghop_backup_last_timestamp_seconds 0\n") {
-		t.Errorf("figures: %s", f)
+	if f := secretary.metrics(t); !strings.Contains(f, "\nphonghop_backup_trouble 1\n") || !strings.Contains(f, "\nphonghop_backup_last_timestamp_seconds 0\n") {
+		t.Errorf("metrics: %s", f)
 	}
 	person := protocol.CreatePersonRequest{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
-	if status, err := desk.call("POST", "/v1/people", person, nil); status != http.StatusCreated || err != nil {
+	if status, err := secretary.call("POST", "/v1/people", person, nil); status != http.StatusCreated || err != nil {
 		t.Fatal(status, err)
 	}
 	if got := p.signIn("hung", "730164").maintenanceAlerts(t); got.Backup != "" {
-		t.Errorf("a colleague is told %+v", got)
+		t.Errorf("another user's alerts are %+v", got)
 	}
 	awaitTrue(t, "the log line", func() bool {
 		var log struct{ Lines []protocol.LogEntry }
-		_, _ = desk.call("GET", "/v1/server-log", nil, &log)
+		_, _ = secretary.call("GET", "/v1/server-log", nil, &log)
 		return slices.ContainsFunc(log.Lines, func(l protocol.LogEntry) bool { return strings.Contains(l.Message, "backups are not being made") })
 	})
 	p.kill()
 	if n := strings.Count(p.stderr.String(), "reconnect the disk or share"); n != 1 {
-		t.Errorf("the operator is told %d times:\n%s", n, p.stderr.String())
+		t.Errorf("the warning was logged %d times, want 1:\n%s", n, p.stderr.String())
 	}
 
 	p = start(t, dir, "--backups", "-")
-	desk = p.signIn(firstID, firstPIN)
-	if got := desk.maintenanceAlerts(t); got.Backup != "" {
-		t.Errorf("where no backups are wanted the secretary is told %+v", got)
+	secretary = p.signIn(firstID, firstPIN)
+	if got := secretary.maintenanceAlerts(t); got.Backup != "" {
+		t.Errorf("with backups off, the secretary's alerts are %+v", got)
 	}
-	if f := desk.metrics(t); strings.Contains(f, "phonghop_backup") || !strings.Contains(f, "\nphonghop_documents_damaged 0\n") {
-		t.Errorf("figures: %s", f)
+	if f := secretary.metrics(t); strings.Contains(f, "phonghop_backup") || !strings.Contains(f, "\nphonghop_documents_damaged 0\n") {
+		t.Errorf("metrics: %s", f)
 	}
 	p.kill()
 	if n := strings.Count(p.stderr.String(), "scheduled backups are turned off"); n != 1 {
-		t.Errorf("the operator is told %d times:\n%s", n, p.stderr.String())
+		t.Errorf("the warning was logged %d times, want 1:\n%s", n, p.stderr.String())
 	}
 	if _, err := os.Stat(filepath.Join(dir, "backups")); !os.IsNotExist(err) {
-		t.Errorf("a folder for backups: %v", err)
+		t.Errorf("a backup folder exists although backups are off: %v", err)
 	}
 }

@@ -58,7 +58,7 @@ func command(t testing.TB, args ...string) *exec.Cmd {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(self, args...) //nolint:gosec // this very test
+	cmd := exec.Command(self, args...) //nolint:gosec // the test binary
 	cmd.Env = append(os.Environ(), envRunAsServer+"=1")
 	return cmd
 }
@@ -99,8 +99,8 @@ func (p *process) awaitAddress() {
 		if _, url, ok := strings.Cut(lines.Text(), "(address)"); ok && p.url == "" {
 			p.url = strings.TrimSpace(url)
 		}
-		if _, finger, ok := strings.Cut(lines.Text(), "(key fingerprint)"); ok {
-			p.fingerprint = strings.TrimSpace(finger)
+		if _, fingerprint, ok := strings.Cut(lines.Text(), "(key fingerprint)"); ok {
+			p.fingerprint = strings.TrimSpace(fingerprint)
 			break
 		}
 	}
@@ -233,7 +233,7 @@ func TestFirstStartAndRestart(t *testing.T) {
 	}
 	<-first.done
 	if !first.cmd.ProcessState.Success() {
-		t.Errorf("asked to end: %s\n%s", first.cmd.ProcessState, first.stderr.String())
+		t.Errorf("exit after SIGTERM: %s\n%s", first.cmd.ProcessState, first.stderr.String())
 	}
 	out, err = command(t, "demo", "--data", dir).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "has a room already") {
@@ -241,7 +241,7 @@ func TestFirstStartAndRestart(t *testing.T) {
 	}
 	second := start(t, dir) // a restart needs no flags and keeps the key
 	if second.fingerprint != first.fingerprint {
-		t.Error("the key has changed over a restart")
+		t.Error("the key changed after a restart")
 	}
 	second.signIn(firstID, firstPIN)
 	if out, err := command(t, "version").Output(); err != nil || !strings.HasPrefix(string(out), "phonghop-server ") {
@@ -252,7 +252,7 @@ func TestFirstStartAndRestart(t *testing.T) {
 // TestKillLosesNothingAcknowledged repeatedly kills the server while commands run. Every acknowledged command must
 // survive and be applied only once.
 func TestKillLosesNothingAcknowledged(t *testing.T) {
-	t.Run("file", killLosesNothing)
+	t.Run("SQLite", killLosesNothing)
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
 		killLosesNothing(t)
@@ -266,7 +266,7 @@ func killLosesNothing(t *testing.T) {
 		t.Fatal(status, err)
 	}
 	var mu sync.Mutex
-	kept := map[string]protocol.CommandResponse{}
+	acked := map[string]protocol.CommandResponse{}
 	for round := range 4 {
 		a = p.signIn(firstID, firstPIN)
 		var wait sync.WaitGroup
@@ -284,14 +284,14 @@ func killLosesNothing(t *testing.T) {
 						return
 					}
 					mu.Lock()
-					kept[id] = answer
+					acked[id] = answer
 					mu.Unlock()
 				}
 			})
 		}
 		for count := 0; count < 40*(round+1); { // some commands are acknowledged, others are in flight
 			mu.Lock()
-			count = len(kept)
+			count = len(acked)
 			mu.Unlock()
 			time.Sleep(time.Millisecond)
 		}
@@ -305,16 +305,16 @@ func killLosesNothing(t *testing.T) {
 		t.Fatal(status, err)
 	}
 	seq := view.Streams[0].Seq
-	for id, answer := range kept {
+	for id, answer := range acked {
 		again, status, err := a.command(id, meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}})
 		if err != nil || status != 200 || again.Positions[0] != answer.Positions[0] || answer.Positions[0].Seq > seq {
 			t.Fatalf("%s: acknowledged at %+v, now %+v (%d, %v); the stream is at %d", id, answer.Positions, again.Positions, status, err, seq)
 		}
 	}
 	if status, err := a.call("GET", "/v1/meetings/m", nil, &view); status != 200 || view.Streams[0].Seq != seq {
-		t.Errorf("commands sent again have moved the stream from %d to %d (%v)", seq, view.Streams[0].Seq, err)
+		t.Errorf("retried commands advanced the stream from %d to %d (%v)", seq, view.Streams[0].Seq, err)
 	}
-	t.Logf("%d acknowledged commands in 4 kills, none lost", len(kept))
+	t.Logf("%d acknowledged commands in 4 kills, none lost", len(acked))
 }
 
 // slowBody sends the first part of a file, then blocks until the server is killed.
@@ -365,7 +365,7 @@ func TestKillDuringUpload(t *testing.T) {
 		return err
 	})
 	if err != nil || len(left) != 0 {
-		t.Errorf("left of the upload: %v %v", left, err)
+		t.Errorf("files left by the interrupted upload: %v %v", left, err)
 	}
 	var up protocol.Problem
 	if status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", strings.NewReader(""), &up); status != 422 || up.Code != "pdf_empty" {
@@ -380,6 +380,6 @@ func TestHelp(t *testing.T) {
 	}
 	out.Reset()
 	if code := run([]string{"nonsense"}, &out, &errOut); code == 0 {
-		t.Error("an unknown command is no error")
+		t.Error("an unknown command exits with 0")
 	}
 }

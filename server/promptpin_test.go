@@ -8,13 +8,13 @@ import (
 // A rejected PIN is explained and asked for again; the server does not exit.
 func TestWeakPINPromptsAgain(t *testing.T) {
 	for _, p := range []struct {
-		typed     []string
-		pin, says string
+		typed        []string
+		pin, message string
 	}{
-		{[]string{"123456"}, "", "no run"},
+		{[]string{"123456"}, "", "not a sequence"},
 		{[]string{"12"}, "", "at least 6 digits"},
 		{[]string{"204060", "204061"}, "", "differ"},
-		{[]string{"204060", "204060"}, "204060", "once more"},
+		{[]string{"204060", "204060"}, "204060", "repeat the PIN"},
 	} {
 		var out strings.Builder
 		left := p.typed
@@ -23,8 +23,8 @@ func TestWeakPINPromptsAgain(t *testing.T) {
 			left = left[1:]
 			return next, nil
 		})
-		if err != nil || got != p.pin || len(left) != 0 || !strings.Contains(out.String(), p.says) {
-			t.Errorf("%v: %q, %v, %d left, said %q", p.typed, got, err, len(left), out.String())
+		if err != nil || got != p.pin || len(left) != 0 || !strings.Contains(out.String(), p.message) {
+			t.Errorf("%v: %q, %v, %d inputs left, output %q", p.typed, got, err, len(left), out.String())
 		}
 	}
 }

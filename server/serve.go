@@ -72,14 +72,14 @@ func (c serveCommand) scheduler(log *slog.Logger) *backup.Scheduler {
 }
 
 // backupDir resolves the value of --backups to a directory, or "" if backups are off.
-func backupDir(said, data string) string {
-	switch filepath.Base(said) {
+func backupDir(output, data string) string {
+	switch filepath.Base(output) {
 	case "-": // kong has converted "-" to an absolute path
 		return ""
 	case ".":
 		return filepath.Join(data, "backups")
 	}
-	return said
+	return output
 }
 
 // Run implements the command.
@@ -175,21 +175,21 @@ func promptFirstStart(first app.RoomSetup, out io.Writer) (app.RoomSetup, error)
 	}
 	in := bufio.NewReader(os.Stdin)
 	for _, q := range []struct {
-		ask  string
-		into *string
+		prompt string
+		answer *string
 	}{
 		{"Tên phòng họp (name of the room): ", &first.Room},
 		{"Họ tên thư ký đầu tiên (full name of the first secretary): ", &first.Secretary},
 	} {
-		for *q.into == "" {
-			if _, err := fmt.Fprint(out, q.ask); err != nil {
+		for *q.answer == "" {
+			if _, err := fmt.Fprint(out, q.prompt); err != nil {
 				return first, err
 			}
 			line, err := in.ReadString('\n')
 			if err != nil {
 				return first, fmt.Errorf("no answer: %w", err)
 			}
-			*q.into = strings.TrimSpace(line)
+			*q.answer = strings.TrimSpace(line)
 		}
 	}
 	for first.PIN == "" {
@@ -208,7 +208,7 @@ func promptFirstStart(first app.RoomSetup, out io.Writer) (app.RoomSetup, error)
 // promptPIN reads a PIN twice without echo. If it is too weak or the entries differ, it prints why and returns "".
 func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 	var typed [2]string
-	for i, ask := range []string{"Mã PIN của thư ký, từ 6 chữ số (the secretary's PIN): ", "Nhập lại (once more): "} {
+	for i, ask := range []string{"Mã PIN của thư ký, từ 6 chữ số (the secretary's PIN): ", "Nhập lại (repeat the PIN): "} {
 		if _, err := fmt.Fprint(out, ask); err != nil {
 			return "", err
 		}
@@ -218,13 +218,13 @@ func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 		}
 		_, _ = fmt.Fprintln(out)
 		if account.ValidateSecret(pin) != nil && i == 0 {
-			_, _ = fmt.Fprintln(out, "Mã PIN cần ít nhất 6 chữ số và khó đoán, không phải 123456 hay 111111 (at least 6 digits, no run and no repetition).")
+			_, _ = fmt.Fprintln(out, "Mã PIN cần ít nhất 6 chữ số và khó đoán, không phải 123456 hay 111111 (at least 6 digits, not a sequence or a repetition).")
 			return "", nil
 		}
 		typed[i] = pin
 	}
 	if typed[0] != typed[1] {
-		_, _ = fmt.Fprintln(out, "Hai lần nhập không giống nhau (the two differ).")
+		_, _ = fmt.Fprintln(out, "Hai lần nhập không giống nhau (the two entries differ).")
 		return "", nil
 	}
 	return typed[0], nil
@@ -267,7 +267,7 @@ func errorWithHint(err error) string {
 	return err.Error()
 }
 
-const sameStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was made"
+const sameStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was created"
 
 // hints lists what to do about each error. The first match is used.
 var hints = []struct {
@@ -275,7 +275,7 @@ var hints = []struct {
 	text string
 }{
 	{sqlite.ErrLocked, "another server uses this data folder: stop it, or give another folder"},
-	{sqlite.ErrForeignDatabase, "the folder has a phonghop.db that is not ours: give another folder"},
+	{sqlite.ErrForeignDatabase, "phonghop.db in this folder belongs to another program: use another folder"},
 	{sqlite.ErrNewerSchema, "a newer server has used this folder: update this program"},
 	{sqlite.ErrDamaged, "the database is damaged: move the data folder away, and restore the last backup with phonghop-server restore"},
 	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
@@ -293,5 +293,5 @@ var hints = []struct {
 	{backup.ErrDocumentDamaged, "to restore everything else, add --skip-damaged"},
 	{backup.ErrDamaged, "try an earlier backup: name its .json file"},
 	{engine.ErrStorageFull, "the disk is full: free some space"},
-	{os.ErrPermission, "this user may not do that: check who owns the folder, and use a port above 1023"},
+	{os.ErrPermission, "permission denied: check who owns the folder, and use a port above 1023"},
 }

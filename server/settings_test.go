@@ -34,7 +34,7 @@ func TestSettingsFile(t *testing.T) {
 func TestClusterFlagsCheckedBeforeConnecting(t *testing.T) {
 	t.Setenv("PHONGHOP_FIRST_PAGE", "true")
 	t.Setenv("PHONGHOP_DATABASE", "postgres://127.0.0.1:1/none")
-	for _, c := range []struct{ cluster, files, listen, says string }{
+	for _, c := range []struct{ cluster, files, listen, want string }{
 		{":7443", "/srv/share", ":0", "as 10.0.0.1:7443"},
 		{"0.0.0.0:7443", "/srv/share", ":0", "as 10.0.0.1:7443"},
 		{"10.0.0.1", "/srv/share", ":0", "as 10.0.0.1:7443"},
@@ -42,7 +42,7 @@ func TestClusterFlagsCheckedBeforeConnecting(t *testing.T) {
 		{"10.0.0.1:7443", "/srv/share", "nowhere", "listen on nowhere"},
 	} {
 		out, err := command(t, "serve", "--data", t.TempDir(), "--cluster", c.cluster, "--files", c.files, "--listen", c.listen).CombinedOutput()
-		if err == nil || !strings.Contains(string(out), c.says) {
+		if err == nil || !strings.Contains(string(out), c.want) {
 			t.Errorf("%+v: %v: %s", c, err, out)
 		}
 	}

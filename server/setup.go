@@ -23,7 +23,7 @@ type setupCommand struct {
 // setupTimeout bounds each request. Hashing and saving the PIN can be slow.
 const setupTimeout = time.Minute
 
-var errNotAwaitingSetup = errors.New("no server waits for its room's name there: either the room has been made already, or the service is not running")
+var errNotAwaitingSetup = errors.New("no server is waiting for setup at this address: either the room exists already, or the service is not running")
 
 // Run implements the command. It submits the setup page for an administrator who has only a terminal.
 func (c setupCommand) Run(ctx context.Context, out io.Writer) error {

@@ -30,42 +30,42 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 				return strings.TrimSpace(rest)
 			}
 		}
-		t.Fatalf("the server ended without saying %q", mark)
+		t.Fatalf("the server exited without printing %q", mark)
 		return ""
 	}
 	at := after("at this machine, open)")
-	wantHealthy(t, at, "waits for its room's name")
+	wantHealthy(t, at, "waiting for setup")
 
 	for _, host := range []string{"room.example.vn", "192.0.2.7"} { // host names that an attacker's page could resolve to this machine
 		if status, _ := post(t, at, host, url.Values{}); status != http.StatusForbidden {
-			t.Errorf("asked as %s: %d", host, status)
+			t.Errorf("Host %s: status %d, want 403", host, status)
 		}
 	}
 	form := url.Values{"room": {"Phòng họp số 2"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {"480264"}}
 	if status, page := post(t, at, "", form); status != http.StatusUnprocessableEntity || !strings.Contains(page, "không giống nhau") || !strings.Contains(page, firstSecretary) {
-		t.Errorf("two PINs: %d %s", status, page)
+		t.Errorf("different PINs: %d %s", status, page)
 	}
 	name := []string{"setup", "--at", at, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin"}
-	if said, err := command(t, append(name, "123456")...).CombinedOutput(); err == nil || !strings.Contains(string(said), "quá dễ đoán") {
-		t.Errorf("a weak PIN: %v %s", err, said)
+	if output, err := command(t, append(name, "123456")...).CombinedOutput(); err == nil || !strings.Contains(string(output), "quá dễ đoán") {
+		t.Errorf("a weak PIN: %v %s", err, output)
 	}
-	said, err := command(t, append(name, firstPIN)...).CombinedOutput()
+	output, err := command(t, append(name, firstPIN)...).CombinedOutput()
 	if err != nil {
-		t.Fatalf("%v: %s", err, said)
+		t.Fatalf("%v: %s", err, output)
 	}
-	if !recoveryKeyPattern.Match(said) {
-		t.Errorf("setup did not print the recovery sheet: %s", said)
+	if !recoveryKeyPattern.Match(output) {
+		t.Errorf("setup did not print the recovery sheet: %s", output)
 	}
 	address, code := after("(address)"), after("(room's code)")
-	if !strings.Contains(string(said), code) || !strings.Contains(string(said), "https://127.0.0.1:") {
-		t.Errorf("the room at %s with code %s was announced as %s", address, code, said)
+	if !strings.Contains(string(output), code) || !strings.Contains(string(output), "https://127.0.0.1:") {
+		t.Errorf("the room at %s with code %s was announced as %s", address, code, output)
 	}
 	p := &process{t: t, url: address, fingerprint: after("(key fingerprint)")}
 	p.signIn(firstID, firstPIN)
 	wantHealthy(t, address, "the room is open")
 
-	if said, err := command(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).CombinedOutput(); err == nil || !strings.Contains(string(said), "already") {
-		t.Errorf("a second time: %v %s", err, said)
+	if output, err := command(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).CombinedOutput(); err == nil || !strings.Contains(string(output), "already") {
+		t.Errorf("a second time: %v %s", err, output)
 	}
 }
 
@@ -73,8 +73,8 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 func wantHealthy(t *testing.T, url, want string) {
 	t.Helper()
 	_, at, _ := strings.Cut(url, "://")
-	if said, err := command(t, "health", "--listen", at).CombinedOutput(); err != nil || !strings.Contains(string(said), want) {
-		t.Errorf("health at %s: %v %s", at, err, said)
+	if output, err := command(t, "health", "--listen", at).CombinedOutput(); err != nil || !strings.Contains(string(output), want) {
+		t.Errorf("health at %s: %v %s", at, err, output)
 	}
 }
 
@@ -87,8 +87,8 @@ func TestHealthFailsWithoutServer(t *testing.T) {
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if said, err := command(t, "health", "--listen", at).CombinedOutput(); err == nil {
-		t.Errorf("a server that is not there is well: %s", said)
+	if output, err := command(t, "health", "--listen", at).CombinedOutput(); err == nil {
+		t.Errorf("health succeeded without a server: %s", output)
 	}
 }
 

@@ -23,7 +23,7 @@ type verifyLogCommand struct {
 }
 
 var (
-	errLogChanged  = errors.New("the log is NOT as it was written")
+	errLogChanged  = errors.New("the log was MODIFIED")
 	errDataChanged = errors.New("stored data does NOT match the log; see docs/admin/verify-log.md for what to do")
 )
 
@@ -72,7 +72,7 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (found app.
 // printer writes formatted output and remembers the first write error.
 type printer struct {
 	out     io.Writer
-	missing bool
+	missing bool // a --seen head was not found
 	err     error
 }
 
@@ -84,19 +84,19 @@ func (p *printer) line(format string, args ...any) {
 
 func (p *printer) chain(name string, c codec.ChainReport) {
 	if b := c.Broken; b != nil {
-		p.line("%s: line %d is not as it was written, or one before it is missing: %s, %s\n", name, b.Line, b.What, b.At.Format("2006-01-02 15:04:05 MST"))
+		p.line("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Line, b.What, b.At.Format("2006-01-02 15:04:05 MST"))
 		if c.LegacyEntries == b.Line {
-			p.line("          an earlier version wrote the lines up to this one: one of them has changed since the first start of this version\n")
+			p.line("          an earlier version wrote the lines up to this one, and one of them has changed since the upgrade\n")
 		}
 		return
 	}
 	if c.Entries == 0 {
-		p.line("%s: nothing yet\n", name)
+		p.line("%s: empty\n", name)
 		return
 	}
-	p.line("%s: %d lines, as they were written\n", name, c.Entries)
+	p.line("%s: %d lines, unmodified\n", name, c.Entries)
 	if c.LegacyEntries > 0 {
-		p.line("          the first %d are from an earlier version: unchanged since the first start of this one\n", c.LegacyEntries)
+		p.line("          the first %d are from an earlier version, and unchanged since the upgrade\n", c.LegacyEntries)
 	}
 	p.line("          head %s\n", c.Head)
 }
@@ -120,10 +120,10 @@ func (p *printer) audit(r verifylog.Report) {
 func (p *printer) seen(head string, found codec.ChainReports) {
 	for name, c := range map[string]codec.ChainReport{"meetings": found.Events, "sign-ins": found.SignIns} {
 		if n, ok := c.Seen[head]; ok {
-			p.line("%s: the log of the %s still begins with the %d lines that this head names\n", head, name, n)
+			p.line("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
 			return
 		}
 	}
 	p.missing = true
-	p.line("%s: NO log here has this head: what it names was changed or taken away, or, of sign-ins, is older than they are kept\n", head)
+	p.line("%s: NO log here has this head: its lines were changed or removed, or are sign-ins past their retention period\n", head)
 }

@@ -181,9 +181,9 @@ func (f *auditFixture) secretVote() {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	for ; ; time.Sleep(10 * time.Millisecond) {
-		sight, _, err := f.Registry.Vote(ctx, firstID, "m", "i", "secret")
+		view, _, err := f.Registry.Vote(ctx, firstID, "m", "i", "secret")
 		noError(f.t, err)
-		if sight.Voting.HasResult() {
+		if view.Voting.HasResult() {
 			break
 		}
 	}
@@ -202,11 +202,11 @@ func (f *auditFixture) privateNotes() {
 	}
 }
 
-// tasks gives enough of them that the person's stream gets a snapshot.
+// tasks assigns so many tasks that the person's stream gets a snapshot.
 func (f *auditFixture) tasks() {
 	for n := range 300 {
-		give := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstID}, Assignee: task.Party{Person: firstID}}
-		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.key(), Payload: give})
+		send := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstID}, Assignee: task.Party{Person: firstID}}
+		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.key(), Payload: send})
 		if err != nil || r.Code != "" {
 			f.t.Fatal(r, err)
 		}

@@ -19,10 +19,10 @@ import (
 const postgresReplace = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
 
 // checkTamperings applies each statement to a fresh copy of a database.
-func checkTamperings(t *testing.T, server *pgtest.Server, honest, schema string, cases []tampering, args ...string) {
+func checkTamperings(t *testing.T, server *pgtest.Server, original, schema string, cases []tampering, args ...string) {
 	t.Helper()
-	args = append(args, "--seen", verifiedHead(t, append(args, "--database", honest)...))
-	u, err := url.Parse(honest)
+	args = append(args, "--seen", verifiedHead(t, append(args, "--database", original)...))
+	u, err := url.Parse(original)
 	noError(t, err)
 	template := strings.TrimPrefix(u.Path, "/")
 	u.Path = "/tampered"
@@ -60,7 +60,7 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	database := server.Database(t)
 	registry, err := postgres.OpenRegistry(t.Context(), database)
 	noError(t, err)
-	at, err := app.Location{Dir: t.TempDir(), Database: database, Register: registry}.ForRoom("a", nil)
+	at, err := app.Location{Dir: t.TempDir(), Database: database, Registry: registry}.ForRoom("a", nil)
 	noError(t, errors.Join(err, registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
 	noError(t, app.Move(t.Context(), auditedRoom(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &auditFixture{t: t}

@@ -33,7 +33,7 @@ func verifiedHead(t *testing.T, args ...string) string {
 	t.Helper()
 	code, out := verifyLog(args...)
 	if code != 0 || strings.Contains(out, "not checked") {
-		t.Fatalf("honest data: exit %d: %s", code, out)
+		t.Fatalf("unmodified data: exit %d: %s", code, out)
 	}
 	return regexp.MustCompile(`head ([0-9a-f]{64})`).FindStringSubmatch(out)[1]
 }
@@ -91,16 +91,16 @@ func tamperings(replace string) []tampering {
 		{"UPDATE original SET hash = (SELECT hash FROM document)", `record "original/`},
 		{"DELETE FROM original", `record "original/`},
 		{"UPDATE page SET words = (SELECT words FROM page WHERE number = 2)", `record "page/`},
-		{"UPDATE entry SET hash = NULL", "NOT as it was written"},
-		{"DELETE FROM entry WHERE stream = " + stream("records/baseline"), "NOT as it was written"},
+		{"UPDATE entry SET hash = NULL", "was MODIFIED"},
+		{"DELETE FROM entry WHERE stream = " + stream("records/baseline"), "was MODIFIED"},
 	}
 }
 
 const sqliteReplace = "CAST(replace(CAST(%s AS TEXT), '%s', '%s') AS BLOB)"
 
 func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
-	honest := auditedRoom(t, "")
-	head := verifiedHead(t, "--data", honest)
+	original := auditedRoom(t, "")
+	head := verifiedHead(t, "--data", original)
 	for _, c := range append(tamperings(sqliteReplace),
 		tampering{"DELETE FROM task_person WHERE task = 't1'", "wrong people"},
 		tampering{"UPDATE task_person SET person = 'other' WHERE task = 't1'", "wrong people"},
@@ -111,13 +111,13 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 			DROP TABLE drawer; ALTER TABLE twins RENAME TO drawer`, `"drawer/form/minutes" differs`},
 	) {
 		t.Run(c.sql, func(t *testing.T) {
-			dir := copyFolder(t, honest)
+			dir := copyFolder(t, original)
 			sqlitetest.Alter(t, dir, c.sql)
 			wantMismatch(t, c.want, "--data", dir, "--seen", head)
 		})
 	}
 	t.Run("snapshots that are old, absent or differently encoded are no mismatch", func(t *testing.T) {
-		dir := copyFolder(t, honest)
+		dir := copyFolder(t, original)
 		for _, statement := range []string{
 			"UPDATE snapshot SET state = CAST(' ' || CAST(state AS TEXT) AS BLOB)",
 			fmt.Sprintf("UPDATE snapshot SET reducer = reducer - 1, state = x'00' WHERE reducer = %d", meeting.ReducerVersion),
@@ -132,12 +132,12 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		}
 	})
 	t.Run("ballots", func(t *testing.T) {
-		dir := copyFolder(t, honest)
+		dir := copyFolder(t, original)
 		sqlitetest.AlterFile(t, filepath.Join(dir, ballots.FileName), "UPDATE slot SET ballots = zeroblob(length(ballots))")
 		wantMismatch(t, `ballots of "m/i/secret"`, "--data", dir)
 	})
 	t.Run("files", func(t *testing.T) {
-		dir := copyFolder(t, honest)
+		dir := copyFolder(t, original)
 		files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 		noError(t, errors.Join(err, os.WriteFile(files[0], []byte("cấp 9 tỷ"), 0o600), os.Remove(files[1])))
 		wantMismatch(t, filepath.Base(files[0])+`" does not have that hash`, "--data", dir)
@@ -146,7 +146,7 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		wantMismatch(t, "give --files", "--data", dir)
 	})
 	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
-		dir := copyFolder(t, honest)
+		dir := copyFolder(t, original)
 		sqlitetest.Alter(t, dir, "UPDATE drawer SET title = 'x'")
 		f := &auditFixture{t: t}
 		f.open(app.Location{Dir: dir})

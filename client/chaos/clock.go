@@ -51,7 +51,7 @@ func buildServer(ctx context.Context, dir string) (program string, c *skewedCloc
 		replace[at] = filepath.Join(dir, name)
 		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // writes to its own temporary directory
 	}
-	for _, name := range []string{"serve.go", "folder.go"} {
+	for _, name := range []string{"serve.go", "datadir.go"} {
 		data, err := os.ReadFile(filepath.Join(from, name))
 		if err != nil {
 			return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)

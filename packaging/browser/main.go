@@ -22,12 +22,12 @@ import (
 )
 
 // maxWasmBytes limits the uncompressed size of the client, which a device must hold and compile in full. Before
-// raising it, think twice and note the reason here. Growth beyond 35 MB came from letters, search across meetings,
+// raising it, think twice and note the reason here. Growth beyond 35 MB came from e-mail, search across meetings,
 // editing documents in place, and tasks, without a new library.
 const maxWasmBytes = 39e6
 
 func main() {
-	quality := flag.Int("quality", brotli.BestCompression, "how hard brotli tries, 0 to 11; 9 is enough for a test")
+	quality := flag.Int("quality", brotli.BestCompression, "brotli compression level, 0 to 11")
 	flag.Parse()
 	if flag.NArg() != 3 {
 		fmt.Fprintln(os.Stderr, "browser [-quality N] PROGRAM.wasm WASM_EXEC.js FOLDER")
@@ -73,7 +73,7 @@ func writeFiles(program, runtime, folder string, quality int) error {
 			return err
 		}
 	}
-	_, err = fmt.Printf("client for browsers: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", mb(len(data)), mb(len(br)), mb(len(gz)))
+	_, err = fmt.Printf("browser client: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", mb(len(data)), mb(len(br)), mb(len(gz)))
 	return err
 }
 

@@ -41,11 +41,12 @@ type options struct {
 
 func main() {
 	o := options{}
-	flag.StringVar(&o.programs, "programs", "bin", "folder of the programs phonghop-server and phonghop")
-	flag.StringVar(&o.screenshotDir, "pictures", "demo-pictures", "where photographs are left")
-	flag.StringVar(&o.listen, "listen", ":8443", "where the server listens for the room; on a port of its own, and this machine only, without a screen")
-	flag.DurationVar(&o.stepTimeout, "within", 2*time.Minute, "how long one step may take")
-	flag.BoolVar(&o.headless, "headless", os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "", "play by itself on screens that nobody sees")
+	flag.StringVar(&o.programs, "programs", "bin", "folder that contains phonghop-server and phonghop")
+	flag.StringVar(&o.screenshotDir, "pictures", "demo-pictures", "folder for the screenshots")
+	flag.StringVar(&o.listen, "listen", ":8443", "the server's listen address; headless runs use a free loopback port instead")
+	flag.DurationVar(&o.stepTimeout, "timeout", 2*time.Minute, "timeout of each step")
+	flag.DurationVar(&o.stepTimeout, "within", 2*time.Minute, "former name of -timeout")
+	flag.BoolVar(&o.headless, "headless", os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "", "run a scripted meeting on virtual displays")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -68,7 +69,7 @@ func run(ctx context.Context, o options) (err error) {
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
 
-	logf("filling a room with the sample meeting")
+	logf("creating the sample meeting")
 	if err := h.CreateSample(ctx); err != nil {
 		return err
 	}
@@ -97,7 +98,7 @@ func runInteractive(ctx context.Context, h *harness.Env, o options) error {
 		select {
 		case <-p.Done:
 			if p.Err != nil && ctx.Err() == nil {
-				return fmt.Errorf("%s ended: %w\n%s", p.Name, p.Err, p.LogTail())
+				return fmt.Errorf("%s exited: %w\n%s", p.Name, p.Err, p.LogTail())
 			}
 		case <-ctx.Done():
 			return nil
@@ -142,5 +143,5 @@ func printPeople(h *harness.Env) {
 	for _, p := range h.People {
 		fmt.Printf("  %-10s PIN %s  %s  %s\n", p.Role, p.PIN, p.Name, p.Position)
 	}
-	fmt.Printf("\n  Another device in this network joins at port %d of this machine.\n\n", h.API.Address.Port)
+	fmt.Printf("\n  Other devices on this network can join at port %d of this machine.\n\n", h.API.Address.Port)
 }

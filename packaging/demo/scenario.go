@@ -43,26 +43,26 @@ func runScenario(ctx context.Context, h *harness.Env, screenshotDir string) (err
 		}
 	}()
 	for _, step := range []struct {
-		says string
+		name string
 		do   func(context.Context) error
 	}{
-		{"the chair, a delegate and the projector take their seats", s.openWindows},
-		{"the chair opens the meeting and calls the first item", s.openMeeting},
-		{"the chair and the delegate tap to the presented page", s.openPresentedPage},
+		{"the chair, a delegate and the projector open their windows", s.openWindows},
+		{"the chair opens the meeting and starts the first item", s.openMeeting},
+		{"the chair and the delegate open the presented page", s.openPresentedPage},
 		{"the chair turns to page 2", s.turnTo(2)},
 		{"the chair turns to page 3", s.turnTo(3)},
-		{"a delegate comes late, and is on the same page", s.joinLate},
-		{"the chair turns to page 4, for four windows", s.turnTo(4)},
-		{"the delegate has the floor, and the projector names him", s.giveFloor},
-		{"photographs", func(ctx context.Context) error { return s.saveScreenshots(ctx, "") }},
+		{"a delegate joins late and sees the same page", s.joinLate},
+		{"the chair turns to page 4, and all four windows follow", s.turnTo(4)},
+		{"the delegate has the floor, and the projector shows their name", s.giveFloor},
+		{"saving screenshots", func(ctx context.Context) error { return s.saveScreenshots(ctx, "") }},
 		{"the chair closes the meeting", s.closeMeeting},
 	} {
-		logf("%s", step.says)
+		logf("%s", step.name)
 		if err := step.do(ctx); err != nil {
-			return fmt.Errorf("%s: %w", step.says, err)
+			return fmt.Errorf("%s: %w", step.name, err)
 		}
 	}
-	logf("every window showed every step; photographs are in %s", screenshotDir)
+	logf("every window showed every step; screenshots are in %s", screenshotDir)
 	return nil
 }
 
@@ -70,8 +70,8 @@ func (s *scenario) openWindows(ctx context.Context) (err error) {
 	if s.chair, err = s.PersonFor(initialWindows[0]); err != nil {
 		return err
 	}
-	for _, seat := range initialWindows {
-		if err := s.openWindow(ctx, seat); err != nil {
+	for _, spec := range initialWindows {
+		if err := s.openWindow(ctx, spec); err != nil {
 			return err
 		}
 	}
@@ -83,13 +83,13 @@ func (s *scenario) openWindows(ctx context.Context) (err error) {
 }
 
 // openWindow opens a window on a new screen and waits until it has content.
-func (s *scenario) openWindow(ctx context.Context, seat harness.WindowSpec) error {
-	sc, err := s.NewScreen(ctx, seat)
+func (s *scenario) openWindow(ctx context.Context, spec harness.WindowSpec) error {
+	sc, err := s.NewScreen(ctx, spec)
 	if err != nil {
 		return err
 	}
 	s.screens = append(s.screens, sc)
-	if _, err := s.StartClient(seat, sc.Env()); err != nil {
+	if _, err := s.StartClient(spec, sc.Env()); err != nil {
 		return err
 	}
 	return s.waitForContent(ctx, sc)
@@ -201,7 +201,7 @@ func (s *scenario) closeMeeting(ctx context.Context) error {
 
 // waitFollowers waits until at least that many people follow the presenter.
 func (s *scenario) waitFollowers(ctx context.Context, people int64) error {
-	return s.WaitFor(ctx, fmt.Sprintf("%d follow the presenter", people), func(context.Context) (bool, error) {
+	return s.WaitFor(ctx, fmt.Sprintf("%d people follow the presenter", people), func(context.Context) (bool, error) {
 		return s.followers.Count.Load() >= people, nil
 	})
 }
@@ -213,7 +213,7 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Sc
 	}
 	for _, sc := range screens {
 		before := sc.Last
-		err := s.WaitFor(ctx, sc.Spec.Name+" shows it", func(ctx context.Context) (bool, error) {
+		err := s.WaitFor(ctx, sc.Spec.Name+" shows the change", func(ctx context.Context) (bool, error) {
 			now, err := sc.Screenshot(ctx)
 			if err != nil {
 				return false, err

@@ -1,4 +1,4 @@
-# The client as a package, by nfpm: paths are those of the folder that packages.sh lays out.
+# nfpm configuration of the client package. Paths are relative to the staging folder of packages.sh.
 name: phonghop
 arch: ${ARCH}
 version: ${VERSION}
@@ -9,7 +9,7 @@ maintainer: phonghop
 license: Apache-2.0
 description: |
   Paperless meeting room
-  Documents of a meeting on the own screen: read, write on them, follow who presents, and vote.
+  Read and annotate meeting documents, follow the presenter, and vote.
 umask: 0o022
 contents:
   - src: phonghop
@@ -28,7 +28,7 @@ contents:
     dst: /usr/share/doc/phonghop/copyright
     file_info: {mode: 0644}
 overrides:
-  # The libraries of windows are looked for while the program runs.
+  # The X11 and OpenGL libraries are loaded at run time.
   deb:
     depends: ["libc6 (>= ${GLIBC})", libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, libxrandr2, libxrender1, libxxf86vm1]
   rpm:

@@ -32,7 +32,7 @@ else
     glibc=$(objdump -T "$program" | grep -o 'GLIBC_[0-9.]*' | sort -Vu | tail -n 1 | cut -d_ -f2)
 fi
 SOURCE_DATE_EPOCH=$(git -C "$top" log -1 --format=%ct 2>/dev/null || echo 0)
-VERSION=$("$top/packaging/numbers.sh" "$version")
+VERSION=$("$top/packaging/format-version.sh" "$version")
 export SOURCE_DATE_EPOCH VERSION ARCH="$arch" GLIBC="$glibc"
 # Keep the packages reproducible.
 find "$stage" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +

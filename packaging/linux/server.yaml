@@ -1,4 +1,4 @@
-# The server as a package, by nfpm: paths are those of the folder that packages.sh lays out.
+# nfpm configuration of the server package. Paths are relative to the staging folder of packages.sh.
 name: phonghop-server
 arch: ${ARCH}
 version: ${VERSION}
@@ -9,7 +9,7 @@ maintainer: phonghop
 license: Apache-2.0
 description: |
   Server of a paperless meeting room
-  Agenda and documents of a meeting, read, presented, written on and voted on by devices of the room's own network.
+  Serves agendas, documents, annotations and votes to the devices on the room's network.
 umask: 0o022
 contents:
   - src: phonghop-server
@@ -35,7 +35,7 @@ scripts:
   postremove: server/after-remove.sh
 overrides:
   deb:
-    # What reads files of Word, Excel and PowerPoint, and photos of iPhones.
+    # These convert Word, Excel and PowerPoint files, and iPhone photos.
     recommends: [libreoffice-writer-nogui, libreoffice-calc-nogui, libreoffice-impress-nogui, bubblewrap, faketime, fonts-crosextra-carlito, libheif-examples]
   rpm:
     recommends: [libreoffice-writer, libreoffice-calc, libreoffice-impress, bubblewrap, libfaketime, google-carlito-fonts, libheif-tools]

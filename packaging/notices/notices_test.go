@@ -26,7 +26,7 @@ func TestEveryComponentHasNotice(t *testing.T) {
 		"SIL OPEN FONT LICENSE", "Lucide Icons",
 	} {
 		if !strings.Contains(out.String(), part) {
-			t.Errorf("nothing is said of %q", part)
+			t.Errorf("the notices lack %q", part)
 		}
 	}
 }

@@ -163,11 +163,11 @@ func fontComponents(file string) ([]component, error) {
 			words = append(words, s)
 		}
 	}
-	beside, err := readComponent(filepath.Base(file), []string{filepath.Dir(file)})
+	licences, err := readComponent(filepath.Base(file), []string{filepath.Dir(file)})
 	if own, _ := f.Name(nil, sfnt.NameIDLicense); err != nil && own == "" {
 		return nil, err
 	}
-	return []component{{name: "The font " + filepath.Base(file), texts: append([]string{strings.Join(words, "\n")}, beside.texts...)}}, nil
+	return []component{{name: "The font " + filepath.Base(file), texts: append([]string{strings.Join(words, "\n")}, licences.texts...)}}, nil
 }
 
 // writeGrouped writes each distinct text once, under the names of all components that use it.
@@ -185,7 +185,7 @@ func writeGrouped(out io.Writer, parts []component) error {
 			}
 		}
 	}
-	if _, err := io.WriteString(out, "phonghop contains the work of others. Here is whose, and under which terms.\n"); err != nil {
+	if _, err := io.WriteString(out, "phonghop includes the following third-party software, under these licences.\n"); err != nil {
 		return err
 	}
 	for _, text := range order {

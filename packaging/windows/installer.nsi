@@ -1,9 +1,9 @@
-; The installer for Windows: the client, and on request the room's server.
+; Windows installer for the client and, optionally, the server.
 ;
-;   phonghop-windows-setup.exe                  asks
-;   phonghop-windows-setup.exe /S               installs the client without a question
-;   phonghop-windows-setup.exe /S /SERVER       the server as well; /SERVER=ONLY without the client
-;   "C:\Program Files\phonghop\uninstall.exe" /S     removes the programs, and keeps what people and the room have
+;   phonghop-windows-setup.exe                  interactive
+;   phonghop-windows-setup.exe /S               installs the client silently
+;   phonghop-windows-setup.exe /S /SERVER       also installs the server; /SERVER=ONLY omits the client
+;   "C:\Program Files\phonghop\uninstall.exe" /S     removes the programs and keeps all data
 Unicode true
 ; lzma would save a fifth of the size, and take six times as long.
 SetCompressor zlib
@@ -37,7 +37,7 @@ VIAddVersionKey /LANG=0 "LegalCopyright" "Apache License 2.0"
 !define MUI_UNICON "${ICON}"
 !define MUI_WELCOMEFINISHPAGE_BITMAP "${SIDE}"
 !define MUI_COMPONENTSPAGE_SMALLDESC
-; What is deleted with the next start needs none: the page would restart the room's server in a meeting.
+; Never offer a reboot, which could stop the server during a meeting. Leftover files are deleted at the next boot.
 !define MUI_FINISHPAGE_NOREBOOTSUPPORT
 !define MUI_FINISHPAGE_RUN
 !define MUI_FINISHPAGE_RUN_TEXT "$(open)"
@@ -56,25 +56,25 @@ VIAddVersionKey /LANG=0 "LegalCopyright" "Apache License 2.0"
 !macroend
 !insertmacro text name "Phòng họp không giấy" "Paperless meeting room"
 !insertmacro text screen "Màn hình chung của phòng họp" "The meeting room's big screen"
-!insertmacro text client "Ứng dụng cho người dự họp" "The app for those who take part"
-!insertmacro text client_what "Đọc tài liệu, theo dõi trình bày, ghi chú và biểu quyết. Cài trên máy của từng người." "Read documents, follow who presents, take notes and vote. For everybody's computer."
+!insertmacro text client "Ứng dụng cho người dự họp" "The app for participants"
+!insertmacro text client_what "Đọc tài liệu, theo dõi trình bày, ghi chú và biểu quyết. Cài trên máy của từng người." "Read documents, follow the presenter, take notes and vote. Install it on each participant's computer."
 !insertmacro text server "Máy chủ của phòng họp" "The room's server"
-!insertmacro text server_what "Chỉ cài trên một máy trong phòng họp, luôn bật trong giờ họp. Tự chạy cùng máy." "On one computer of the room only, which stays on during meetings. It starts with the computer."
+!insertmacro text server_what "Chỉ cài trên một máy trong phòng họp, luôn bật trong giờ họp. Tự chạy cùng máy." "Install it on only one computer, which stays on during meetings. It starts automatically."
 !insertmacro text server_page "Máy chủ phòng họp" "The room's server"
 !insertmacro text server_fails "Chưa khởi động được máy chủ:" "The server could not be started:"
-!insertmacro text stays "Dữ liệu phòng họp vẫn còn trong thư mục sau. Cài lại máy chủ thì dùng tiếp được." "The room's data is still in this folder, and a server that is installed again goes on with it."
+!insertmacro text stays "Dữ liệu phòng họp vẫn còn trong thư mục sau. Cài lại máy chủ thì dùng tiếp được." "The room's data remains in this folder. A reinstalled server will use it."
 !insertmacro text open "Mở ngay" "Open it now"
 !insertmacro text old "Cần Windows 10 hoặc Windows 11, bản 64 bit." "This needs Windows 10 or Windows 11, 64 bit."
-!insertmacro text drop "Xóa cả tài liệu, ghi chú và cài đặt mà ứng dụng đã lưu của mọi người dùng trên máy này?$\r$\n$\r$\nGhi chú chưa gửi về phòng họp sẽ mất." "Delete the documents, notes and settings, too, that the app has kept of all users of this computer?$\r$\n$\r$\nNotes that have not reached the room yet will be lost."
+!insertmacro text drop "Xóa cả tài liệu, ghi chú và cài đặt mà ứng dụng đã lưu của mọi người dùng trên máy này?$\r$\n$\r$\nGhi chú chưa gửi về phòng họp sẽ mất." "Also delete the documents, notes and settings that the app has stored for all users of this computer?$\r$\n$\r$\nNotes that have not been sent to the server will be lost."
 
-; A program that runs cannot be replaced, but it can be renamed: nobody has to close anything.
-!macro aside FILE
+; A running program cannot be replaced, but it can be renamed, so users need not close it.
+!macro move_aside FILE
   Delete "$INSTDIR\${FILE}.old"
   Rename "$INSTDIR\${FILE}" "$INSTDIR\${FILE}.old"
   Delete /REBOOTOK "$INSTDIR\${FILE}.old"
 !macroend
 
-; The firewall would ask the first user, who may not answer. Rooms are found by multicast DNS.
+; Allow multicast DNS for room discovery. Otherwise the firewall asks the first user, who may lack the rights.
 !macro firewall DO
   nsExec::Exec 'netsh advfirewall firewall delete rule name="phonghop client"'
   Pop $0
@@ -100,7 +100,7 @@ Section "-common"
 SectionEnd
 
 Section "$(client)" client
-  !insertmacro aside phonghop.exe
+  !insertmacro move_aside phonghop.exe
   File "/oname=phonghop.exe" "${DIST}\phonghop-windows-amd64.exe"
   CreateShortcut "$SMPROGRAMS\$(name).lnk" "$INSTDIR\phonghop.exe"
   CreateShortcut "$SMPROGRAMS\$(screen).lnk" "$INSTDIR\phonghop.exe" "--projector"
@@ -109,8 +109,8 @@ Section "$(client)" client
 SectionEnd
 
 Section /o "$(server)" server
-  ; The service is ended and started again by its own program.
-  !insertmacro aside phonghop-server.exe
+  ; "service install" stops and restarts an existing service.
+  !insertmacro move_aside phonghop-server.exe
   File "/oname=phonghop-server.exe" "${DIST}\phonghop-server-windows-amd64.exe"
   nsExec::ExecToStack '"$INSTDIR\phonghop-server.exe" service install'
   Pop $0
@@ -120,7 +120,7 @@ Section /o "$(server)" server
     MessageBox MB_ICONEXCLAMATION "$(server_fails)$\r$\n$\r$\n$1" /SD IDOK
     SetErrorLevel 2
   ${EndIf}
-  ; Until the room has a name this is the page that asks for it, then the room.
+  ; This URL shows the setup page until the room is created, and then the room.
   WriteINIStr "$SMPROGRAMS\$(server_page).url" "InternetShortcut" "URL" "${PAGE}"
 SectionEnd
 
@@ -147,7 +147,7 @@ Function .onInit
     SetErrorLevel 1
     Quit
   ${EndIf}
-  ; A newer version takes the place of what is there.
+  ; An upgrade selects the components that are already installed.
   ${If} ${FileExists} "$INSTDIR\phonghop-server.exe"
     !insertmacro SelectSection ${server}
     ${IfNot} ${FileExists} "$INSTDIR\phonghop.exe"
@@ -165,7 +165,7 @@ Function .onInit
   ${EndIf}
 FunctionEnd
 
-; The installer has an administrator's rights; what it opens has the user's.
+; Opening through Explorer drops the installer's administrator rights.
 Function open
   ${If} ${SectionIsSelected} ${server}
     Exec '"$WINDIR\explorer.exe" "${PAGE}"'
@@ -179,7 +179,7 @@ Function un.onInit
 FunctionEnd
 
 Section "un.client"
-  ; The names of both languages: the system's may have changed since.
+  ; Remove the shortcuts in both languages, because the system language may have changed.
   !macro unlink NAME
     Delete "$SMPROGRAMS\${NAME}.lnk"
     Delete "$DESKTOP\${NAME}.lnk"
@@ -189,7 +189,7 @@ Section "un.client"
   !insertmacro unlink "Màn hình chung của phòng họp"
   !insertmacro unlink "The meeting room's big screen"
   !insertmacro firewall delete
-  !insertmacro aside phonghop.exe
+  !insertmacro move_aside phonghop.exe
 
   MessageBox MB_YESNO|MB_ICONQUESTION|MB_DEFBUTTON2 "$(drop)" /SD IDNO IDNO kept
   StrCpy $0 0
@@ -199,7 +199,7 @@ Section "un.client"
     ReadRegStr $2 HKLM "${PROFILES}\$1" "ProfileImagePath"
     ExpandEnvStrings $2 $2
     ${If} $2 != ""
-      ; rd follows no links that a user may have put there, RMDir does.
+      ; Unlike RMDir, rd does not follow links that a user may have created there.
       nsExec::Exec 'cmd /c rd /s /q "$2\AppData\Local\phonghop" "$2\AppData\Roaming\fyne\vn.phonghop.client"'
       Pop $3
     ${EndIf}
@@ -213,7 +213,7 @@ Section "un.server"
     nsExec::ExecToStack '"$INSTDIR\phonghop-server.exe" service remove'
     Pop $0
     Pop $1
-    !insertmacro aside phonghop-server.exe
+    !insertmacro move_aside phonghop-server.exe
     Delete "$SMPROGRAMS\Máy chủ phòng họp.url"
     Delete "$SMPROGRAMS\The room's server.url"
     ReadEnvStr $0 ProgramData

@@ -20,8 +20,8 @@ done
 $here/icon.sh "$work/phonghop.ico"
 convert -size 164x314 'xc:#0b5a8f' '(' server/internal/webclient/page/icon-512.png -gravity center -extent 360x360 -resize 88x88 ')' \
     -gravity center -composite -type truecolor "BMP3:$work/side.bmp"
-numbers=$(packaging/numbers.sh "$version" numbers)
-makensis -V2 -INPUTCHARSET UTF8 "-DVERSION=$(packaging/numbers.sh "$version")" "-DNUMBERS=$numbers" "-DDIST=$dist" \
+numbers=$(packaging/format-version.sh "$version" numbers)
+makensis -V2 -INPUTCHARSET UTF8 "-DVERSION=$(packaging/format-version.sh "$version")" "-DNUMBERS=$numbers" "-DDIST=$dist" \
     "-DICON=$work/phonghop.ico" "-DSIDE=$work/side.bmp" ${SIGN_CERT:+-DSIGN="$(pwd)/$here/sign.sh"} "-XOutFile $dist/phonghop-windows-setup.exe" $here/installer.nsi
 
 # Group Policy accepts only MSI packages. MSI compares only three version fields.

@@ -8,8 +8,8 @@
 set -eu
 what=$1
 cd "$(dirname "$0")/../.."
-numbers=$(packaging/numbers.sh "$2" numbers)
-text=$(packaging/numbers.sh "$2")
+numbers=$(packaging/format-version.sh "$2" numbers)
+text=$(packaging/format-version.sh "$2")
 if [ "$what" = client ]; then
     name=phonghop.exe description='Phòng họp không giấy'
 else

@@ -3,11 +3,11 @@ package main
 import (
 	"bytes"
 	"context"
-	_ "embed" // explained.txt
+	_ "embed" // known-differences.txt
 	"errors"
 	"fmt"
 	"image"
-	_ "image/jpeg" // what the server draws
+	_ "image/jpeg" // the server renders some pages as JPEG
 	"image/png"
 	"io"
 	"os"
@@ -26,13 +26,13 @@ const (
 	maxWordsShown     = 6    // of the words that differ
 )
 
-//go:embed explained.txt
-var explained string
+//go:embed known-differences.txt
+var knownDifferencesFile string
 
-// knownDifferences returns the reasons in explained.txt, by file name.
+// knownDifferences returns the reasons in known-differences.txt, by file name.
 func knownDifferences() map[string]string {
 	out := map[string]string{}
-	for line := range strings.Lines(explained) {
+	for line := range strings.Lines(knownDifferencesFile) {
 		name, reason, ok := strings.Cut(strings.TrimSpace(line), "\t")
 		if ok && !strings.HasPrefix(name, "#") {
 			out[name] = strings.TrimSpace(reason)
@@ -93,8 +93,8 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	if err != nil && !errors.Is(err, errUnreadable) {
 		return "", err
 	}
-	if alike, a, b := compareWords(read.String(), theirs); err == nil && alike < minWordSimilarity {
-		out = append(out, fmt.Sprintf("words %.0f%% alike (only here: %s; only there: %s)", 100*alike, abbreviate(a), abbreviate(b)))
+	if similarity, a, b := compareWords(read.String(), theirs); err == nil && similarity < minWordSimilarity {
+		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)", 100*similarity, abbreviate(a), abbreviate(b)))
 	}
 	drawn, err := c.ours.Draw(ctx, path, page, renderWidth, document.Rect{})
 	if err != nil {
@@ -112,7 +112,7 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 		return "", err
 	}
 	if part := imageDiffRatio(a, b); part > maxTileDiffRatio {
-		out = append(out, fmt.Sprintf("%.1f%% of the picture", 100*part))
+		out = append(out, fmt.Sprintf("%.1f%% of the image differs", 100*part))
 		if err := c.saveImage(path, page, sideBySide(a, b)); err != nil {
 			return "", err
 		}

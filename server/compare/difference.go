@@ -12,7 +12,7 @@ import (
 
 // compareWords compares two texts regardless of word order, which is ambiguous for columns and tables. alike is 1 if
 // all words match.
-func compareWords(ours, theirs string) (alike float64, onlyOurs, onlyTheirs []string) {
+func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs []string) {
 	a, b := tokens(ours), tokens(theirs)
 	counts := map[string]int{}
 	for _, w := range b {

@@ -19,15 +19,15 @@ func TestCompareWords(t *testing.T) {
 	}{
 		{"nothing", "", " \n", 1, "", ""},
 		{"another order", "một hai\nba", "ba\nmột\nhai", 1, "", ""},
-		{"a ligature, a sign and another spelling of a tone", "fi hòa, bình", "ﬁ hoà bình", 1, "", ""},
-		{"a broken word", "thành phố lam", "thành ph ố lam", 1 - 3.0/7, "phố", "ph ố"},
-		{"a divided word", "cộng-\nhòa", "cộnghòa", 1, "", ""},
-		{"one more", "một một", "một", 1 - 1.0/3, "một", ""},
+		{"a ligature, punctuation and another tone placement", "fi hòa, bình", "ﬁ hoà bình", 1, "", ""},
+		{"a split word", "thành phố lam", "thành ph ố lam", 1 - 3.0/7, "phố", "ph ố"},
+		{"a hyphenated word", "cộng-\nhòa", "cộnghòa", 1, "", ""},
+		{"a repeated word", "một một", "một", 1 - 1.0/3, "một", ""},
 		{"one side has none", "", "dự thảo", 0, "", "dự thảo"},
 	} {
-		alike, a, b := compareWords(c.ours, c.theirs)
-		if math.Abs(alike-c.alike) > 1e-9 || strings.Join(a, " ") != c.onlyOurs || strings.Join(b, " ") != c.onlyTheirs {
-			t.Errorf("%s: %v, %q, %q", c.name, alike, a, b)
+		similarity, a, b := compareWords(c.ours, c.theirs)
+		if math.Abs(similarity-c.alike) > 1e-9 || strings.Join(a, " ") != c.onlyOurs || strings.Join(b, " ") != c.onlyTheirs {
+			t.Errorf("%s: %v, %q, %q", c.name, similarity, a, b)
 		}
 	}
 }
@@ -53,7 +53,7 @@ func TestImageDiffRatio(t *testing.T) {
 		{"the same", page(128, true), page(128, true), 0},
 		{"another size", page(128, true), page(256, true), 0},
 		{"a seal is missing", page(128, false), page(128, true), 1.0 / 16},
-		{"smaller than a part", page(1, false), page(128, false), 0},
+		{"smaller than a tile", page(1, false), page(128, false), 0},
 	} {
 		if got := imageDiffRatio(c.a, c.b); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
@@ -61,10 +61,10 @@ func TestImageDiffRatio(t *testing.T) {
 	}
 }
 
-// Each line of explained.txt names a distinct file and gives a reason.
+// Each line of known-differences.txt names a distinct file and gives a reason.
 func TestKnownDifferences(t *testing.T) {
 	lines := 0
-	for line := range strings.Lines(explained) {
+	for line := range strings.Lines(knownDifferencesFile) {
 		if !strings.HasPrefix(line, "#") {
 			lines++
 		}
@@ -93,6 +93,6 @@ func TestFindPDFs(t *testing.T) {
 		t.Errorf("%q, %v", got, err)
 	}
 	if _, err := findPDFs([]string{t.TempDir()}); err == nil {
-		t.Error("an empty folder is compared")
+		t.Error("an empty folder was accepted")
 	}
 }

@@ -1,10 +1,10 @@
 // Command compare extracts text from PDF files and renders them, both with the server's code and with Poppler
 // (pdftotext, pdftoppm), and reports the pages that differ. README.md explains the known differences.
 //
-//	compare [-pages N] [-pictures FOLDER] [FILE or FOLDER ...]
+//	compare [-pages N] [-images FOLDER] [FILE or FOLDER ...]
 //
-// Without arguments it uses the sample meeting's documents and the papers directory. It exits with 1 if a page differs
-// and explained.txt gives no reason.
+// Without arguments it uses the sample meeting's documents and the samples directory. It exits with 1 if a page differs
+// and known-differences.txt gives no reason.
 package main
 
 import (
@@ -28,10 +28,11 @@ func main() {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
-	pages := flag.Int("pages", 3, "how many pages of each file")
-	pictures := flag.String("pictures", "", "a folder for the pages whose pictures differ, both side by side")
+	pages := flag.Int("pages", 3, "number of pages to compare in each file")
+	imageDir := flag.String("images", "", "folder for side-by-side images of the pages that differ")
+	flag.StringVar(imageDir, "pictures", "", "former name of -images")
 	flag.Parse()
-	found, err := run(context.Background(), os.Stdout, *pages, *pictures, flag.Args())
+	found, err := run(context.Background(), os.Stdout, *pages, *imageDir, flag.Args())
 	switch {
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "compare:", err)
@@ -42,7 +43,7 @@ func main() {
 }
 
 // run compares the files and returns how many pages differ for no known reason.
-func run(ctx context.Context, out io.Writer, pages int, pictures string, args []string) (found int, err error) {
+func run(ctx context.Context, out io.Writer, pages int, imageDir string, args []string) (found int, err error) {
 	dir, err := os.MkdirTemp("", "compare")
 	if err != nil {
 		return 0, err
@@ -57,8 +58,8 @@ func run(ctx context.Context, out io.Writer, pages int, pictures string, args []
 	if err != nil {
 		return 0, err
 	}
-	if pictures != "" {
-		if err := os.MkdirAll(pictures, 0o750); err != nil {
+	if imageDir != "" {
+		if err := os.MkdirAll(imageDir, 0o750); err != nil {
 			return 0, err
 		}
 	}
@@ -68,7 +69,7 @@ func run(ctx context.Context, out io.Writer, pages int, pictures string, args []
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
-	c := comparison{ours: pool, theirs: poppler{dir: dir}, pages: pages, imageDir: pictures, out: out, reasons: knownDifferences()}
+	c := comparison{ours: pool, theirs: poppler{dir: dir}, pages: pages, imageDir: imageDir, out: out, reasons: knownDifferences()}
 	for _, f := range files {
 		if err := c.compareFile(ctx, f); err != nil {
 			return 0, err
@@ -89,7 +90,7 @@ func codeCacheDir(otherwise string) string {
 
 // samplePDFs are fictional documents as produced by office software, signing software and copiers.
 //
-//go:embed papers
+//go:embed samples
 var samplePDFs embed.FS
 
 // writeSamples writes samplePDFs and the sample meeting's documents to dir.
@@ -105,7 +106,7 @@ func writeSamples(dir string) (files []string, err error) {
 		}
 		files = append(files, path)
 	}
-	return append(files, filepath.Join(dir, "papers")), os.CopyFS(dir, samplePDFs)
+	return append(files, filepath.Join(dir, "samples")), os.CopyFS(dir, samplePDFs)
 }
 
 // findPDFs returns the named files and the PDF files in the named directories, in order.

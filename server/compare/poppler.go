@@ -20,7 +20,7 @@ type poppler struct{ dir string }
 const pageTimeout = 30 * time.Second
 
 // errUnreadable means that Poppler cannot open the page.
-var errUnreadable = errors.New("not opened")
+var errUnreadable = errors.New("poppler cannot open the page")
 
 func (p poppler) extractText(ctx context.Context, file string, page int) (string, error) {
 	n := strconv.Itoa(page)

@@ -190,8 +190,8 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 // pageAbout returns a page of ten lines that mention about.
 func pageAbout(about string) (out document.Text) {
 	for i := range 10 {
-		said := fmt.Sprintf("Line %c tells what there is to know of %s and of nothing else", 'a'+i, about)
-		out.Lines = append(out.Lines, document.Line{Words: []document.Word{{Text: said, Box: document.Box{X: 72, Y: 72 + 20*float32(i), W: 400, H: 12}}}})
+		line := fmt.Sprintf("Line %c tells what there is to know of %s and of nothing else", 'a'+i, about)
+		out.Lines = append(out.Lines, document.Line{Words: []document.Word{{Text: line, Box: document.Box{X: 72, Y: 72 + 20*float32(i), W: 400, H: 12}}}})
 	}
 	return out
 }

@@ -46,13 +46,13 @@ func (r *Room) RestoreBackup(file string) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	boxes, err := ballots.Open(ctx, dir)
+	ballotStore, err := ballots.Open(ctx, dir)
 	if err != nil {
 		r.t.Fatal(err)
 	}
 	r.t.Cleanup(func() {
 		r.Stop()
-		if err := boxes.Close(); err != nil {
+		if err := ballotStore.Close(); err != nil {
 			r.t.Error(err)
 		}
 		if err := db.Close(); err != nil {
@@ -64,7 +64,7 @@ func (r *Room) RestoreBackup(file string) {
 		r.t.Fatal(err)
 	}
 	p := &r.deps
-	p.Log, p.Accounts, p.SignIns, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.AuditLog(), db.Documents(), db.Notes(), boxes, blobs, db.KVStore()
+	p.Log, p.Accounts, p.SignIns, p.Documents, p.Notes, p.Ballots, p.Blobs, p.KV = db.Log(), db.Accounts(), db.AuditLog(), db.Documents(), db.Notes(), ballotStore, blobs, db.KVStore()
 	r.dir, p.ImageCacheDir = dir, filepath.Join(dir, "pages")
 	r.Start()
 }

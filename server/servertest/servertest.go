@@ -46,7 +46,7 @@ type Room struct {
 	Annotating func()
 	// AdvertisedAddress is the host:port that the server advertises for other devices.
 	AdvertisedAddress string
-	// $, if set, supplies the health report in language "vi" or "en".
+	// Health, if set, supplies the health report in language "vi" or "en".
 	Health func(language string) protocol.HealthReport
 	// Fallback is the host:port that the server advertises as another cluster node, from the next Start on.
 	Fallback string
@@ -120,23 +120,23 @@ func NewDurable(t testing.TB) *Room {
 	return newRoom(t, dir, db.Log(), db.Accounts(), db.Documents(), db.Notes(), db.AuditLog(), db.MailQueue(), db.KVStore())
 }
 
-func newRoom(t testing.TB, dir string, log engine.Log, secrets account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, letters mailqueue.Store, kept kvstore.Store) *Room {
+func newRoom(t testing.TB, dir string, log engine.Log, accounts account.Store, records document.Store, notes privatenotes.Store, signIns audit.Store, mailQueue mailqueue.Store, kv kvstore.Store) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	boxes, err := ballots.Open(context.Background(), dir)
+	ballotStore, err := ballots.Open(context.Background(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		if err := boxes.Close(); err != nil {
+		if err := ballotStore.Close(); err != nil {
 			t.Error(err)
 		}
 	})
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", settings: memorySettings{}, deps: app.Dependencies{
-		Log: log, Accounts: secrets, SignIns: signIns, KV: kept, Documents: records, Notes: notes, Ballots: boxes, Mail: letters,
+		Log: log, Accounts: accounts, SignIns: signIns, KV: kv, Documents: records, Notes: notes, Ballots: ballotStore, Mail: mailQueue,
 		Blobs: blobs, Renderer: Renderer{}, ImageCacheDir: filepath.Join(dir, "pages"),
 		HashParams: account.HashParams{Memory: 64, Passes: 1}, Logger: slog.New(slog.DiscardHandler),
 	}}
@@ -166,19 +166,19 @@ func (r *Room) Start() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	figures := prometheus.NewRegistry()
-	letters := mailqueue.New(mailqueue.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
+	metrics := prometheus.NewRegistry()
+	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: r.Now, Log: r.deps.Logger})
 	if !r.WithoutMail {
-		letters.Transport = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
+		mailQueue.Transport = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.Mail.Dial}
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	left := make(chan struct{})
-	go func() { letters.Run(ctx); close(left) }()
-	r.stopMail = func() { cancel(); <-left }
+	done := make(chan struct{})
+	go func() { mailQueue.Run(ctx); close(done) }()
+	r.stopMail = func() { cancel(); <-done }
 	r.web, err = web.New(web.Config{
-		Registry: r.services.Registry, Accounts: r.services.Accounts, SignInLog: r.services.SignIns, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: letters, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.services.Ballots, Room: r.ID, Program: "test",
+		Registry: r.services.Registry, Accounts: r.services.Accounts, SignInLog: r.services.SignIns, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: Renderer{Annotating: r.annotating}, Ballots: r.services.Ballots, Room: r.ID, Program: "test",
 		Fingerprint: identity.Fingerprint(), Code: identity.Code(), Authority: identity.CertificatePEM(), Certificates: identity, Now: r.Now,
-		Metrics: figures, Gatherer: figures,
+		Metrics: metrics, Gatherer: metrics,
 		Health:            r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		Fallback:          func() string { return r.Fallback },
@@ -233,10 +233,10 @@ func (r *Room) Stop() {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
 	if err := r.web.Close(ctx); err != nil {
-		r.t.Errorf("sockets did not end: %v", err)
+		r.t.Errorf("close the sockets: %v", err)
 	}
 	if err := r.http.Close(); err != nil {
-		r.t.Errorf("close the door: %v", err)
+		r.t.Errorf("close the HTTP server: %v", err)
 	}
 	<-r.served
 	r.stopMail()
@@ -262,7 +262,7 @@ func (r *Room) Services() *app.Services { return r.services }
 func (r *Room) Log() *memlog.Log {
 	l, ok := r.deps.Log.(*memlog.Log)
 	if !ok {
-		r.t.Fatal("the log is another one")
+		r.t.Fatal("the room has no in-memory log")
 	}
 	return l
 }
@@ -271,7 +271,7 @@ func (r *Room) Log() *memlog.Log {
 func (r *Room) AccountStore() *account.MemoryStore {
 	s, ok := r.deps.Accounts.(*account.MemoryStore)
 	if !ok {
-		r.t.Fatal("the store of secrets is another one")
+		r.t.Fatal("the room has no in-memory account store")
 	}
 	return s
 }

@@ -307,9 +307,9 @@ func (b *browserTab) screenshot() (img image.Image) {
 		if err != nil {
 			return err
 		}
-		seen, err := png.Decode(bytes.NewReader(data))
+		actual, err := png.Decode(bytes.NewReader(data))
 		if err == nil {
-			img = toRGBA(seen)
+			img = toRGBA(actual)
 		}
 		return err
 	})

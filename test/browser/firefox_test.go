@@ -107,17 +107,17 @@ func newFirefoxTab(t testing.TB, h *testServer, d device) *browserTab {
 // startXvfb starts a virtual display, which Firefox needs for WebGL, and returns its environment.
 func startXvfb(t testing.TB, d device) []string {
 	t.Helper()
-	number, tells, err := os.Pipe()
+	number, writeEnd, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(t.Context(), "Xvfb", "-displayfd", "3", "-nolisten", "tcp", "-screen", "0", fmt.Sprintf("%dx%dx24", d.width+200, d.height+200))
-	cmd.ExtraFiles = []*os.File{tells}
+	cmd.ExtraFiles = []*os.File{writeEnd}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Process.Kill(); _ = cmd.Wait() })
-	_ = tells.Close()
+	_ = writeEnd.Close()
 	output, err := bufio.NewReader(number).ReadString('\n')
 	if err != nil {
 		t.Fatalf("Xvfb: %v", err)

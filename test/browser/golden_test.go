@@ -63,20 +63,20 @@ func downscale(img image.Image) *image.RGBA {
 
 // diffRatio returns the share of pixels in which two images clearly differ, or 1 if their sizes differ. It tolerates a
 // shift by one pixel.
-func diffRatio(kept, seen *image.RGBA) float64 {
-	if kept.Bounds() != seen.Bounds() {
+func diffRatio(golden, actual *image.RGBA) float64 {
+	if golden.Bounds() != actual.Bounds() {
 		return 1
 	}
 	near := func(x, y int) bool {
 		for _, d := range [...]image.Point{{0, 0}, {-1, 0}, {1, 0}, {0, -1}, {0, 1}, {-1, -1}, {1, -1}, {-1, 1}, {1, 1}} {
 			at := image.Pt(x, y).Add(d)
-			if at.In(kept.Rect) && similarColour(kept.RGBAAt(at.X, at.Y), seen.RGBAAt(x, y)) {
+			if at.In(golden.Rect) && similarColour(golden.RGBAAt(at.X, at.Y), actual.RGBAAt(x, y)) {
 				return true
 			}
 		}
 		return false
 	}
-	n, size := 0, seen.Bounds().Size()
+	n, size := 0, actual.Bounds().Size()
 	for y := range size.Y {
 		for x := range size.X {
 			if !near(x, y) {
@@ -127,9 +127,9 @@ func (b *browserTab) assertMatchesGolden(name string) {
 		}
 		return
 	}
-	kept := readGolden(b.t, name)
+	golden := readGolden(b.t, name)
 	for deadline := time.Now().Add(waitTimeout / 2); ; {
-		share := diffRatio(kept, downscale(b.screenshot()))
+		share := diffRatio(golden, downscale(b.screenshot()))
 		if share <= maxDiffRatio {
 			b.t.Logf("%s: %.2f %% of the pixels differ", name, share*100)
 			b.saveScreenshot(name)

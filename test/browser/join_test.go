@@ -214,7 +214,7 @@ func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
 	b.drag(12, [2]point{{m.x - 40, m.y}, {m.x - 40*ratio, m.y}}, [2]point{{m.x + 40, m.y}, {m.x + 40*ratio, m.y}})
 	picture := newIntegralImage(h.renderPage(8, 800))
 	view := rect{float64(b.width) * 0.05, float64(b.height) * 0.15, float64(b.width) * 0.9, float64(b.height) * 0.6}
-	least, grown := 255.0, 0.0
+	least, zoom := 255.0, 0.0
 	b.waitFor("the page is zoomed in", func() bool {
 		screen := newIntegralImage(b.screenshot())
 		least = 255
@@ -223,16 +223,16 @@ func (b *browserTab) checkPinchZoom(h *testServer, at rect) {
 				for dy := -40.0; dy <= 40; dy += 10 {
 					in := rect{m.x + (at.x-m.x)*r + dx, m.y + (at.y-m.y)*r + dy, at.w * r, at.h * r}
 					if d := b.pageDistance(screen, picture, in, view); d < least {
-						least, grown = d, r
+						least, zoom = d, r
 					}
 				}
 			}
 		}
-		return grown > 1.1
+		return zoom > 1.1
 	})
 	b.saveScreenshot("pinched")
-	if grown < ratio*0.88 || grown > ratio*1.12 || least > 14 {
-		b.t.Errorf("a pinch by a factor of %.2f zoomed the page by %.2f (image distance %.1f)", ratio, grown, least)
+	if zoom < ratio*0.88 || zoom > ratio*1.12 || least > 14 {
+		b.t.Errorf("a pinch by a factor of %.2f zoomed the page by %.2f (image distance %.1f)", ratio, zoom, least)
 	}
 }
 

@@ -101,18 +101,18 @@ func startServerWithAllDocuments(t testing.TB) *testServer {
 }
 
 // startServerWith starts a server with the sample meeting on a free port. more holds extra command-line arguments.
-func startServerWith(t testing.TB, papers fixtures.DocumentSet, more []string) *testServer {
+func startServerWith(t testing.TB, documents fixtures.DocumentSet, more []string) *testServer {
 	t.Helper()
 	folder := t.TempDir()
 	program := buildServer(t)
 	h := &testServer{t: t, folder: folder, client: uuid.NewString()}
 	data := filepath.Join(folder, "data")
 	var err error
-	if h.people, err = sharedFixtures.CopySample(t.Context(), papers, data); err != nil {
+	if h.people, err = sharedFixtures.CopySample(t.Context(), documents, data); err != nil {
 		t.Fatalf("copy the sample data: %v", err)
 	}
 	t.Cleanup(func() {
-		if err := sharedFixtures.SaveRenderedPages(papers, data); err != nil {
+		if err := sharedFixtures.SaveRenderedPages(documents, data); err != nil {
 			t.Error(err)
 		}
 	})

@@ -139,13 +139,13 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 
 // longestTaskPerMark returns the longest CPU time of a task after each mark, sorted in ascending order.
 func longestTaskPerMark(all []threadTask) (out []float64) {
-	most := map[int]float64{}
+	longest := map[int]float64{}
 	for _, t := range all {
 		if t.marksBefore > 0 {
-			most[t.marksBefore] = max(most[t.marksBefore], t.cpu)
+			longest[t.marksBefore] = max(longest[t.marksBefore], t.cpu)
 		}
 	}
-	for _, own := range most {
+	for _, own := range longest {
 		out = append(out, own)
 	}
 	slices.Sort(out)

@@ -36,10 +36,10 @@ func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 			a.last = y
 		}
 	}
-	most := minButtonHeight - 1
+	best := minButtonHeight - 1
 	for r, a := range areas {
-		if a.rows > most {
-			most, ok = a.rows, true
+		if a.rows > best {
+			best, ok = a.rows, true
 			at = image.Pt((r.from+r.to)/2, (a.first+a.last)/2)
 		}
 	}

@@ -131,13 +131,13 @@ const (
 // HasContent reports whether the image is not blank.
 func HasContent(img *image.RGBA) bool {
 	count := map[[3]byte]int{}
-	most := 0
+	best := 0
 	for p := 0; p+3 < len(img.Pix); p += 4 {
 		c := [3]byte{img.Pix[p], img.Pix[p+1], img.Pix[p+2]}
 		count[c]++
-		most = max(most, count[c])
+		best = max(best, count[c])
 	}
-	return len(count) >= minColours && float64(most) <= maxDominantShare*float64(len(img.Pix)/4)
+	return len(count) >= minColours && float64(best) <= maxDominantShare*float64(len(img.Pix)/4)
 }
 
 // DiffRatio returns the share of pixels (0 to 1) in which two images clearly differ. It returns 1 if their sizes

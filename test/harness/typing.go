@@ -89,8 +89,8 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 
 // startSessionBus creates a private home directory and starts a D-Bus session for the input method. It returns env
 // with both added.
-func (h *Env) startSessionBus(ctx context.Context, seat string, env []string) ([]string, error) {
-	home := filepath.Join(h.Dir, seat+".home")
+func (h *Env) startSessionBus(ctx context.Context, name string, env []string) ([]string, error) {
+	home := filepath.Join(h.Dir, name+".home")
 	bus := filepath.Join(home, "bus")
 	for name, text := range map[string]string{"bus.conf": fmt.Sprintf(dbusConfig, bus), "fcitx5/profile": fcitxProfile} {
 		file := filepath.Join(home, name)
@@ -100,7 +100,7 @@ func (h *Env) startSessionBus(ctx context.Context, seat string, env []string) ([
 	}
 	env = append(slices.Clone(env), "HOME="+home, "XDG_CONFIG_HOME="+home, "XDG_CACHE_HOME="+home, "XDG_RUNTIME_DIR="+home,
 		"DBUS_SESSION_BUS_ADDRESS=unix:path="+bus, "GSETTINGS_BACKEND=memory", "NO_AT_BRIDGE=1")
-	if _, err := h.Start("D-Bus of "+seat, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env); err != nil {
+	if _, err := h.Start("D-Bus of "+name, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env); err != nil {
 		return nil, err
 	}
 	return env, h.WaitFor(ctx, "D-Bus is ready", func(context.Context) (bool, error) {

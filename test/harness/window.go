@@ -102,14 +102,14 @@ func (w *Window) Elements(ctx context.Context) ([]Element, error) {
 
 // Find waits until an element that contains the text has stopped moving, and returns it. It prefers the shortest text,
 // then the smallest element. If kinds are given, the element must be of one of them.
-func (w *Window) Find(ctx context.Context, words string, kind ...string) (Element, error) {
+func (w *Window) Find(ctx context.Context, substring string, kind ...string) (Element, error) {
 	var last Element
-	err := w.testEnv.WaitFor(ctx, fmt.Sprintf("%s shows %q", w.Spec.Name, words), func(ctx context.Context) (bool, error) {
+	err := w.testEnv.WaitFor(ctx, fmt.Sprintf("%s shows %q", w.Spec.Name, substring), func(ctx context.Context) (bool, error) {
 		elements, err := w.Elements(ctx)
 		if err != nil {
 			return false, nil //nolint:nilerr // the window is busy: poll again
 		}
-		t, ok := bestMatch(elements, words, kind)
+		t, ok := bestMatch(elements, substring, kind)
 		stable := ok && t == last
 		last = t
 		return stable, nil
@@ -121,28 +121,28 @@ func (w *Window) Find(ctx context.Context, words string, kind ...string) (Elemen
 }
 
 // Shows reports whether an element that contains the text is visible now.
-func (w *Window) Shows(ctx context.Context, words string) bool {
+func (w *Window) Shows(ctx context.Context, substring string) bool {
 	elements, err := w.Elements(ctx)
-	_, ok := bestMatch(elements, words, nil)
+	_, ok := bestMatch(elements, substring, nil)
 	return err == nil && ok
 }
 
 // WaitGone waits until no visible element contains the text.
-func (w *Window) WaitGone(ctx context.Context, words string) error {
-	return w.testEnv.WaitFor(ctx, fmt.Sprintf("%s no longer shows %q", w.Spec.Name, words), func(ctx context.Context) (bool, error) {
+func (w *Window) WaitGone(ctx context.Context, substring string) error {
+	return w.testEnv.WaitFor(ctx, fmt.Sprintf("%s no longer shows %q", w.Spec.Name, substring), func(ctx context.Context) (bool, error) {
 		elements, err := w.Elements(ctx)
 		if err != nil {
 			return false, nil //nolint:nilerr // the window is busy: poll again
 		}
-		_, ok := bestMatch(elements, words, nil)
+		_, ok := bestMatch(elements, substring, nil)
 		return !ok, nil
 	})
 }
 
-func bestMatch(elements []Element, words string, kind []string) (Element, bool) {
+func bestMatch(elements []Element, substring string, kind []string) (Element, bool) {
 	var found []Element
 	for _, t := range elements {
-		if strings.Contains(t.Text, words) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
+		if strings.Contains(t.Text, substring) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
 			found = append(found, t)
 		}
 	}
@@ -174,8 +174,8 @@ func (w *Window) VisibleTextError(ctx context.Context) error {
 }
 
 // Tap finds an element by its text, like Find, and clicks it.
-func (w *Window) Tap(ctx context.Context, words string, kind ...string) error {
-	t, err := w.Find(ctx, words, kind...)
+func (w *Window) Tap(ctx context.Context, substring string, kind ...string) error {
+	t, err := w.Find(ctx, substring, kind...)
 	if err != nil {
 		return err
 	}
@@ -189,14 +189,14 @@ func (w *Window) PressKeys(ctx context.Context, names ...string) error {
 
 // TabTo presses Tab until an element that contains the text has the focus, and returns the number of presses. It gives
 // up after 80, more than a user would try.
-func (w *Window) TabTo(ctx context.Context, words string) (presses int, err error) {
+func (w *Window) TabTo(ctx context.Context, substring string) (presses int, err error) {
 	const maxPresses = 80
 	for ; presses <= maxPresses; presses++ {
 		before, err := w.focused(ctx)
 		if err != nil {
 			return presses, err
 		}
-		if strings.Contains(before.Text, words) {
+		if strings.Contains(before.Text, substring) {
 			return presses, nil
 		}
 		if err := w.PressKeys(ctx, "Tab"); err != nil {
@@ -210,7 +210,7 @@ func (w *Window) TabTo(ctx context.Context, words string) (presses int, err erro
 			time.Sleep(25 * time.Millisecond)
 		}
 	}
-	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, words), w.VisibleTextError(ctx))
+	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, substring), w.VisibleTextError(ctx))
 }
 
 // focused returns the smallest focused element with text, or the zero value.

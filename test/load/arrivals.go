@@ -44,7 +44,7 @@ func (a arrivalResult) result() (time.Duration, error) {
 
 // startArrivals starts the arrivals process. done reports how long it took until the last device had the meeting. The
 // devices stay connected until leave is called.
-func (r *benchRun) startArrivals(ctx context.Context, order arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
+func (r *benchRun) startArrivals(ctx context.Context, plan arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, nil, err
@@ -70,9 +70,9 @@ func (r *benchRun) startArrivals(ctx context.Context, order arrivalPlan) (done <
 	}
 	leave = func() { _, _ = in.Close(), cmd.Wait() }
 	for _, p := range r.room.people[:r.devices] {
-		order.People = append(order.People, arrivingUser{p.id, p.token})
+		plan.People = append(plan.People, arrivingUser{p.id, p.token})
 	}
-	if err := json.NewEncoder(in).Encode(order); err != nil {
+	if err := json.NewEncoder(in).Encode(plan); err != nil {
 		leave()
 		return nil, nil, err
 	}
@@ -90,21 +90,21 @@ func (r *benchRun) startArrivals(ctx context.Context, order arrivalPlan) (done <
 // runArrivals is the main function of the arrivals process.
 func runArrivals(in io.Reader, out io.Writer) error {
 	debug.SetGCPercent(800) // no real device pays for the garbage of a thousand
-	var order arrivalPlan
+	var plan arrivalPlan
 	from := json.NewDecoder(in)
-	if err := from.Decode(&order); err != nil {
+	if err := from.Decode(&plan); err != nil {
 		return err
 	}
-	at, err := discovery.ParseAddress(order.At)
+	at, err := discovery.ParseAddress(plan.At)
 	if err != nil {
 		return err
 	}
 	c := &testRoom{api: harness.NewClient(at), key: keypin.New(keypin.Fingerprint{})}
-	all := make([]*device, len(order.People))
+	all := make([]*device, len(plan.People))
 	defer func() { closeAll(all) }()
 	begin := time.Now()
-	_, err = spreadOver(len(all), order.Over, func(i int) (_ time.Duration, err error) {
-		all[i], err = c.join(context.Background(), person{id: order.People[i].ID, token: order.People[i].Token}, order.Meeting, nil)
+	_, err = spreadOver(len(all), plan.Over, func(i int) (_ time.Duration, err error) {
+		all[i], err = c.join(context.Background(), person{id: plan.People[i].ID, token: plan.People[i].Token}, plan.Meeting, nil)
 		return 0, err
 	})
 	a := arrivalResult{Took: time.Since(begin)}

@@ -97,10 +97,10 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 }
 
 func costRows(n int, cost, baseline Measurement) []Row {
-	work := fmt.Sprintf("CPU time of a page turn with %d participants, nobody connected", n)
-	rows := []Row{newRow(work, cost, "target", Measurement{0.3, "ms"}, 1)}
+	label := fmt.Sprintf("CPU time of a page turn with %d participants, nobody connected", n)
+	rows := []Row{newRow(label, cost, "target", Measurement{0.3, "ms"}, 1)}
 	if baseline.Value > 0 { // if the system reports CPU time
-		rows = append(rows, newRow(work, cost, "one durable write and its response", baseline, 0))
+		rows = append(rows, newRow(label, cost, "one durable write and its response", baseline, 0))
 	}
 	return rows
 }
@@ -204,10 +204,10 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 		return nil, err
 	}
 	turn := millis(idle.latencies.quantile(0.5))
-	work := fmt.Sprintf("%d people cast named ballots within 5 s, until each is acknowledged: ", r.devices)
+	label := fmt.Sprintf("%d people cast named ballots within 5 s, until each is acknowledged: ", r.devices)
 	return append(rows,
-		newRow(work+"median", millis(elapsed.quantile(0.5)), "a page turn when idle", turn, 2),
-		newRow(work+"p99", millis(elapsed.quantile(0.99)), "a page turn when idle", turn, 0),
+		newRow(label+"median", millis(elapsed.quantile(0.5)), "a page turn when idle", turn, 2),
+		newRow(label+"p99", millis(elapsed.quantile(0.99)), "a page turn when idle", turn, 0),
 	), nil
 }
 
@@ -301,14 +301,14 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	work := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.devices)
+	label := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.devices)
 	if !r.installed["sqlite"] {
-		return []Row{newRow(work, millis(elapsed), "nothing", Measurement{}, 0)}, nil
+		return []Row{newRow(label, millis(elapsed), "nothing", Measurement{}, 0)}, nil
 	}
 	same, bare, err := r.peers.measureSQLite(ctx, count, r.devices)
 	return []Row{
-		newRow(work, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
-		newRow(work, millis(elapsed), "SQLite, as many bytes without keys", bare, 0),
+		newRow(label, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
+		newRow(label, millis(elapsed), "SQLite, as many bytes without keys", bare, 0),
 	}, err
 }
 

@@ -66,13 +66,13 @@ func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, mark strin
 		}()
 	}
 	f.bytesPerDevice = (p.residentBytes() - before) / float64(n)
-	speaker, err := t.dial(ctx, p)
+	publisher, err := t.dial(ctx, p)
 	if err != nil {
 		return nil, err
 	}
 	go func() { // drain the sender's own copies without counting them
 		for {
-			if _, _, err := speaker.ReadMessage(); err != nil {
+			if _, _, err := publisher.ReadMessage(); err != nil {
 				return
 			}
 		}
@@ -86,7 +86,7 @@ func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, mark strin
 			case []byte:
 				kind, data = 2, m
 			}
-			if err := speaker.WriteMessage(kind, data); err != nil {
+			if err := publisher.WriteMessage(kind, data); err != nil {
 				return err
 			}
 		}

@@ -29,10 +29,10 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
 			return nil, err
 		}
 	}
-	work, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.devices, len(w.arrival)), millis(w.arrival.quantile(0.5))
+	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.devices, len(w.arrival)), millis(w.arrival.quantile(0.5))
 	return []Row{
-		newRow(work, elapsed, "the arrival period", millis(burstDuration), 1.2),
-		newRow(work, elapsed, "the same connections to the baseline server", millis(w.baseline.quantile(0.5)), 0),
+		newRow(label, elapsed, "the arrival period", millis(burstDuration), 1.2),
+		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baseline.quantile(0.5)), 0),
 		newRow("ten page turns a second while they arrive: median", millis(w.burstTurns.quantile(0.5)), "when idle", millis(w.idleTurns.quantile(0.5)), 0),
 		newRow("ten page turns a second while they arrive: p99", millis(w.burstTurns.quantile(0.99)), "when idle", millis(w.idleTurns.quantile(0.99)), 5),
 	}, nil
@@ -56,9 +56,9 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 	if err := measureInterleaved([]*broadcaster{early}, pageCount); err != nil { // warm-up
 		return err
 	}
-	calm := make(chan arrivalResult, 1)
-	time.AfterFunc(burstDuration, func() { calm <- arrivalResult{} })
-	idleTurns, _, err := early.turnPagesUntil(calm)
+	idleDone := make(chan arrivalResult, 1)
+	time.AfterFunc(burstDuration, func() { idleDone <- arrivalResult{} })
+	idleTurns, _, err := early.turnPagesUntil(idleDone)
 	if err != nil {
 		return err
 	}
@@ -68,9 +68,9 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 		return err
 	}
 	defer leave()
-	meanwhile, elapsed, err := early.turnPagesUntil(done)
+	burstTurns, elapsed, err := early.turnPagesUntil(done)
 	w.arrival, w.baseline = append(w.arrival, elapsed), append(w.baseline, baseline)
-	w.idleTurns, w.burstTurns = append(w.idleTurns, idleTurns...), append(w.burstTurns, meanwhile...)
+	w.idleTurns, w.burstTurns = append(w.idleTurns, idleTurns...), append(w.burstTurns, burstTurns...)
 	return err
 }
 
@@ -183,13 +183,13 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	work := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.devices)
-	rows := []Row{newRow(work, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
+	label := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.devices)
+	rows := []Row{newRow(label, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
 	baseline, err := r.baselineLatencies(ctx, len(elapsed))
 	if err != nil {
 		return rows, err
 	}
-	return append(rows, newRow(work, millis(elapsed.quantile(0.999)), "one durable write and its response: p99.9", millis(baseline.quantile(0.999)), 0)), nil
+	return append(rows, newRow(label, millis(elapsed.quantile(0.999)), "one durable write and its response: p99.9", millis(baseline.quantile(0.999)), 0)), nil
 }
 
 // measureStrokes fills two documents with 20 strokes per device (20,000 by default), then times further strokes, sent

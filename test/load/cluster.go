@@ -47,7 +47,7 @@ type clusterResult struct {
 // measure runs the same load on one server and on the cluster, then kills a server of the cluster.
 func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 	t := &Table{At: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
-	alone, err := c.runSingleServer(ctx)
+	single, err := c.runSingleServer(ctx)
 	if err != nil {
 		return t, fmt.Errorf("one server: %w", err)
 	}
@@ -60,27 +60,27 @@ func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 	if err != nil {
 		return t, fmt.Errorf("%d servers: %w", len(hosts), err)
 	}
-	many, err := c.runMeetings(ctx, meetings, c.servers, c.storage.database)
+	clustered, err := c.runMeetings(ctx, meetings, c.servers, c.storage.database)
 	if err != nil {
 		return t, fmt.Errorf("%d servers: %w", len(hosts), err)
 	}
-	t.Rows = c.compare(many, alone)
+	t.Rows = c.compare(clustered, single)
 	rows, err := c.killServer(ctx, meetings)
 	t.Rows = append(t.Rows, rows...)
 	return t, err
 }
 
-func (c *clusterBench) compare(many, alone clusterResult) []Row {
+func (c *clusterBench) compare(clustered, single clusterResult) []Row {
 	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.rooms, len(hosts), c.devices)
 	stroke := "a concurrent stroke, until it is durable: "
 	return []Row{
-		newRow(turn+"median", millis(many.turns.quantile(0.5)), oneServer, millis(alone.turns.quantile(0.5)), 0),
-		newRow(turn+"p99", millis(many.turns.quantile(0.99)), oneServer, millis(alone.turns.quantile(0.99)), 2),
-		newRow(stroke+"median", millis(many.strokes.quantile(0.5)), oneServer, millis(alone.strokes.quantile(0.5)), 0),
-		newRow(stroke+"p99", millis(many.strokes.quantile(0.99)), oneServer, millis(alone.strokes.quantile(0.99)), 0),
-		newRow("CPU time of the servers per joining device", Measurement{many.arrivalCPU, "ms"}, oneServer, Measurement{alone.arrivalCPU, "ms"}, 0),
-		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{many.serverCPU, "ms"}, oneServer, Measurement{alone.serverCPU, "ms"}, 0),
-		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{many.databaseCPU, "ms"}, "the servers", Measurement{many.serverCPU, "ms"}, 0),
+		newRow(turn+"median", millis(clustered.turns.quantile(0.5)), oneServer, millis(single.turns.quantile(0.5)), 0),
+		newRow(turn+"p99", millis(clustered.turns.quantile(0.99)), oneServer, millis(single.turns.quantile(0.99)), 2),
+		newRow(stroke+"median", millis(clustered.strokes.quantile(0.5)), oneServer, millis(single.strokes.quantile(0.5)), 0),
+		newRow(stroke+"p99", millis(clustered.strokes.quantile(0.99)), oneServer, millis(single.strokes.quantile(0.99)), 0),
+		newRow("CPU time of the servers per joining device", Measurement{clustered.arrivalCPU, "ms"}, oneServer, Measurement{single.arrivalCPU, "ms"}, 0),
+		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPU, "ms"}, oneServer, Measurement{single.serverCPU, "ms"}, 0),
+		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{clustered.databaseCPU, "ms"}, "the servers", Measurement{clustered.serverCPU, "ms"}, 0),
 	}
 }
 

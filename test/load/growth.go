@@ -93,10 +93,10 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 	if err != nil {
 		return nil, err
 	}
-	addMemoryRow := func(work string) error {
+	addMemoryRow := func(label string) error {
 		now, err := r.room.fetchMetrics(ctx)
 		if err == nil {
-			rows = append(rows, newRow(work, Measurement{now[metricMemory] / 1e6, "MB"}, "before", Measurement{before[metricMemory] / 1e6, "MB"}, 0))
+			rows = append(rows, newRow(label, Measurement{now[metricMemory] / 1e6, "MB"}, "before", Measurement{before[metricMemory] / 1e6, "MB"}, 0))
 		}
 		return err
 	}
@@ -105,8 +105,8 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 			return nil, err
 		}
 	}
-	work := fmt.Sprintf("memory after %d old meetings were opened once", len(old))
-	if err := addMemoryRow(work); err != nil || r.idleTime <= 0 {
+	label := fmt.Sprintf("memory after %d old meetings were opened once", len(old))
+	if err := addMemoryRow(label); err != nil || r.idleTime <= 0 {
 		return rows, err
 	}
 	r.logf("idling for %v", r.idleTime)
@@ -114,7 +114,7 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, old []string) (rows [
 	case <-ctx.Done():
 	case <-time.After(r.idleTime):
 	}
-	err = addMemoryRow(fmt.Sprintf("%s, %.0f minutes later", work, r.idleTime.Minutes()))
+	err = addMemoryRow(fmt.Sprintf("%s, %.0f minutes later", label, r.idleTime.Minutes()))
 	return rows, err
 }
 

@@ -111,10 +111,10 @@ func yjsUpdate(client, clock int, content []byte) []byte {
 }
 
 // install installs the compared programs and reports which are unavailable.
-func (t *peerSet) install(ctx context.Context, say func(string, ...any)) (have map[string]bool, missing []string) {
+func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (have map[string]bool, missing []string) {
 	have = map[string]bool{}
 	try := func(name string, steps ...[]string) {
-		say("installing %s", name)
+		logf("installing %s", name)
 		for _, s := range steps {
 			cmd := exec.CommandContext(ctx, s[0], s[1:]...) //nolint:gosec // a fixed set of programs
 			cmd.Dir = filepath.Join(t.dir, name)

@@ -29,16 +29,16 @@ func soak(ctx context.Context, c *testRoom, o *options) error {
 	defer f.close()
 	ctx, cancel := context.WithTimeout(ctx, o.soak)
 	defer cancel()
-	life := &backgroundLoad{run: r, id: id}
-	lived := make(chan error, 1)
+	background := &backgroundLoad{run: r, id: id}
+	done := make(chan error, 1)
 	go func() {
-		err := life.loop(ctx)
+		err := background.loop(ctx)
 		cancel() // stop sampling too
-		lived <- err
+		done <- err
 	}()
 	logf("%d devices for %v", o.devices, o.soak)
 	all, err := collectSamples(ctx, c, f, max(time.Second, o.soak/360))
-	if err = errors.Join(err, <-lived); err != nil {
+	if err = errors.Join(err, <-done); err != nil {
 		return err
 	}
 	folder := o.out

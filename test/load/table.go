@@ -39,8 +39,8 @@ type Row struct {
 }
 
 // newRow compares two measurements in the same unit.
-func newRow(work string, ours Measurement, beside string, other Measurement, limit float64) Row {
-	r := Row{Benchmark: work, Ours: ours, ComparedWith: beside, Other: other, MaxRatio: limit}
+func newRow(label string, ours Measurement, comparedWith string, other Measurement, limit float64) Row {
+	r := Row{Benchmark: label, Ours: ours, ComparedWith: comparedWith, Other: other, MaxRatio: limit}
 	if other.Value > 0 {
 		r.Ratio = ours.Value / other.Value
 	}
@@ -82,11 +82,11 @@ func (t *Table) writeMarkdown(w io.Writer) error {
 		if r.MaxRatio > 0 {
 			target = fmt.Sprintf("at most %v: ", r.MaxRatio) + map[bool]string{true: "yes", false: "**no**"}[r.Ratio <= r.MaxRatio]
 		}
-		beside, ratio := "–", "–"
+		comparedWith, ratio := "–", "–"
 		if r.Other.Value > 0 {
-			beside, ratio = fmt.Sprintf("%s: %v", r.ComparedWith, r.Other), fmt.Sprintf("%.2f", r.Ratio)
+			comparedWith, ratio = fmt.Sprintf("%s: %v", r.ComparedWith, r.Other), fmt.Sprintf("%.2f", r.Ratio)
 		}
-		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.Ours, beside, ratio, target)
+		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.Ours, comparedWith, ratio, target)
 	}
 	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s", t.At.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
 	for _, name := range sortedKeys(t.Versions) {

@@ -153,8 +153,8 @@ func (c *scenario) killServerWhileDrawing() error {
 	if err != nil {
 		return err
 	}
-	seat := d.Spec
-	seat.Name = "second-device"
+	spec := d.Spec
+	spec.Name = "second-device"
 	var other *harness.Window
 	return runAll(
 		func() error { c.Server.Kill(); return nil },
@@ -165,7 +165,7 @@ func (c *scenario) killServerWhileDrawing() error {
 		c.waitGone(d, c.label("state.offline_short")),
 		func() (err error) {
 			at := c.API.Address.URL()
-			other, err = c.OpenWindow(c.ctx, seat, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, seat.Name))
+			other, err = c.OpenWindow(c.ctx, spec, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, spec.Name))
 			return err
 		},
 		func() error { return c.tap(other, c.meeting)() },

@@ -138,12 +138,12 @@ func (c *scenario) typeText(w *harness.Window, text string) func() error {
 
 // join starts a client that knows only the server's address, like a new tablet.
 func (c *scenario) join() (err error) {
-	seat := harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820}
-	who, err := c.PersonFor(seat)
+	spec := harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820}
+	who, err := c.PersonFor(spec)
 	if err != nil {
 		return err
 	}
-	c.delegate, err = c.OpenWindow(c.ctx, seat, "--server", c.API.Address.URL(), "--data", filepath.Join(c.Dir, seat.Name))
+	c.delegate, err = c.OpenWindow(c.ctx, spec, "--server", c.API.Address.URL(), "--data", filepath.Join(c.Dir, spec.Name))
 	if err != nil {
 		return err
 	}

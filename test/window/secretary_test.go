@@ -80,18 +80,18 @@ func onePagePDF(n int) []byte {
 }
 
 // activate tabs to an element, presses Enter, and waits for the expected text.
-func (w *keyboardSession) activate(text, sees string) func() error {
+func (w *keyboardSession) activate(text, want string) func() error {
 	return func() error {
 		n, err := w.window.TabTo(w.ctx, text)
 		if w.keys += n; err != nil {
 			return err
 		}
-		return w.pressAndWait(sees, "Return")
+		return w.pressAndWait(want, "Return")
 	}
 }
 
 // pressAndWait presses a key and waits for the expected text.
-func (w *keyboardSession) pressAndWait(sees, key string) error {
+func (w *keyboardSession) pressAndWait(want, key string) error {
 	w.keys++
 	w.steps++
 	if err := w.window.PressKeys(w.ctx, key); err != nil {
@@ -100,15 +100,15 @@ func (w *keyboardSession) pressAndWait(sees, key string) error {
 	from := time.Now()
 	ctx, cancel := context.WithTimeout(w.ctx, stepTimeout)
 	defer cancel()
-	for !w.window.Shows(ctx, sees) {
+	for !w.window.Shows(ctx, want) {
 		if ctx.Err() != nil {
-			return fmt.Errorf("after %s: no %q: %w", key, sees, w.window.VisibleTextError(w.ctx))
+			return fmt.Errorf("after %s: no %q: %w", key, want, w.window.VisibleTextError(w.ctx))
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
 	took := time.Since(from)
 	w.waited += took
-	w.t.Logf("%q after %v", sees, took.Round(time.Millisecond))
+	w.t.Logf("%q after %v", want, took.Round(time.Millisecond))
 	return nil
 }
 

@@ -26,7 +26,7 @@ func startServerWithAllDocuments(t testing.TB) *harness.Env {
 }
 
 // startServerWith starts a server with the sample data, or skips the test if the X11 tools are missing.
-func startServerWith(t testing.TB, papers fixtures.DocumentSet) *harness.Env {
+func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
@@ -40,7 +40,7 @@ func startServerWith(t testing.TB, papers fixtures.DocumentSet) *harness.Env {
 	h := &harness.Env{Dir: dir, BinDir: binDir(t), StepTimeout: stepTimeout, Logf: t.Logf}
 	t.Cleanup(func() {
 		h.StopAll()
-		if err := sharedFixtures.SaveRenderedPages(papers, h.DataDir()); err != nil {
+		if err := sharedFixtures.SaveRenderedPages(documents, h.DataDir()); err != nil {
 			t.Error(err)
 		}
 		for _, p := range h.Crashed() {
@@ -50,7 +50,7 @@ func startServerWith(t testing.TB, papers fixtures.DocumentSet) *harness.Env {
 			t.Error(err)
 		}
 	})
-	if h.People, err = sharedFixtures.CopySample(t.Context(), papers, h.DataDir()); err != nil {
+	if h.People, err = sharedFixtures.CopySample(t.Context(), documents, h.DataDir()); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.StartServer(t.Context(), "127.0.0.1:0", false); err != nil {

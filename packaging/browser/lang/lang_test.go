@@ -24,7 +24,7 @@ func TestTextsAreLookedUp(t *testing.T) {
 		}
 	}
 	if err := AddTranslationsForLocale([]byte(`{"Cancel": {}}`), "vi"); err == nil || L("Cancel") != "Hủy" {
-		t.Errorf("what is no text was taken: %v, %q", err, L("Cancel"))
+		t.Errorf("a value that is not a string was accepted: %v, %q", err, L("Cancel"))
 	}
 }
 

@@ -3,7 +3,7 @@
 # the data when it starts, and older versions cannot open it afterwards.
 set -eu
 data=/var/lib/phonghop
-kept=/var/backups/phonghop-before-upgrade.backup
+backup=/var/backups/phonghop-before-upgrade.backup
 
 # Skip the backup if it could fill the disk, because a full disk stops meetings.
 fits() {
@@ -17,10 +17,10 @@ if [ -n "$old" ] && [ -s "$data/phonghop.db" ]; then
     mkdir -p /var/backups
     if ! fits; then
         echo "phonghop: not enough disk space for a pre-upgrade backup; daily backups are in $data/backups"
-    elif (umask 077 && "$old" backup --data "$data" "$kept.new"); then
-        mv -f "$kept.new" "$kept"
+    elif (umask 077 && "$old" backup --data "$data" "$backup.new"); then
+        mv -f "$backup.new" "$backup"
     else
-        rm -f "$kept.new"
+        rm -f "$backup.new"
         echo "phonghop: the pre-upgrade backup failed; daily backups are in $data/backups"
     fi
 fi

@@ -29,18 +29,18 @@ func (s *Server) Addresses() []discovery.Address {
 	if s.opt.Cluster.HostOnly {
 		return named
 	}
-	var only net.IP
+	var bindIP net.IP
 	if a, ok := s.listener.Addr().(*net.TCPAddr); ok && !a.IP.IsUnspecified() {
-		only = a.IP
+		bindIP = a.IP
 	}
-	return append(named, s.addressesAt(only, s.Port())...)
+	return append(named, s.addressesAt(bindIP, s.Port())...)
 }
 
 // addressesAt lists the addresses of a server that listens on only, or on all interfaces if only is nil.
-func (s *Server) addressesAt(only net.IP, port int) []discovery.Address {
+func (s *Server) addressesAt(bindIP net.IP, port int) []discovery.Address {
 	hosts := slices.Clone(s.opt.Names)
-	if only != nil {
-		hosts = append(hosts, only.String())
+	if bindIP != nil {
+		hosts = append(hosts, bindIP.String())
 	} else {
 		for _, a := range s.localAddresses() {
 			if !slices.Contains(hosts, a.String()) {

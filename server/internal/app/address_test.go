@@ -20,14 +20,14 @@ func TestAdvertisedAddress(t *testing.T) {
 	s := &Server{listener: l, data: &DataDir{}}
 	s.addresses = addressCache{at: time.Now().Add(time.Hour), all: []pki.LocalAddr{{Addr: lan}, {Addr: docker, Virtual: true}}}
 	for name, test := range map[string]struct{ local, remote, want string }{
-		"a tablet":                   {"192.168.1.10", "192.168.1.23", ""},
-		"the server's own machine":   {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},
-		"it, by its address":         {"192.168.1.10", "192.168.1.10", "192.168.1.10:8443"},
-		"it, by Docker's address":    {"::ffff:172.17.0.1", "::ffff:172.17.0.1", "192.168.1.10:8443"},
-		"a container":                {"172.17.0.1", "172.17.0.5", "192.168.1.10:8443"},
-		"IPv6":                       {"fd00::1", "fd00::7", "192.168.1.10:8443"},
-		"an address mapped to here":  {"10.1.2.3", "10.1.2.1", ""},
-		"a port without an address?": {"0.0.0.0", "0.0.0.0", "192.168.1.10:8443"},
+		"a tablet":                              {"192.168.1.10", "192.168.1.23", ""},
+		"the server's own machine":              {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},
+		"the same machine, by its LAN address":  {"192.168.1.10", "192.168.1.10", "192.168.1.10:8443"},
+		"the same machine, by Docker's address": {"::ffff:172.17.0.1", "::ffff:172.17.0.1", "192.168.1.10:8443"},
+		"a container":                           {"172.17.0.1", "172.17.0.5", "192.168.1.10:8443"},
+		"IPv6":                                  {"fd00::1", "fd00::7", "192.168.1.10:8443"},
+		"a forwarded address":                   {"10.1.2.3", "10.1.2.1", ""},
+		"the unspecified address":               {"0.0.0.0", "0.0.0.0", "192.168.1.10:8443"},
 	} {
 		if got := s.advertisedAddress(netip.MustParseAddr(test.local), netip.MustParseAddr(test.remote)); got != test.want {
 			t.Errorf("%s: %q, want %q", name, got, test.want)

@@ -34,18 +34,18 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	gauge := func(name, help string, value func() float64) {
 		reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, value))
 	}
-	gauge("phonghop_documents_damaged", "Documents found damaged or missing on the disk: the log names them; upload the same files again.",
+	gauge("phonghop_documents_damaged", "Number of damaged or missing documents. The log names them; upload the same files again.",
 		func() float64 { return float64(len(f.Documents.Damaged())) })
 	if backups == nil {
 		return
 	}
 	backups.Room, backups.Sittings = f.RoomID, f.Registry.Sittings
 	backups.Changed, backups.Damaged = f.Registry.NotifyListChanged, f.Documents.Reverify
-	gauge("phonghop_backup_last_timestamp_seconds", "When the last good backup was made; 0 where none is known.", func() float64 {
+	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
 		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))
 	})
-	gauge("phonghop_backup_trouble", "1 while the last good backup is older than a day, or none can be made: the log says why and what to do.", func() float64 {
+	gauge("phonghop_backup_trouble", "1 if the last successful backup is older than a day, or if backups fail. See the log for the cause.", func() float64 {
 		if _, problem := backups.Status(); problem != backup.OK {
 			return 1
 		}

@@ -34,7 +34,7 @@ func (s *Server) alerts(now time.Time) *protocol.MaintenanceAlerts {
 
 func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate ends, and browsers do not open the room any more; +Inf without one: the room's own is renewed by itself.",
+		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate expires. +Inf if the room uses its own certificate, which renews automatically.",
 	}, func() float64 {
 		if c := s.identity.Institution(); c != nil {
 			return time.Until(c.NotAfter).Hours() / 24

@@ -44,27 +44,27 @@ func TestDamageIsContained(t *testing.T) {
 	}
 	mustClose(t, f)
 
-	boxes := filepath.Join(path, "ballots.db")
-	data, err := os.ReadFile(boxes)
+	ballotStore := filepath.Join(path, "ballots.db")
+	data, err := os.ReadFile(ballotStore)
 	if err != nil {
 		t.Fatal(err)
 	}
 	whole := string(data)
 	copy(data[len(data)/2:], strings.Repeat("\xd7", len(data)/4))
-	for name, content := range map[string]string{"overwritten": string(data), "cut off": whole[:len(whole)/2], "something else": strings.Repeat("a letter ", 99)} {
-		if err := os.WriteFile(boxes, []byte(content), 0o600); err != nil {
+	for name, content := range map[string]string{"overwritten": string(data), "truncated": whole[:len(whole)/2], "not a database": strings.Repeat("a letter ", 99)} {
+		if err := os.WriteFile(ballotStore, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		f = mustOpen(t, path)
 		kept, err := os.ReadFile(f.QuarantinedBallots)
 		if err != nil || string(kept) != content || !f.HasRoom() {
-			t.Errorf("%s: aside in %q, %v", name, f.QuarantinedBallots, err)
+			t.Errorf("%s: quarantined file %q, %v", name, f.QuarantinedBallots, err)
 		}
 		if _, err := f.Ballots.Ballots(t.Context(), "m/i/v"); !errors.Is(err, ballotbox.ErrNoVote) {
 			t.Errorf("%s: the old vote: %v", name, err)
 		}
 		if _, err := f.Ballots.Key(t.Context(), "m/i/w"); err != nil {
-			t.Errorf("%s: no new vote: %v", name, err)
+			t.Errorf("%s: open a new vote: %v", name, err)
 		}
 		mustClose(t, f)
 	}
@@ -136,7 +136,7 @@ func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 	const page = 4096
 	at := bytes.Index(data, fmt.Appendf(nil, "%400d", 150)) // nobody opens this meeting
 	if at < 0 {
-		t.Fatal("the entries are not where they were looked for")
+		t.Fatal("the entry was not found in the database file")
 	}
 	copy(data[at/page*page:], bytes.Repeat([]byte{0xd7}, page))
 	if err := os.WriteFile(name, data, 0o600); err != nil {
@@ -150,7 +150,7 @@ func TestTheServerEndsWhenItsDatabaseIsDamaged(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := s.Run(t.Context()); !errors.Is(err, sqlite.ErrDamaged) {
-		t.Errorf("the server ended with %v", err)
+		t.Errorf("Run returned %v, want ErrDamaged", err)
 	}
 	mustClose(t, f)
 	if again, err := app.OpenDataDir(t.Context(), path, slog.New(slog.DiscardHandler)); !errors.Is(err, sqlite.ErrDamaged) {

@@ -25,8 +25,8 @@ type Location struct {
 	// uses the database and a single server its data folder.
 	Files string
 
-	// Register lists the rooms of a cluster. It is nil on a single server.
-	Register *postgres.Registry
+	// Registry lists the rooms of a cluster. It is nil on a single server.
+	Registry *postgres.Registry
 	// Room selects the room in a database that has several.
 	Room postgres.Room
 	// Keys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the database,
@@ -65,29 +65,29 @@ func openDatabase(ctx context.Context, at Location) (database, Dependencies, err
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, release())
 	}
-	held := &postgresDB{DB: db, release: release}
+	pg := &postgresDB{DB: db, release: release}
 	id, err := db.RoomID(ctx)
 	if err == nil {
 		err = postgres.WriteMarker(at.Dir, id)
 	}
 	if err == nil && at.Room.Schema != "" {
-		err = errors.Join(checkMoveComplete(ctx, db), held.restoreKeys(ctx, at.Dir))
+		err = errors.Join(checkMoveComplete(ctx, db), pg.restoreKeys(ctx, at.Dir))
 	}
 	if err != nil {
-		return nil, Dependencies{}, errors.Join(err, held.Close())
+		return nil, Dependencies{}, errors.Join(err, pg.Close())
 	}
-	parts := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
+	deps := Dependencies{Log: db.Log(), Accounts: db.Accounts(), SignIns: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
 	if at.Keys != nil {
-		boxes := db.BallotStore(at.Keys)
-		if err := boxes.WaitForKeys(ctx); err != nil {
-			return nil, Dependencies{}, errors.Join(err, held.Close())
+		ballotStore := db.BallotStore(at.Keys)
+		if err := ballotStore.WaitForKeys(ctx); err != nil {
+			return nil, Dependencies{}, errors.Join(err, pg.Close())
 		}
-		parts.Ballots = boxes
+		deps.Ballots = ballotStore
 	}
 	if c := at.Room.Shared; c != nil {
-		parts.Accounts, parts.Mail, parts.Directory = c.Accounts(), c.MailQueue(parts.Mail), &directory{SharedDirectory: c}
+		deps.Accounts, deps.Mail, deps.Directory = c.Accounts(), c.MailQueue(deps.Mail), &directory{SharedDirectory: c}
 	}
-	return held, parts, nil
+	return pg, deps, nil
 }
 
 // postgresDB is a PostgreSQL database together with the lock on its data directory.

@@ -21,8 +21,8 @@ import (
 // Directory is a room's access to the other rooms of its cluster.
 type Directory interface {
 	api.Directory
-	// Bring publishes the room's people to the cluster and detects ID conflicts.
-	Bring(ctx context.Context, state roster.State) error
+	// PublishPeople publishes the room's people to the cluster and detects ID conflicts.
+	PublishPeople(ctx context.Context, state roster.State) error
 	// Guests returns this room's people who belong to other rooms, with their details from there.
 	Guests(ctx context.Context) ([]roster.Person, error)
 	// Refresh reloads the meetings of other rooms and reports whether they changed.
@@ -75,8 +75,8 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 	return out[:min(len(out), protocol.MaxOtherRoomMeetings)]
 }
 
-// Bring implements Directory.
-func (d *directory) Bring(ctx context.Context, state roster.State) error {
+// PublishPeople implements Directory.
+func (d *directory) PublishPeople(ctx context.Context, state roster.State) error {
 	found, err := d.SharedDirectory.SyncRoster(ctx, state)
 	for _, id := range found {
 		d.conflicts.Store(id, true)
@@ -119,7 +119,7 @@ func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
 		return nil
 	}
 	people := f.Registry.Roster().State()
-	if err := f.directory.Bring(ctx, people); err != nil {
+	if err := f.directory.PublishPeople(ctx, people); err != nil {
 		return err
 	}
 	for id, p := range people.People {
@@ -149,29 +149,29 @@ const pollTimeout = 10 * time.Second
 
 // pollCluster tracks meetings, sessions and people of other rooms until ctx ends.
 func (s *Server) pollCluster(ctx context.Context) {
-	look := time.NewTicker(clusterPollInterval)
-	defer look.Stop()
-	for presented, away := false, false; ; {
+	ticker := time.NewTicker(clusterPollInterval)
+	defer ticker.Stop()
+	for published, unavailable := false, false; ; {
 		var err error
 		poll, cancel := context.WithTimeout(ctx, pollTimeout)
-		if !presented {
+		if !published {
 			err = s.data.directory.PublishRoom(poll, s.data.RoomID, s.data.Registry.Roster().State().Name, s.fingerprint.String())
-			presented = err == nil
+			published = err == nil
 		}
-		listed, unseen := s.data.directory.Refresh(poll)
-		if listed {
+		changed, refreshErr := s.data.directory.Refresh(poll)
+		if changed {
 			s.data.Registry.NotifyListChanged()
 		}
-		err = errors.Join(err, unseen, s.web.RecheckSessions(poll), s.data.syncGuests(poll))
+		err = errors.Join(err, refreshErr, s.web.RecheckSessions(poll), s.data.syncGuests(poll))
 		cancel()
-		if away != (err != nil) && ctx.Err() == nil {
-			away = err != nil
-			s.opt.Log.Warn("cluster directory availability changed", "away", away, "err", err)
+		if unavailable != (err != nil) && ctx.Err() == nil {
+			unavailable = err != nil
+			s.opt.Log.Warn("cluster directory availability changed", "unavailable", unavailable, "err", err)
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-look.C:
+		case <-ticker.C:
 		}
 	}
 }

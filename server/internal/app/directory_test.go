@@ -32,8 +32,8 @@ import (
 type testTenant struct {
 	t          *testing.T
 	address    string
-	adminToken string // his token
-	person     string // his id
+	adminToken string // the secretary's session token
+	person     string // the secretary's ID
 	idle       func() bool
 }
 
@@ -44,19 +44,19 @@ const pin = "480263"
 func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 	t.Helper()
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
-	register, err := postgres.OpenRegistry(t.Context(), url)
+	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(register.Close)
+	t.Cleanup(registry.Close)
 	tools, err := app.OpenTools(filepath.Join(folder, "data"), log)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
+	all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
 	for i, name := range names {
-		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		at, err := all.ForRoom(name, nil)
@@ -72,7 +72,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 			t.Fatal(err)
 		}
 		mustClose(t, f)
-		if err := register.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+		if err := registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		tenant, address := run(t, at, log)
@@ -101,7 +101,7 @@ func run(t *testing.T, at app.Location, log *slog.Logger) (_ *app.Tenant, addres
 	t.Cleanup(func() {
 		end()
 		if err := <-ended; err != nil {
-			t.Errorf("the room has ended: %v", err)
+			t.Errorf("Run: %v", err)
 		}
 	})
 	return h, l.Addr().String()
@@ -130,7 +130,7 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 var client = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // the key is not what is tested
 
 // request sends a request and returns the status and any error response.
-func (h *testTenant) request(token, method, path string, body, answer any) (status int, said protocol.Problem) {
+func (h *testTenant) request(token, method, path string, body, answer any) (status int, value protocol.Problem) {
 	h.t.Helper()
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -149,7 +149,7 @@ func (h *testTenant) request(token, method, path string, body, answer any) (stat
 	got, err := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()
 	if err == nil && resp.StatusCode >= 300 {
-		answer = &said
+		answer = &value
 	}
 	if err == nil && answer != nil {
 		err = json.Unmarshal(got, answer)
@@ -157,14 +157,14 @@ func (h *testTenant) request(token, method, path string, body, answer any) (stat
 	if err != nil {
 		h.t.Fatalf("%s %s: %d %s: %v", method, path, resp.StatusCode, got, err)
 	}
-	return resp.StatusCode, said
+	return resp.StatusCode, value
 }
 
 // expectResponse sends a request and checks the status and error code of the response.
 func (h *testTenant) expectResponse(status int, code, token, method, path string, body, answer any) {
 	h.t.Helper()
-	if got, said := h.request(token, method, path, body, answer); got != status || said.Code != code {
-		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, said.Code, said.What, status, code)
+	if got, value := h.request(token, method, path, body, answer); got != status || value.Code != code {
+		h.t.Fatalf("%s %s: %d %s %s, want %d %s", method, path, got, value.Code, value.What, status, code)
 	}
 }
 
@@ -191,7 +191,7 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	var found protocol.Directory
 	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)
 	if len(found.People) != 1 || found.People[0] != (protocol.DirectoryPerson{Person: lam, Room: "Phòng a"}) {
-		t.Fatalf("found are %+v", found.People)
+		t.Fatalf("directory search: got %+v", found.People)
 	}
 	for range 2 { // a retry after a lost response
 		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "p-lam"}}, nil)
@@ -199,7 +199,7 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	var me roster.Person
 	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
 	if me != lam {
-		t.Errorf("he is %+v", me)
+		t.Errorf("/v1/me: got %+v", me)
 	}
 	var reached protocol.Contacts
 	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/contacts", nil, &reached)
@@ -211,9 +211,9 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 	a.expectResponse(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
 	for { // poll until the other room sees the change
-		if status, said := b.request(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
-			if said.Wipe != protocol.WipeSynced {
-				t.Errorf("the device is told %+v", said)
+		if status, value := b.request(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
+			if value.Wipe != protocol.WipeSynced {
+				t.Errorf("got %+v, want a wipe request", value)
 			}
 			break
 		}
@@ -223,7 +223,7 @@ func TestOnePersonOfTwoRooms(t *testing.T) {
 		b.expectResponse(http.StatusOK, "", "", "GET", "/v1/room", nil, &room)
 	}
 	if strings.Contains(string(mustJSON(t, room.People)), string(roster.KindProjector)) {
-		t.Errorf("another room has made him a big screen of this one, which sees all its meetings: %+v", room.People)
+		t.Errorf("the home room turned a guest into a projector, which sees all meetings of this room: %+v", room.People)
 	}
 }
 
@@ -233,7 +233,7 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
-	for range 2 { // the same one may come back
+	for range 2 { // the same person may be added again
 		b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 		b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
@@ -249,7 +249,7 @@ func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
 	h.t.Helper()
 	var found protocol.Directory
 	if h.expectResponse(http.StatusOK, "", h.adminToken, "GET", "/v1/directory?q="+name, nil, &found); len(found.People) > 0 {
-		h.t.Errorf("offered are %+v", found.People)
+		h.t.Errorf("directory search: got %+v, want nobody", found.People)
 	}
 	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
 }
@@ -258,11 +258,11 @@ func (h *testTenant) checkCannotAdd(id roster.PersonID, name string) {
 // notes, even after the removal.
 func TestPersonIDConflict(t *testing.T) {
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
-	register, err := postgres.OpenRegistry(t.Context(), url)
+	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(register.Close)
+	t.Cleanup(registry.Close)
 	tools, err := app.OpenTools(filepath.Join(folder, "data"), log)
 	if err != nil {
 		t.Fatal(err)
@@ -270,10 +270,10 @@ func TestPersonIDConflict(t *testing.T) {
 	t.Cleanup(func() { _ = tools.Close() })
 	var b app.Location
 	for i, name := range []string{"a", "b"} {
-		if err := register.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Register: register}
+		all := app.Location{Dir: filepath.Join(folder, "data"), Database: url, Files: filepath.Join(folder, "files"), Tools: tools, Registry: registry}
 		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
@@ -297,10 +297,10 @@ func TestPersonIDConflict(t *testing.T) {
 	_, address := run(t, b, log)
 	h := &testTenant{t: t, address: address}
 	h.adminToken = h.signIn("nam-b")
-	const two = "tran-thu-van"
-	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: two, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
-	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+two, nil, nil)
-	h.checkCannotAdd(two, "van")
+	const duplicateID = "tran-thu-van"
+	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: duplicateID, PIN: pin, Device: protocol.Device{ID: "d"}}, nil)
+	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+duplicateID, nil, nil)
+	h.checkCannotAdd(duplicateID, "van")
 }
 
 // A participant sees another room's meeting in their own room's list until it ends. Nobody else sees it.
@@ -311,13 +311,13 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: pin}, nil)
 	b.expectResponse(http.StatusCreated, "", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
 	token := a.signIn("p-lam")
-	for i, preferred := range []string{
+	for i, command := range []string{
 		`{"kind":"meeting.create","data":{"title":"Họp giao ban","starts":"2030-01-07T01:00:00Z"}}`,
 		`{"kind":"participant.set","data":{"participant":{"person":"p-lam","functions":["chair"]}}}`,
 		`{"kind":"item.add","data":{"id":"i-1","type":"other","brief":{"title":"Báo cáo"}}}`,
 		`{"kind":"meeting.publish"}`,
 	} {
-		b.expectResponse(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(preferred)}, nil)
+		b.expectResponse(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(command)}, nil)
 	}
 	var here, there protocol.Meetings
 	for len(here.OtherRooms) == 0 { // poll until the room sees the change
@@ -328,12 +328,12 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
 	want := []protocol.OtherRoomMeeting{{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]}}
 	if len(here.Meetings) > 0 || len(there.OtherRooms) > 0 || !reflect.DeepEqual(here.OtherRooms, want) {
-		t.Errorf("he sees\n%+v\nwant\n%+v", here, want)
+		t.Errorf("the participant sees\n%+v\nwant\n%+v", here, want)
 	}
 	var others protocol.Meetings
 	a.expectResponse(http.StatusOK, "", a.adminToken, "GET", "/v1/meetings", nil, &others)
 	if len(others.OtherRooms) > 0 {
-		t.Errorf("who does not take part sees %+v", others.OtherRooms)
+		t.Errorf("a non-participant sees %+v", others.OtherRooms)
 	}
 	b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for len(here.OtherRooms) > 0 {
@@ -358,14 +358,14 @@ func (h *testTenant) checkGuestIsReadOnly(guest roster.Person) {
 	renamed := guest
 	renamed.Name = "Người khác"
 	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
-		if status, said := h.request(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || said.Code != protocol.CodeOtherRoom || said.What != "Phòng a" {
-			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, said)
+		if status, value := h.request(h.adminToken, "PUT", path+what, body, nil); status != http.StatusForbidden || value.Code != protocol.CodeOtherRoom || value.What != "Phòng a" {
+			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, value)
 		}
 	}
-	var his protocol.Devices
-	h.expectResponse(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &his)
+	var devices protocol.Devices
+	h.expectResponse(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &devices)
 	for _, what := range []string{"", "/sign-in"} {
-		h.expectResponse(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+his.Devices[0].ID+what, nil, nil)
+		h.expectResponse(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+devices.Devices[0].ID+what, nil, nil)
 	}
 	guest.Order = 99
 	h.expectResponse(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)

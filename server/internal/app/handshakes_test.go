@@ -22,23 +22,23 @@ func newTestConn(t *testing.T, l handshakeLimiter) testConn {
 }
 
 // startRead starts a read on the server side. The returned function reports whether the read has finished.
-func (c testConn) startRead() (heard func() bool) {
+func (c testConn) startRead() (finished func() bool) {
 	read := make(chan error, 1)
 	go func() { _, err := c.Read(make([]byte, 1)); read <- err }()
 	return func() bool { synctest.Wait(); return len(read) > 0 }
 }
 
 // sendAndRead makes the peer send one byte and starts a read on the server side.
-func (c testConn) sendAndRead() (heard func() bool) {
+func (c testConn) sendAndRead() (finished func() bool) {
 	go func() { _, _ = c.peer.Write([]byte{22}) }()
 	return c.startRead()
 }
 
 func TestHandshakesAreLimited(t *testing.T) {
 	for name, next := range map[string]func(testConn){
-		"is answered, and does not read": func(c testConn) { go func() { _, _ = c.Write([]byte{22}) }() },
-		"has more to say, and is silent": func(c testConn) { c.startRead() },
-		"is closed":                      func(c testConn) { _ = c.Close() },
+		"gets a response and does not read it": func(c testConn) { go func() { _, _ = c.Write([]byte{22}) }() },
+		"stalls before its next message":       func(c testConn) { c.startRead() },
+		"is closed":                            func(c testConn) { _ = c.Close() },
 	} {
 		t.Run("the first "+name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -46,14 +46,14 @@ func TestHandshakesAreLimited(t *testing.T) {
 				newTestConn(t, l).startRead() // a silent client does not take a handshake slot
 				first := newTestConn(t, l)
 				if !first.sendAndRead()() {
-					t.Fatal("the first waits")
+					t.Fatal("the first handshake got no slot")
 				}
 				second := newTestConn(t, l).sendAndRead()
 				if second() {
-					t.Fatal("two at once")
+					t.Fatal("two handshakes run at once")
 				}
 				if next(first); !second() {
-					t.Fatal("the second still waits")
+					t.Fatal("the slot was not released")
 				}
 			})
 		})
@@ -70,7 +70,7 @@ func TestEstablishedConnectionNeedsNoSlot(t *testing.T) {
 			t.Fatal(err)
 		}
 		if !newTestConn(t, l).sendAndRead()() || !in.sendAndRead()() {
-			t.Error("one of both waits")
+			t.Error("an established connection holds or needs a slot")
 		}
 	})
 }
@@ -96,7 +96,7 @@ func TestClosedConnectionReleasesSlot(t *testing.T) {
 		second.sendAndRead()()
 		_, _ = second.Close(), first.Close()
 		if synctest.Wait(); !newTestConn(t, l).sendAndRead()() {
-			t.Error("nobody gets in any more")
+			t.Error("a closed connection still holds its slot")
 		}
 	})
 }

@@ -24,7 +24,7 @@ func (s *Server) health(ctx context.Context, language string) (protocol.HealthRe
 
 // doctorConfig describes the running server to the health checks.
 func (s *Server) doctorConfig() doctor.Config {
-	inside := &doctor.LiveState{
+	inner := &doctor.LiveState{
 		Office:           s.data.tools.converter.Capabilities,
 		PingDB:           func(ctx context.Context) error { _, err := s.data.db.RoomID(ctx); return err },
 		DamagedDocuments: func() int { return len(s.data.Documents.Damaged()) },
@@ -32,13 +32,13 @@ func (s *Server) doctorConfig() doctor.Config {
 	}
 	c := doctor.Config{
 		Data: s.data.Path, Listen: s.listener.Addr().String(), Names: s.opt.Names, Cert: s.opt.Cert, Announce: s.opt.Announce,
-		Program: s.opt.Program, Live: inside, Now: time.Now,
+		Program: s.opt.Program, Live: inner, Now: time.Now,
 	}
 	if i := s.certificateStore(); i != nil {
-		inside.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
+		inner.Institution = func() (*x509.Certificate, bool) { return i.Institution(), i.Renews() }
 	}
 	if k := s.opt.Backups; k != nil {
-		c.Backups, inside.Backup = k.Folder, k.Status
+		c.Backups, inner.Backup = k.Folder, k.Status
 	}
 	return c
 }

@@ -26,12 +26,12 @@ var regeneratedKeyFiles = map[string]bool{pki.ServerFile: true}
 // restoreKeys replaces the local TLS keys with those in the database, if it has any.
 func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	h.keysDir = filepath.Join(folder, "tls")
-	said, ok, err := h.Setting(ctx, settingKeys)
+	value, ok, err := h.Setting(ctx, settingKeys)
 	if err != nil || !ok {
 		return err
 	}
 	var files map[string][]byte
-	if err := json.Unmarshal([]byte(said), &files); err != nil {
+	if err := json.Unmarshal([]byte(value), &files); err != nil {
 		return fmt.Errorf("cannot decode the room's keys stored in the database: %w", err)
 	}
 	if err := os.RemoveAll(h.keysDir); err != nil {
@@ -66,16 +66,16 @@ func (h *postgresDB) saveKeys() error {
 			return err
 		}
 	}
-	said, err := json.Marshal(files)
+	value, err := json.Marshal(files)
 	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
 	defer cancel()
-	if was, ok, err := h.Setting(ctx, settingKeys); err != nil || ok && was == string(said) {
+	if was, ok, err := h.Setting(ctx, settingKeys); err != nil || ok && was == string(value) {
 		return err
 	}
-	return h.SetSetting(ctx, settingKeys, string(said))
+	return h.SetSetting(ctx, settingKeys, string(value))
 }
 
 // saveKeys copies the TLS keys to the database if the room is in a cluster.

@@ -22,8 +22,8 @@ var errMoveIncomplete = errors.New("the room was only partly imported: run add-r
 
 // checkMoveComplete returns an error if the room is only partly imported.
 func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
-	half, err := db.IsImporting(ctx)
-	if half {
+	importing, err := db.IsImporting(ctx)
+	if importing {
 		err = errMoveIncomplete
 	}
 	return err
@@ -33,14 +33,14 @@ func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 // must be closed first. The directory keeps its data and is marked so that no server opens it by mistake. Move can be
 // repeated after an interruption, and does nothing after success.
 func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
-	mark, err := postgres.ReadMarker(folder)
+	marker, err := postgres.ReadMarker(folder)
 	if err != nil {
 		return err
 	}
-	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil && mark != "" {
+	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil && marker != "" {
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
 	} else if err != nil {
-		return fmt.Errorf("no room there: %w", err)
+		return fmt.Errorf("the folder has no room: %w", err)
 	}
 	if _, err := os.Stat(filepath.Join(folder, s3MarkerFile)); err == nil && !strings.HasPrefix(to.Files, "s3:") {
 		return fmt.Errorf("%w: in an S3 store; copy the bucket's folders into %s, delete the file %s and try again",
@@ -55,12 +55,12 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 	if err != nil {
 		return err
 	}
-	boxes, err := ballots.Open(ctx, folder)
+	ballotStore, err := ballots.Open(ctx, folder)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, boxes.Close()) }()
-	votes, err := boxes.ClosedVotes(ctx)
+	defer func() { err = errors.Join(err, ballotStore.Close()) }()
+	votes, err := ballotStore.ClosedVotes(ctx)
 	if err != nil {
 		return err
 	}
@@ -69,18 +69,18 @@ func Move(ctx context.Context, folder string, to Location, log *slog.Logger) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	half, err := db.IsImporting(ctx)
+	importing, err := db.IsImporting(ctx)
 	if err != nil {
 		return err
 	}
-	if mark != "" && !half {
+	if marker != "" && !importing {
 		if there, err := db.RoomID(ctx); err != nil || there == id {
 			return err
 		}
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch)
 	}
 	if err = db.Import(ctx, old); err == nil {
-		err = moveVotes(ctx, votes, boxes, db.BallotStore(nil))
+		err = moveVotes(ctx, votes, ballotStore, db.BallotStore(nil))
 	}
 	if err == nil {
 		err = moveRemainingData(ctx, folder, id, db, to, log)

@@ -30,9 +30,9 @@ import (
 
 // Moving a standalone room into a cluster preserves its people, meetings, documents, page text and key.
 func TestMove(t *testing.T) {
-	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
+	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
-	f, err := app.OpenDataDir(t.Context(), folder, quiet)
+	f, err := app.OpenDataDir(t.Context(), folder, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,18 +45,18 @@ func TestMove(t *testing.T) {
 	hash := addDocument(t, folder)
 	// Simulate a log from an older version, where only the last entry is in the hash chain.
 	sqlitetest.Alter(t, folder, `UPDATE entry SET hash = NULL WHERE id < (SELECT max(id) FROM entry)`)
-	if f, err = app.OpenDataDir(t.Context(), folder, quiet); err != nil {
+	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
 		t.Fatal(err)
 	}
 	was := viewRoom(t, f, who.ID)
 	mustClose(t, f)
 
-	register, err := postgres.OpenRegistry(t.Context(), url)
+	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer register.Close()
-	if err := errors.Join(register.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), register.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
+	defer registry.Close()
+	if err := errors.Join(registry.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
 		t.Fatal(err)
 	}
 	to, err := app.Location{Dir: t.TempDir(), Database: url}.ForRoom("old", nil)
@@ -64,7 +64,7 @@ func TestMove(t *testing.T) {
 		t.Fatal(err)
 	}
 	moveAgain(t, folder, hash, to)
-	if f, err = app.Open(t.Context(), to, quiet); err != nil {
+	if f, err = app.Open(t.Context(), to, log); err != nil {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
@@ -74,7 +74,7 @@ func TestMove(t *testing.T) {
 	}
 	for i := range was.view {
 		if !reflect.DeepEqual(now.view[i], was.view[i]) {
-			t.Errorf("%s is another", was.view[i].Stream)
+			t.Errorf("stream %s differs after the move", was.view[i].Stream)
 		}
 	}
 	if _, _, err := f.Accounts.SignIn(t.Context(), who.ID, "480263", protocol.Device{ID: "d"}, "10.0.0.1"); err != nil {
@@ -85,7 +85,7 @@ func TestMove(t *testing.T) {
 	} else if err := file.Close(); err != nil {
 		t.Error(err)
 	}
-	if again, err := app.OpenDataDir(t.Context(), folder, quiet); !errors.Is(err, postgres.ErrDirMismatch) {
+	if again, err := app.OpenDataDir(t.Context(), folder, log); !errors.Is(err, postgres.ErrDirMismatch) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
 	if found, err := postgres.VerifyChains(t.Context(), url, "old", nil); err != nil || found.Events.Broken != nil || found.Events.Entries == 0 {
@@ -97,26 +97,26 @@ func TestMove(t *testing.T) {
 // kept between attempts.
 func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 	t.Helper()
-	quiet, paper := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
-	sound, err := os.ReadFile(paper)
+	log, path := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)
+	intact, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, step := range []struct {
 		content []byte
 		fails   bool
-	}{{[]byte("damaged"), true}, {sound, false}, {sound, false}} {
-		if err := os.WriteFile(paper, step.content, 0o600); err != nil {
+	}{{[]byte("damaged"), true}, {intact, false}, {intact, false}} {
+		if err := os.WriteFile(path, step.content, 0o600); err != nil {
 			t.Fatal(err)
 		}
 		at := to
 		at.Dir = t.TempDir()
-		if err := app.Move(t.Context(), folder, at, quiet); (err != nil) != step.fails {
+		if err := app.Move(t.Context(), folder, at, log); (err != nil) != step.fails {
 			t.Fatalf("the document is %q: %v", step.content, err)
 		}
 		if step.fails {
-			if f, err := app.Open(t.Context(), at, quiet); err == nil {
-				t.Errorf("half a room is opened: %v", f.Close())
+			if f, err := app.Open(t.Context(), at, log); err == nil {
+				t.Errorf("a partly imported room was opened: %v", f.Close())
 			}
 		}
 	}
@@ -124,20 +124,20 @@ func moveAgain(t *testing.T, folder, hash string, to app.Location) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := app.Move(t.Context(), folder, other, quiet); !errors.Is(err, postgres.ErrDirMismatch) {
-		t.Errorf("the room at a second place: %v", err)
+	if err := app.Move(t.Context(), folder, other, log); !errors.Is(err, postgres.ErrDirMismatch) {
+		t.Errorf("a second move: got %v, want ErrDirMismatch", err)
 	}
 }
 
 // A node without the document share mounted leaves the room to other nodes and does not create the directory.
 func TestShareThatIsNotMounted(t *testing.T) {
-	url, share, quiet := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
+	url, share, log := pgtest.Database(t), filepath.Join(t.TempDir(), "share"), slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
 	at, err := app.Location{Dir: t.TempDir(), Database: url, Files: share}.ForRoom("xa_1", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := app.Open(t.Context(), at, quiet)
+	f, err := app.Open(t.Context(), at, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -148,11 +148,11 @@ func TestShareThatIsNotMounted(t *testing.T) {
 	if err := os.Rename(share, share+"-away"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := app.OpenTenant(t.Context(), at, app.Options{Listen: "127.0.0.1:0", Log: quiet}); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := app.OpenTenant(t.Context(), at, app.Options{Listen: "127.0.0.1:0", Log: log}); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the room was opened: %v", err)
 	}
 	if _, err := os.Stat(share); err == nil {
-		t.Error("documents would stay on this machine")
+		t.Error("the unmounted share was created as a local folder")
 	}
 }
 

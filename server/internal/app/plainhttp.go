@@ -19,11 +19,11 @@ type plainServer struct {
 
 // listenPlain opens the configured non-TLS listeners: for devices, metrics and ACME challenges.
 func (s *Server) listenPlain(ctx context.Context) (err error) {
-	inClear := s.web.PlainHTTPHandler()
+	handler := s.web.PlainHTTPHandler()
 	if s.renewal != nil {
-		inClear = s.renewal.HTTPHandler(inClear)
+		handler = s.renewal.HTTPHandler(handler)
 	}
-	if s.plainHTTP, err = s.newPlainServer(ctx, s.opt.PlainHTTPListen, inClear); err != nil {
+	if s.plainHTTP, err = s.newPlainServer(ctx, s.opt.PlainHTTPListen, handler); err != nil {
 		return fmt.Errorf("listen for plain HTTP on %s: %w", s.opt.PlainHTTPListen, err)
 	}
 	if s.plainHTTP != nil {

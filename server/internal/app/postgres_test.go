@@ -83,13 +83,13 @@ func TestRoomWithoutItsDocuments(t *testing.T) {
 // openNode starts a cluster node and opens the room on it.
 func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string) {
 	t.Helper()
-	register, err := postgres.OpenRegistry(t.Context(), url)
+	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(register.Close)
+	t.Cleanup(registry.Close)
 	folder = t.TempDir()
-	keys, err := keyring.Open(filepath.Join(folder, "vote-keys"), register.KeyExchange(), slog.New(slog.DiscardHandler))
+	keys, err := keyring.Open(filepath.Join(folder, "vote-keys"), registry.KeyExchange(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func openNode(t *testing.T, url, name string) (room *app.DataDir, folder string)
 		t.Fatal(err)
 	}
 	if room, err := app.Open(t.Context(), at, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
-		t.Fatalf("without the folder that all servers see: %v, %v", room, err)
+		t.Fatalf("without the shared folder: %v, %v", room, err)
 	}
 	if err := os.MkdirAll(at.Files, 0o700); err != nil {
 		t.Fatal(err)
@@ -168,15 +168,15 @@ func TestSecretVoteOutlivesItsServer(t *testing.T) {
 	}
 	_ = first.Close() // it has lost the room
 	if _, err := os.Stat(filepath.Join(folder, "rooms", "a", "ballots.db")); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("there is a ballot box in a file: %v", err)
+		t.Errorf("a cluster room has a local ballots.db: %v", err)
 	}
 }
 
 // Moving a room into a cluster copies the ballot lists of secret votes. A vote in progress must end first.
 func TestMoveBringsSecretVotes(t *testing.T) {
-	url, quiet := pgtest.Database(t), slog.New(slog.DiscardHandler)
+	url, log := pgtest.Database(t), slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
-	f, err := app.OpenDataDir(t.Context(), folder, quiet)
+	f, err := app.OpenDataDir(t.Context(), folder, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,10 +199,10 @@ func TestMoveBringsSecretVotes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := app.Move(t.Context(), folder, to, quiet); !errors.Is(err, ballots.ErrVoteInProgress) {
+	if err := app.Move(t.Context(), folder, to, log); !errors.Is(err, ballots.ErrVoteInProgress) {
 		t.Fatalf("during the vote: %v", err)
 	}
-	if f, err = app.OpenDataDir(t.Context(), folder, quiet); err != nil {
+	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
 		t.Fatal(err)
 	}
 	_, err = f.Ballots.Seal(t.Context(), vote)
@@ -211,7 +211,7 @@ func TestMoveBringsSecretVotes(t *testing.T) {
 		t.Fatal(want, err)
 	}
 	mustClose(t, f)
-	if err := app.Move(t.Context(), folder, to, quiet); err != nil {
+	if err := app.Move(t.Context(), folder, to, log); err != nil {
 		t.Fatal(err)
 	}
 	f, _ = openNode(t, url, "moved")

@@ -14,11 +14,11 @@ import (
 // newTestServer returns a TLS server behind the redirecting listener.
 func newTestServer(t *testing.T) *httptest.Server {
 	t.Helper()
-	inside := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	inner := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.WriteString(w, "within "+r.URL.Path)
 	})
-	s := httptest.NewUnstartedServer(inside)
-	s.Listener = limitHandshakes(redirectListener{s.Listener, inside}, 1)
+	s := httptest.NewUnstartedServer(inner)
+	s.Listener = limitHandshakes(redirectListener{s.Listener, inner}, 1)
 	s.StartTLS()
 	t.Cleanup(s.Close)
 	return s

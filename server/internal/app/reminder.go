@@ -11,16 +11,16 @@ import (
 )
 
 // reminders creates the task reminder services: email if a mail server is configured, and the webhook if there is one.
-func (f *DataDir) reminders(letters *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
-	by := func(name string, way reminder.Notifier) {
-		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedChannel{way, f.RoomID}, Name: name, Now: time.Now, Log: log})
+func (f *DataDir) reminders(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
+	by := func(name string, notifier reminder.Notifier) {
+		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedChannel{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
 	}
-	if letters.Enabled() {
-		by("", reminder.EmailNotifier{Queue: mailer{letters}, Room: f.Registry.Roster().State})
+	if mailQueue.Enabled() {
+		by("", reminder.EmailNotifier{Queue: mailer{mailQueue}, Room: f.Registry.Roster().State})
 	}
 	if hook != nil {
 		own := *hook // copied, because other rooms share hook
-		own.Room, own.Contacts = f.Registry.Roster().State, mailer{letters}.Contacts
+		own.Room, own.Contacts = f.Registry.Roster().State, mailer{mailQueue}.Contacts
 		by("/hook", &own)
 	}
 	return out

@@ -15,13 +15,13 @@ import (
 )
 
 func TestReminderIDsAreScopedByRoom(t *testing.T) {
-	told := map[string]string{} // by the message's id
+	received := map[string]string{} // by the message's id
 	service := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var m struct{ Data struct{ Text string } }
 		if err := json.NewDecoder(r.Body).Decode(&m); err != nil {
 			t.Error(err)
 		}
-		told[r.Header.Get("Webhook-Id")] = m.Data.Text
+		received[r.Header.Get("Webhook-Id")] = m.Data.Text
 	}))
 	defer service.Close()
 	hook, err := reminder.NewWebhook(service.URL, "whsec_"+strings.Repeat("AAAA", 8))
@@ -34,7 +34,7 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = tools.Close() }()
-	var ways []reminder.Notifier
+	var notifiers []reminder.Notifier
 	for _, name := range names {
 		f, err := Open(t.Context(), Location{Dir: t.TempDir(), Tools: tools}, log)
 		if err != nil {
@@ -44,24 +44,24 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		if _, err := f.CreateRoom(t.Context(), RoomSetup{Room: name, Secretary: "Trần Thu Vân", PIN: "480263"}); err != nil {
 			t.Fatal(err)
 		}
-		ways = append(ways, f.reminders(mailqueue.New(mailqueue.Config{Store: f.Mail}), hook, log)[0].Notifier)
+		notifiers = append(notifiers, f.reminders(mailqueue.New(mailqueue.Config{Store: f.Mail}), hook, log)[0].Notifier)
 	}
 	m := reminder.Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
 	m.Digests = []task.Digest{{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}}}
-	for _, way := range ways {
-		if err := way.Remind(t.Context(), m); err != nil {
+	for _, notifier := range notifiers {
+		if err := notifier.Remind(t.Context(), m); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for _, name := range names {
 		of := 0
-		for _, text := range told {
+		for _, text := range received {
 			if strings.HasSuffix(text, name) {
 				of++
 			}
 		}
-		if of != 1 || len(told) != len(names) {
-			t.Errorf("%s has told %d times; %q", name, of, told)
+		if of != 1 || len(received) != len(names) {
+			t.Errorf("%s sent %d reminders, want 1; all: %q", name, of, received)
 		}
 	}
 }

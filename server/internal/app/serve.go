@@ -56,7 +56,7 @@ type Options struct {
 	MailFrom        mail.Address        // the name defaults to the room's
 	Hook            *reminder.Webhook   // webhook for reminders; may be nil
 	Backups         *backup.Scheduler   // started by the caller after New; nil disables scheduled backups
-	Program         string
+	Program         string              // the server's name and version
 	Log             *slog.Logger
 
 	TrustedProxies []netip.Prefix // see web.Config
@@ -111,7 +111,7 @@ func New(ctx context.Context, f *DataDir, opt Options) (*Server, error) {
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	reg.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
-		Name: "phonghop_events_total", Help: "Events made durable.",
+		Name: "phonghop_events_total", Help: "Number of events committed to the log.",
 	}, func() float64 { return float64(f.Stats.Events.Load()) }))
 	f.setUpMaintenance(reg, opt.Backups)
 	s.registerCertificateMetrics(reg)
@@ -247,7 +247,7 @@ func (s *Server) Run(ctx context.Context) error {
 		return errors.Join(err, s.shutdown(context.WithoutCancel(ctx)))
 	case <-ctx.Done():
 	}
-	s.opt.Log.Info("ending")
+	s.opt.Log.Info("shutting down")
 	return s.shutdown(context.WithoutCancel(ctx))
 }
 

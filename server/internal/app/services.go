@@ -71,13 +71,13 @@ func NewServices(ctx context.Context, p Dependencies) (*Services, error) {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
 	stats, box := &engine.Stats{}, ballotbox.Open(p.Ballots)
-	hall, err := engine.Open(ctx, engine.Options{Log: p.Log, Files: documentFiles{docs}, BallotBox: box, Now: p.Now, Prepare: ws.Prepare, Stats: stats})
+	registry, err := engine.Open(ctx, engine.Options{Log: p.Log, Files: documentFiles{docs}, BallotBox: box, Now: p.Now, Prepare: ws.Prepare, Stats: stats})
 	if err != nil {
 		box.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
-	notes := privatenotes.New(privatenotes.Config{Store: p.Notes, Meetings: hall, Epoch: hall.Epoch(), Now: p.Now, Log: p.Logger})
-	return &Services{Registry: hall, Accounts: accounts, SignIns: audit.New(p.SignIns, p.Now), KV: p.KV, Documents: docs, Notes: notes, Ballots: box, Mail: p.Mail, Stats: stats, directory: p.Directory}, nil
+	notes := privatenotes.New(privatenotes.Config{Store: p.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: p.Now, Log: p.Logger})
+	return &Services{Registry: registry, Accounts: accounts, SignIns: audit.New(p.SignIns, p.Now), KV: p.KV, Documents: docs, Notes: notes, Ballots: box, Mail: p.Mail, Stats: stats, directory: p.Directory}, nil
 }
 
 // Close stops the meetings, then the document service. All acknowledged changes are already durable.
@@ -88,13 +88,13 @@ func (s *Services) Close() error {
 	return errors.Join(s.SignIns.Flush(context.Background()), s.Documents.Close())
 }
 
+// documentFiles adapts the document service to engine.FileStore.
+type documentFiles struct{ documents *document.Service }
+
 // HasSent implements engine.FileStore.
 func (f documentFiles) HasSent(ctx context.Context, hash, person string) (bool, error) {
 	return f.documents.UploadedBy(ctx, hash, person)
 }
-
-// documentFiles adapts the document service to engine.FileStore.
-type documentFiles struct{ documents *document.Service }
 
 func (f documentFiles) File(ctx context.Context, hash string) (engine.FileInfo, bool, error) {
 	d, err := f.documents.Document(ctx, hash)

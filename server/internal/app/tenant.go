@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// ErrFilesUnknown means that Place.Files is not a location that all nodes can share.
+// ErrFilesUnknown means that Location.Files is not a location that all nodes can share.
 var ErrFilesUnknown = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
 
 // ForRoom returns the location of one room of a cluster: its database schema, its document directory or prefix, and a
@@ -32,8 +32,8 @@ func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
 	}
 	p.Dir = filepath.Join(p.Dir, "rooms", room)
 	p.Room = postgres.Room{Schema: postgres.SchemaOf(room), Claim: claim}
-	if p.Register != nil {
-		p.Room.Shared = p.Register.SharedDirectory(room)
+	if p.Registry != nil {
+		p.Room.Shared = p.Registry.SharedDirectory(room)
 	}
 	return p, nil
 }

@@ -23,9 +23,9 @@ type Verified struct {
 }
 
 // Verify checks a room's hash chains and compares what it stores with its events (see
-// package audit). It does not open the room, so a server may be running.
+// package verifylog). It does not open the room, so a server may be running.
 //
-// at gives Folder, Database and Files as for Open; what is left out is reported as
+// at gives Dir, Database and Files as for Open; what is left out is reported as
 // unchecked. room is the room's name in a cluster, otherwise "". seen are heads that
 // were noted earlier.
 func Verify(ctx context.Context, at Location, room string, seen []string) (out Verified, err error) {

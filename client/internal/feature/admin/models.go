@@ -43,7 +43,7 @@ type EditorView struct {
 	Discarded  Discarded
 	// CanAttach means that the user may add documents, even after the meeting is closed.
 	CanAttach bool
-	// $, Delegates and Guests count the invitees.
+	// Members, Delegates and Guests count the invitees.
 	Members, Delegates, Guests int
 	Documents                  int
 	Minutes                    int
@@ -83,7 +83,7 @@ type ItemForm struct {
 	Reporter meeting.PersonID
 	Kind     meeting.ItemKind
 	Minutes  int
-	// $, Audience and Parent apply only when the item is added. Use SetAudience and MoveItem to change them later.
+	// Restricted, Audience and Parent apply only when the item is added. Use SetAudience and MoveItem to change them later.
 	Restricted bool
 	Audience   []meeting.PersonID
 	// Wider allows a larger audience than that of the restricted parent.

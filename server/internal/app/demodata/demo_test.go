@@ -21,7 +21,7 @@ func person(t *testing.T, key string) demodata.Person {
 			return p
 		}
 	}
-	t.Errorf("nobody has the key %q", key)
+	t.Errorf("no person has the key %q", key)
 	return demodata.Person{}
 }
 
@@ -86,7 +86,7 @@ func TestMeetings(t *testing.T) {
 			}
 		}
 		if chairs != 1 {
-			t.Errorf("%s: %d presiding", m.Title, chairs)
+			t.Errorf("%s: %d chairs, want 1", m.Title, chairs)
 		}
 		for _, item := range m.Items {
 			if !participants[item.Reporter] {
@@ -94,14 +94,14 @@ func TestMeetings(t *testing.T) {
 			}
 			for _, g := range item.Guests {
 				if !participants[g] || person(t, g).Member {
-					t.Errorf("%s, item %s: %q is no guest of the meeting", m.Title, item.Number, g)
+					t.Errorf("%s, item %s: %q is not a guest of the meeting", m.Title, item.Number, g)
 				}
 			}
 			if p := person(t, item.Reporter); !p.Member && !contains(item.Guests, p.Key) {
 				t.Errorf("item %s is reported by %s, who is not invited to it", item.Number, p.Name)
 			}
 			if item.Restricted != (item.NeutralTitle != "") || (item.Ballot != nil) != (item.Kind == demodata.KindVote) {
-				t.Errorf("item %s: restriction or ballot do not fit", item.Number)
+				t.Errorf("item %s: its neutral title or ballot does not match its kind", item.Number)
 			}
 			for _, key := range item.Documents {
 				used[key]++
@@ -140,7 +140,7 @@ func TestRegularMeeting(t *testing.T) {
 		t.Error("the vote about personnel must be secret, that about the budget open")
 	}
 	if len(m.Items[4].Guests) > 0 {
-		t.Error("nobody is invited to the restricted item")
+		t.Error("the restricted item has guests")
 	}
 	if all[1].Status != demodata.StatusDraft || !all[1].Start.After(m.Start) {
 		t.Error("the second meeting must be a later draft")

@@ -13,14 +13,14 @@ func TestBudgetBalances(t *testing.T) {
 		t.Errorf("spending %v does not equal revenue %v", s, r)
 	}
 	if got := sumLines(investmentSpending); got.budget2027 != spending[0].budget2027 || got.expected2026 != spending[0].expected2026 || got.budget2026 != spending[0].budget2026 {
-		t.Errorf("the sources of investment make %v, want %v", got, spending[0])
+		t.Errorf("the investment sources sum to %v, want %v", got, spending[0])
 	}
 	if got := sumLines(recurrentSpending); got.budget2027 != spending[1].budget2027 || got.expected2026 != spending[1].expected2026 || got.budget2026 != spending[1].budget2026 {
-		t.Errorf("the fields of current spending make %v, want %v", got, spending[1])
+		t.Errorf("recurrent spending sums to %v, want %v", got, spending[1])
 	}
 	for i, l := range spendingByLevel {
 		if l[0]+l[1] != spending[i].budget2027 {
-			t.Errorf("%s: the levels make %d, want %d", spending[i].name, l[0]+l[1], spending[i].budget2027)
+			t.Errorf("%s: the levels sum to %d, want %d", spending[i].name, l[0]+l[1], spending[i].budget2027)
 		}
 	}
 	var local int64
@@ -28,7 +28,7 @@ func TestBudgetBalances(t *testing.T) {
 		local += v
 	}
 	if local != spendingByLevel[1][1] {
-		t.Errorf("current spending of the communes makes %d, want %d", local, spendingByLevel[1][1])
+		t.Errorf("the communes' recurrent spending sums to %d, want %d", local, spendingByLevel[1][1])
 	}
 }
 
@@ -36,7 +36,7 @@ func TestProjectsUseTheWholePlan(t *testing.T) {
 	for level, groups := range [][][]project{cityList(), localList()} {
 		_, price, spent, plan := sumProjects(groups...)
 		if want := spendingByLevel[0][level] * millionsPerBillion; plan != want {
-			t.Errorf("level %d: plans make %d, want %d", level, plan, want)
+			t.Errorf("level %d: the plans sum to %d, want %d", level, plan, want)
 		}
 		for _, list := range groups {
 			for _, p := range list {
@@ -73,7 +73,7 @@ func TestPlanAreas(t *testing.T) {
 		all += a
 	}
 	if math.Abs(all-p.total) > 1e-6*p.total {
-		t.Errorf("the uses make %.1f m², the site %.1f", all, p.total)
+		t.Errorf("the land uses sum to %.1f m², the site %.1f", all, p.total)
 	}
 }
 
@@ -89,7 +89,7 @@ func TestApportionSumsToTotal(t *testing.T) {
 			got += v
 		}
 		if got != whole {
-			t.Fatalf("the parts make %d, want %d", got, whole)
+			t.Fatalf("the parts sum to %d, want %d", got, whole)
 		}
 	})
 }

@@ -99,19 +99,19 @@ func uploadOne(ctx context.Context, s *app.Services, d demodata.Document) (docum
 
 // commandSubmitter submits commands to one meeting as its secretary.
 type commandSubmitter struct {
-	stack   *app.Services
-	meeting string
-	by      string
-	count   int
+	services  *app.Services
+	meeting   string
+	secretary string
+	count     int
 }
 
 func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Command) error {
 	for _, c := range commands {
 		w.count++
 		answered := make(chan engine.Result, 1)
-		err := w.stack.Registry.Submit(ctx, w.meeting, engine.Command{
-			Key:      engine.CommandKey{Person: w.by, Client: "sample", Command: fmt.Sprintf("sample-%d", w.count)},
-			Actor:    meeting.Actor{Person: meeting.PersonID(w.by)},
+		err := w.services.Registry.Submit(ctx, w.meeting, engine.Command{
+			Key:      engine.CommandKey{Person: w.secretary, Client: "sample", Command: fmt.Sprintf("sample-%d", w.count)},
+			Actor:    meeting.Actor{Person: meeting.PersonID(w.secretary)},
 			Payload:  c,
 			OnResult: func(r engine.Result) { answered <- r },
 		})
@@ -135,7 +135,7 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 	if at < 0 {
 		return fmt.Errorf("has no secretary")
 	}
-	w := &commandSubmitter{stack: s, meeting: m.Key, by: m.Participants[at].Person}
+	w := &commandSubmitter{services: s, meeting: m.Key, secretary: m.Participants[at].Person}
 	minutes := 0
 	for _, i := range m.Items {
 		minutes += i.Minutes
@@ -197,7 +197,7 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 	}
 	for n, key := range i.Documents {
 		f := files[key]
-		if err := w.stack.Documents.RecordUploader(ctx, f.hash, w.by); err != nil {
+		if err := w.services.Documents.RecordUploader(ctx, f.hash, w.secretary); err != nil {
 			return err
 		}
 		err := w.submit(ctx, meeting.AttachDocument{

@@ -48,7 +48,7 @@ func Install(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	if err := enableAutoRestart(s); err != nil {
-		_, _ = fmt.Fprintf(out, "Should the server ever fail, Windows may not start it again by itself; set that in services.msc, Recovery: %s\n", err)
+		_, _ = fmt.Fprintf(out, "Cannot enable automatic restart after a failure; set it in services.msc, on the Recovery tab: %s\n", err)
 	}
 	if err := openFirewall(ctx, program); err != nil {
 		_, _ = fmt.Fprintf(out, "The firewall was not opened; allow TCP 8443 and UDP 5353 for %s by hand: %s\n", program, err)
@@ -56,7 +56,7 @@ func Install(ctx context.Context, out io.Writer) error {
 	if err := s.Start(); err != nil {
 		return fmt.Errorf("start service: %w", err)
 	}
-	_, err = fmt.Fprintf(out, "The service %s runs. Its data, settings and log are in %s\n", Name, baseDir())
+	_, err = fmt.Fprintf(out, "The service %s is running. Its data, settings and log are in %s\n", Name, baseDir())
 	return err
 }
 
@@ -85,7 +85,7 @@ func Remove(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName)
-	_, err = fmt.Fprintf(out, "The service is removed. The room is still in %s\n", baseDir())
+	_, err = fmt.Fprintf(out, "The service is removed. The room's data remains in %s\n", baseDir())
 	return err
 }
 
@@ -129,9 +129,9 @@ func netsh(ctx context.Context, args ...string) error {
 	if err != nil {
 		return err
 	}
-	said, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).CombinedOutput() //nolint:gosec // system program
+	output, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).CombinedOutput() //nolint:gosec // system program
 	if err != nil {
-		return fmt.Errorf("%w: %s", err, said)
+		return fmt.Errorf("%w: %s", err, output)
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ const stopTimeout = 25 * time.Second
 
 // Execute implements svc.Handler. An exit without a stop request counts as a failure, so that Windows restarts the
 // service.
-func (h handler) Execute(_ []string, asked <-chan svc.ChangeRequest, status chan<- svc.Status) (ofService bool, code uint32) {
+func (h handler) Execute(_ []string, requests <-chan svc.ChangeRequest, status chan<- svc.Status) (serviceSpecific bool, code uint32) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	ended := make(chan int, 1)
@@ -70,7 +70,7 @@ func (h handler) Execute(_ []string, asked <-chan svc.ChangeRequest, status chan
 				return false, 0
 			}
 			return true, uint32(max(code, 1)) //nolint:gosec // an exit code is small
-		case r := <-asked:
+		case r := <-requests:
 			switch r.Cmd {
 			case svc.Stop, svc.Shutdown:
 				now = svc.Status{State: svc.StopPending, WaitHint: uint32(stopTimeout.Milliseconds())}

@@ -2,7 +2,7 @@
 package service
 
 import (
-	"crypto/sha1" //nolint:gosec // Windows names services so
+	"crypto/sha1" //nolint:gosec // Windows derives service SIDs with SHA-1
 	"encoding/binary"
 	"errors"
 	"fmt"

@@ -20,12 +20,12 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		{"signed-form-lost", "số 482 ubnd", 1, 1},
 		{"form", "ho va ten nguyen van mau", 1, 1},
 		{"form", "y kien khac de nghi bo sung phuong an 2", 1, 1},
-		{"lent-letters", "thành phố", 2, 18},
-		{"lent-letters", "tổng mức đầu tư dự kiến", 2, 9},
+		{"fallback-glyphs", "thành phố", 2, 18},
+		{"fallback-glyphs", "tổng mức đầu tư dự kiến", 2, 9},
 		{"condensed", "khoa học và công nghệ việt nam", 1, 1},
 		{"watermark", "nguyenvanmau", 1, 0},
 		{"watermark", "ủy ban nhân dân thành phố yêu cầu các đơn vị báo cáo tiến độ giải ngân", 1, 1},
-		{"slanting-labels", "tháng 12 2026", 1, 1},
+		{"rotated-labels", "tháng 12 2026", 1, 1},
 		{"font-not-embedded", "ủy ban nhân dân thành phố", 1, 1},
 	} {
 		q, ok := text.ParseQuery(c.phrase)
@@ -34,7 +34,7 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		}
 		times, all := 0, ""
 		for page := 1; page <= c.pages; page++ {
-			read := readText(t, p, filepath.Join("..", "..", "..", "compare", "papers", c.file+".pdf"), page)
+			read := readText(t, p, filepath.Join("..", "..", "..", "compare", "samples", c.file+".pdf"), page)
 			times += len(q.Find(read.Strings(), 100))
 			all += read.String()
 		}

@@ -15,7 +15,7 @@ type Page struct {
 	Object fyne.CanvasObject
 	// Focus is focused when the page appears. It may be nil.
 	Focus fyne.Focusable
-	// $, if set, handles Escape and the system back key instead of closing the page. Use it when closing would lose
+	// OnBack, if set, handles Escape and the system back key instead of closing the page. Use it when closing would lose
 	// data.
 	OnBack func()
 	// Refresh is called when models change and reports whether the page should stay open. It is nil for static pages.

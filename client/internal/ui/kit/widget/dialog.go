@@ -18,7 +18,7 @@ type Dialog struct {
 	// OnDismissed is called when the user closes the dialog with Escape, the back key or a tap outside it. The dialog
 	// hides itself.
 	OnDismissed func()
-	// $, if set, handles a tap outside the dialog instead, and the dialog stays open.
+	// OnTappedOutside, if set, handles a tap outside the dialog instead, and the dialog stays open.
 	OnTappedOutside func()
 
 	content fyne.CanvasObject

@@ -1,10 +1,10 @@
 //go:build go1.22
 
-// Package letters shapes and draws text in the web client, in place of Fyne's own code. Fyne creates a new shaper for
+// Package textcache shapes and draws text in the web client, in place of Fyne's own code. Fyne creates a new shaper for
 // every text, and parsing the font tables takes longer than shaping a line. It also shapes each text twice (to measure
 // and to draw) and rasterises every glyph from its outline each time. Screens repeat the same glyphs and scrolling
 // repeats the same texts, so this package keeps both in bounded caches.
-package letters
+package textcache
 
 import (
 	"image"
@@ -32,18 +32,18 @@ const (
 	subpixelSteps = 4
 )
 
-// Setter shapes and draws text runs. It is not safe for concurrent use.
-type Setter struct {
+// Renderer shapes and draws text runs. It is not safe for concurrent use.
+type Renderer struct {
 	shaper     shaping.HarfbuzzShaper
 	runs       generationCache[runKey, shaping.Output]
 	masks      generationCache[glyphKey, *image.Alpha]
 	rasterizer vector.Rasterizer
 }
 
-// NewSetter returns a Setter with empty caches. It never releases a font that it has used, so parse each font only
+// NewRenderer returns a Renderer with empty caches. It never releases a font that it has used, so parse each font only
 // once.
-func NewSetter() *Setter {
-	s := &Setter{runs: generationCache[runKey, shaping.Output]{maxWeight: maxGlyphs}, masks: generationCache[glyphKey, *image.Alpha]{maxWeight: maxMaskBytes}}
+func NewRenderer() *Renderer {
+	s := &Renderer{runs: generationCache[runKey, shaping.Output]{maxWeight: maxGlyphs}, masks: generationCache[glyphKey, *image.Alpha]{maxWeight: maxMaskBytes}}
 	s.shaper.SetFontCacheSize(maxFaces)
 	return s
 }
@@ -85,7 +85,7 @@ type runKey struct {
 }
 
 // Shape implements shaping.Shaper. The returned glyphs are cached and must not be modified.
-func (s *Setter) Shape(in shaping.Input) shaping.Output {
+func (s *Renderer) Shape(in shaping.Input) shaping.Output {
 	if len(in.FontFeatures) > 0 || len(in.Text) > maxText {
 		return s.shaper.Shape(in)
 	}
@@ -108,15 +108,15 @@ type glyphKey struct {
 
 // Draw draws a shaped run in a colour, starting at x with the baseline at y, in pixels. scale is pixels per unit of
 // the run's size. Bitmap and SVG glyphs are skipped; the client's fonts have none.
-func (s *Setter) Draw(dst draw.Image, of shaping.Output, ink color.Color, x, y int, scale float32) {
+func (s *Renderer) Draw(dst draw.Image, run shaping.Output, ink color.Color, x, y int, scale float32) {
 	src := image.NewUniform(ink)
-	size := float32(of.Size) / 64 * scale
+	size := float32(run.Size) / 64 * scale
 	at := float32(x)
-	for _, g := range of.Glyphs {
+	for _, g := range run.Glyphs {
 		column, left := splitSubpixel(at + float32(g.XOffset)/64*scale)
 		line, down := splitSubpixel(float32(y) - float32(g.YOffset)/64*scale)
 		at += float32(g.XAdvance) / 64 * scale
-		mask := s.glyphMask(glyphKey{of.Face, g.GlyphID, size, left, down})
+		mask := s.glyphMask(glyphKey{run.Face, g.GlyphID, size, left, down})
 		if mask.Rect.Empty() {
 			continue
 		}
@@ -132,7 +132,7 @@ func splitSubpixel(place float32) (pixel, step int) {
 }
 
 // glyphMask returns a glyph's alpha mask, relative to the pixel of its origin.
-func (s *Setter) glyphMask(l glyphKey) *image.Alpha {
+func (s *Renderer) glyphMask(l glyphKey) *image.Alpha {
 	out, ok := s.masks.get(l, maskCost)
 	if ok {
 		return out
@@ -148,7 +148,7 @@ func (s *Setter) glyphMask(l glyphKey) *image.Alpha {
 func maskCost(mask *image.Alpha) int { return 128 + len(mask.Pix) }
 
 // rasterize fills an outline after scaling and translating it.
-func (s *Setter) rasterize(outline []opentype.Segment, scale, x, y float32) *image.Alpha {
+func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *image.Alpha {
 	box := bounds(outline, scale, x, y)
 	if box.Empty() {
 		return &image.Alpha{}
@@ -186,17 +186,17 @@ func bounds(outline []opentype.Segment, scale, x, y float32) image.Rectangle {
 	if len(outline) == 0 {
 		return image.Rectangle{}
 	}
-	least, most := [2]float32{math.MaxFloat32, math.MaxFloat32}, [2]float32{-math.MaxFloat32, -math.MaxFloat32}
+	lo, hi := [2]float32{math.MaxFloat32, math.MaxFloat32}, [2]float32{-math.MaxFloat32, -math.MaxFloat32}
 	for i := range outline {
 		for _, p := range outline[i].ArgsSlice() {
 			px, py := p.X*scale+x, y-p.Y*scale
-			least = [2]float32{min(least[0], px), min(least[1], py)}
-			most = [2]float32{max(most[0], px), max(most[1], py)}
+			lo = [2]float32{min(lo[0], px), min(lo[1], py)}
+			hi = [2]float32{max(hi[0], px), max(hi[1], py)}
 		}
 	}
 	down := func(v float32) int { return int(math.Floor(float64(v))) }
 	up := func(v float32) int { return int(math.Ceil(float64(v))) }
-	return image.Rect(down(least[0]), down(least[1]), up(most[0]), up(most[1]))
+	return image.Rect(down(lo[0]), down(lo[1]), up(hi[0]), up(hi[1]))
 }
 
 // generationCache approximates an LRU cache with two generations. When the young one is full it becomes the old one,

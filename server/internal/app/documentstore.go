@@ -26,15 +26,15 @@ var ErrDocumentStoreMismatch = errors.New("the documents of this data directory 
 // openDocuments opens the room's document store. With PostgreSQL the data folder cannot
 // tell which store that is, so the choice is checked against the database.
 func (f *DataDir) openDocuments(ctx context.Context, at Location, log *slog.Logger) (document.Blobs, error) {
-	held, ok := f.db.(*postgresDB)
+	pg, ok := f.db.(*postgresDB)
 	if !ok {
 		return openFiles(ctx, at, nil, f.RoomID, log)
 	}
-	files, err := openFiles(ctx, at, held.DB, f.RoomID, log)
+	files, err := openFiles(ctx, at, pg.DB, f.RoomID, log)
 	if err != nil {
 		return nil, err
 	}
-	return files, checkStore(ctx, held.DB, at.storeName(), files)
+	return files, checkStore(ctx, pg.DB, at.storeName(), files)
 }
 
 // settingStore is the storeName with which the room was last opened.
@@ -123,8 +123,8 @@ func openFiles(ctx context.Context, at Location, db *postgres.DB, room string, l
 }
 
 func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logger) (document.Blobs, error) {
-	mark := filepath.Join(at.Dir, s3MarkerFile)
-	_, err := os.Stat(mark)
+	marker := filepath.Join(at.Dir, s3MarkerFile)
+	_, err := os.Stat(marker)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func openLocalOrS3(ctx context.Context, at Location, room string, log *slog.Logg
 	}
 	if !known {
 		// Backups and copies expect this directory, even if it is empty.
-		err = errors.Join(os.MkdirAll(filepath.Join(at.Dir, "documents"), 0o700), os.WriteFile(mark, nil, 0o600))
+		err = errors.Join(os.MkdirAll(filepath.Join(at.Dir, "documents"), 0o700), os.WriteFile(marker, nil, 0o600))
 	}
 	return files, err
 }

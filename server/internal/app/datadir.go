@@ -73,12 +73,12 @@ func OpenDataDir(ctx context.Context, path string, log *slog.Logger) (*DataDir, 
 // Open is like OpenDataDir, but the database and documents may be stored elsewhere.
 func Open(ctx context.Context, at Location, log *slog.Logger) (*DataDir, error) {
 	path := at.Dir
-	db, parts, err := openDatabase(ctx, at)
+	db, deps, err := openDatabase(ctx, at)
 	if err != nil {
 		return nil, err
 	}
 	f := &DataDir{Path: path, db: db, opened: time.Now()}
-	err = f.open(ctx, at, parts, log)
+	err = f.open(ctx, at, deps, log)
 	if err == nil && !f.HasRoom() {
 		if err = checkNoDocuments(path); err != nil {
 			err = errors.Join(err, f.Services.Close())
@@ -96,22 +96,22 @@ func Open(ctx context.Context, at Location, log *slog.Logger) (*DataDir, error) 
 	return f, nil
 }
 
-func (f *DataDir) open(ctx context.Context, at Location, parts Dependencies, log *slog.Logger) (err error) {
+func (f *DataDir) open(ctx context.Context, at Location, deps Dependencies, log *slog.Logger) (err error) {
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
-	if err := verifylog.EnsureBaseline(ctx, f.db.Query(ctx), parts.Log); err != nil {
+	if err := verifylog.EnsureBaseline(ctx, f.db.Query(ctx), deps.Log); err != nil {
 		return fmt.Errorf("add the room's records to the hash chain: %w", err)
 	}
 	blobs, err := f.openDocuments(ctx, at, log)
 	if err != nil {
 		return err
 	}
-	if parts.Ballots == nil {
+	if deps.Ballots == nil {
 		if err = f.openBallots(ctx, log); err != nil {
 			return err
 		}
-		parts.Ballots = f.ballotStore
+		deps.Ballots = f.ballotStore
 	}
 	if f.tools = at.Tools; f.tools == nil {
 		if f.tools, err = OpenTools(f.Path, log); err != nil {
@@ -119,9 +119,9 @@ func (f *DataDir) open(ctx context.Context, at Location, parts Dependencies, log
 		}
 		f.ownsTools = true
 	}
-	parts.Blobs, parts.Renderer, parts.Converter = blobs, f.tools.pool, f.tools.converter
-	parts.ImageCacheDir, parts.Now, parts.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
-	if f.Services, err = NewServices(ctx, parts); err != nil {
+	deps.Blobs, deps.Renderer, deps.Converter = blobs, f.tools.pool, f.tools.converter
+	deps.ImageCacheDir, deps.Now, deps.Logger = filepath.Join(f.Path, "cache", "pages"), time.Now, log
+	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err
 	}
 	if err = f.publishPeople(ctx, log); err != nil {
@@ -141,8 +141,8 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 	if failed != nil {
 		return errors.Join(err, failed)
 	}
-	log.Error("the ballots of secret votes were damaged, and are set aside; the room goes on. Repeat a secret vote that was under way. "+
-		"The lists of earlier ones are in the last backup, their results in the room", "file", aside, "err", err)
+	log.Error("the secret ballot database is damaged and was moved aside. Repeat any secret vote that was open. "+
+		"The results of earlier votes are intact, and their ballot lists are in the last backup", "file", aside, "err", err)
 	f.QuarantinedBallots = aside
 	f.ballotStore, err = ballots.Open(ctx, f.Path)
 	return err

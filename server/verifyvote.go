@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/text"
 )
 
-type verifyCommand struct {
+type verifyVoteCommand struct {
 	File string `arg:"" help:"The ballot list of a secret vote, as saved from a member's device." type:"existingfile"`
 }
 
@@ -21,7 +21,7 @@ type verifyCommand struct {
 const maxBallotListBytes = 128 << 20
 
 // Run recounts a published ballot list. It needs no server and no network.
-func (c verifyCommand) Run(out io.Writer) (err error) {
+func (c verifyVoteCommand) Run(out io.Writer) (err error) {
 	f, err := os.Open(c.File)
 	if err != nil {
 		return err

@@ -85,7 +85,7 @@ func largeSampleDocument(b *testing.B) []byte {
 			return out.Bytes()
 		}
 	}
-	b.Fatal("the sample has no such file")
+	b.Fatal("the sample has no 300-page document")
 	return nil
 }
 
@@ -131,7 +131,7 @@ func newBaselineServer(b *testing.B) *baselineServer {
 	}
 	dir := b.TempDir()
 	s := &http.Server{ReadHeaderTimeout: 10 * time.Second, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		f, err := os.Create(filepath.Join(dir, "file")) //nolint:gosec // the benchmark's own
+		f, err := os.Create(filepath.Join(dir, "file")) //nolint:gosec // in a temporary directory
 		if err == nil {
 			_, err = io.Copy(f, r.Body)
 			err = errors.Join(err, f.Sync(), f.Close())

@@ -12,9 +12,9 @@ import (
 	"phonghop/server/internal/web/pages"
 )
 
-// RunSetupPage serves the first-run page on the server's port, on loopback only, and passes its URL to tell. It
+// RunSetupPage serves the first-run page on the server's port, on loopback only, and passes its URL to onReady. It
 // returns when the room has been created or ctx ends.
-func RunSetupPage(ctx context.Context, f *DataDir, opt Options, tell func(url string)) error {
+func RunSetupPage(ctx context.Context, f *DataDir, opt Options, onReady func(url string)) error {
 	s := &Server{data: f, opt: opt}
 	if err := s.loadIdentity(); err != nil {
 		return fmt.Errorf("the room's certificate: %w", err)
@@ -31,11 +31,11 @@ func RunSetupPage(ctx context.Context, f *DataDir, opt Options, tell func(url st
 		_, err := f.CreateRoom(ctx, RoomSetup{Room: room, Secretary: secretary, PIN: pin})
 		return err
 	}}
-	only := net.ParseIP(host)
-	if only.IsUnspecified() {
-		only = nil
+	bindIP := net.ParseIP(host)
+	if bindIP.IsUnspecified() {
+		bindIP = nil
 	}
-	for _, a := range s.addressesAt(only, s.Port()) {
+	for _, a := range s.addressesAt(bindIP, s.Port()) {
 		first.Addresses = append(first.Addresses, a.URL())
 	}
 	page, err := web.NewSetupHandler(first, web.Config{Log: opt.Log, TrustedProxies: opt.TrustedProxies})
@@ -46,7 +46,7 @@ func RunSetupPage(ctx context.Context, f *DataDir, opt Options, tell func(url st
 	configureHTTP(h, page, opt.Log)
 	ended := make(chan error, 1)
 	go func() { ended <- h.Serve(s.listener) }()
-	tell("http://" + s.listener.Addr().String())
+	onReady("http://" + s.listener.Addr().String())
 	select {
 	case err := <-ended:
 		return wrapServeError(s.listener, err)

@@ -32,7 +32,7 @@ func folderWithDocument(t *testing.T) (folder, hash string) {
 // A room that has documents opens only with the store that has them, also if an
 // earlier version did not record which one that is.
 func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
-	server, quiet := pgtest.Start(t), slog.New(slog.DiscardHandler)
+	server, log := pgtest.Start(t), slog.New(slog.DiscardHandler)
 	for _, home := range []string{"database", "folder", "bucket"} {
 		t.Run(home, func(t *testing.T) {
 			url, node := server.Database(t), t.TempDir()
@@ -47,7 +47,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 			stores := map[string]string{"database": "", "folder": t.TempDir(), "bucket": s3test.New(t).Address}
 			stores["other folder"], stores["other bucket"] = t.TempDir(), s3test.New(t).Address
 			folder, hash := folderWithDocument(t)
-			if err := app.Move(t.Context(), folder, place(stores[home]), quiet); err != nil {
+			if err := app.Move(t.Context(), folder, place(stores[home]), log); err != nil {
 				t.Fatal(err)
 			}
 			for _, recorded := range []bool{false, true} { // the second time, the document is cached too
@@ -55,14 +55,14 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 					if name == home {
 						continue
 					}
-					if f, err := app.Open(t.Context(), place(files), quiet); err == nil {
+					if f, err := app.Open(t.Context(), place(files), log); err == nil {
 						t.Errorf("opened with the empty %s (store recorded: %t)", name, recorded)
 						mustClose(t, f)
 					} else if !errors.Is(err, app.ErrDocumentStoreMismatch) {
 						t.Errorf("%s: %v", name, err)
 					}
 				}
-				f, err := app.Open(t.Context(), place(stores[home]), quiet)
+				f, err := app.Open(t.Context(), place(stores[home]), log)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -85,6 +85,6 @@ func TestMoveRefusesDocumentsInS3(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := app.Move(t.Context(), folder, to, slog.New(slog.DiscardHandler)); !errors.Is(err, app.ErrDocumentStoreMismatch) {
-		t.Errorf("Move: %v, want ErrFilesElsewhere", err)
+		t.Errorf("Move: %v, want ErrDocumentStoreMismatch", err)
 	}
 }

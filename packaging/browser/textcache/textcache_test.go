@@ -1,4 +1,4 @@
-package letters
+package textcache
 
 import (
 	"bytes"
@@ -37,7 +37,7 @@ func input(f *font.Face, text string, size float64) shaping.Input {
 var names = []string{"Nguyễn Thị Phượng", "quận Bình Thạnh", "ĐẶNG VĂN ĐỨC", "Ủy ban nhân dân", "1.234,5 %", "", " ", "fi ffl AVAW"}
 
 func TestCachedShapesMatchFreshShaper(t *testing.T) {
-	f, s := face(t), NewSetter()
+	f, s := face(t), NewRenderer()
 	for range 3 {
 		for _, name := range names {
 			for _, size := range []float64{12, 15.5, 40} {
@@ -85,17 +85,17 @@ func TestSplitMatchesSegmenter(t *testing.T) {
 }
 
 func TestLongTextsAreNotCached(t *testing.T) {
-	f, s := face(t), NewSetter()
+	f, s := face(t), NewRenderer()
 	in := input(f, strings.Repeat("Phượng ", 1000), 15)
 	var fresh shaping.HarfbuzzShaper
 	if got, want := s.Shape(in), fresh.Shape(in); !reflect.DeepEqual(got, want) || len(s.runs.young) != 0 {
-		t.Errorf("%d glyphs, want %d; %d kept", len(got.Glyphs), len(want.Glyphs), len(s.runs.young))
+		t.Errorf("%d glyphs, want %d; %d cached", len(got.Glyphs), len(want.Glyphs), len(s.runs.young))
 	}
 }
 
 // Only the subpixel position may differ.
 func TestDrawMatchesFyne(t *testing.T) {
-	f, s := face(t), NewSetter()
+	f, s := face(t), NewRenderer()
 	for _, scale := range []float32{1, 2} {
 		for _, name := range names {
 			ours, theirs := image.NewRGBA(image.Rect(0, 0, 600, 100)), image.NewRGBA(image.Rect(0, 0, 600, 100))
@@ -111,10 +111,10 @@ func TestDrawMatchesFyne(t *testing.T) {
 					apart += max(a-b, b-a)
 				}
 				if apart*100 > covered*12 {
-					t.Errorf("%q at %v: %d of %d of the ink lies elsewhere", name, scale, apart, covered)
+					t.Errorf("%q at %v: the coverage differs by %d of %d", name, scale, apart, covered)
 				}
 				if covered == 0 != (name == "" || name == " ") {
-					t.Errorf("%q: the toolkit draws %d", name, covered)
+					t.Errorf("%q: Fyne's coverage is %d", name, covered)
 				}
 				clear(ours.Pix)
 			}
@@ -123,7 +123,7 @@ func TestDrawMatchesFyne(t *testing.T) {
 }
 
 func TestDrawClipsAndKeepsAlpha(t *testing.T) {
-	f, s := face(t), NewSetter()
+	f, s := face(t), NewRenderer()
 	small := image.NewRGBA(image.Rect(0, 0, 10, 10))
 	ink := color.NRGBA{R: 255, A: 128}
 	s.Draw(small, s.Shape(input(f, "WWW", 60)), ink, -15, 12, 1)
@@ -132,7 +132,7 @@ func TestDrawClipsAndKeepsAlpha(t *testing.T) {
 		most = max(most, small.Pix[i+3])
 	}
 	if most != 128 {
-		t.Errorf("the ink covers %d of 255, want 128", most)
+		t.Errorf("maximum alpha %d, want 128", most)
 	}
 }
 
@@ -142,36 +142,36 @@ func TestCacheIsBounded(t *testing.T) {
 	for i := range 100 {
 		k.put(i, fmt.Sprint(i), 2)
 		if v, ok := k.get(0, size); i < 100 && (!ok || v != "0") {
-			t.Fatalf("what is asked for all the time went after %d others", i)
+			t.Fatalf("an entry in constant use was evicted after %d others", i)
 		}
 		if len(k.young)+len(k.old) > 10 || k.weight > 10 {
-			t.Fatalf("%d and %d are kept, of weight %d", len(k.young), len(k.old), k.weight)
+			t.Fatalf("the generations hold %d and %d entries, weight %d", len(k.young), len(k.old), k.weight)
 		}
 	}
 	if _, ok := k.get(50, size); ok {
-		t.Error("what nobody asked for for long is still kept")
+		t.Error("an unused entry was not evicted")
 	}
 	k.put(1000, "heavy", 50)
 	if v, ok := k.get(1000, size); !ok || v != "heavy" {
-		t.Error("what is heavier than all may be was not kept until the next")
+		t.Error("an entry over the weight limit was evicted before the next put")
 	}
 	k.put(1001, "next", 2)
 	k.put(1002, "next", 9)
 	if len(k.young)+len(k.old) > 3 {
-		t.Errorf("%d and %d are kept", len(k.young), len(k.old))
+		t.Errorf("the generations hold %d and %d entries", len(k.young), len(k.old))
 	}
 }
 
 func BenchmarkDraw(b *testing.B) {
 	f := face(b)
 	dst := image.NewRGBA(image.Rect(0, 0, 600, 100))
-	b.Run("kept", func(b *testing.B) {
-		s := NewSetter()
+	b.Run("cached", func(b *testing.B) {
+		s := NewRenderer()
 		for b.Loop() {
 			s.Draw(dst, s.Shape(input(f, names[0], 20)), color.Black, 3, 60, 1)
 		}
 	})
-	b.Run("anew", func(b *testing.B) {
+	b.Run("uncached", func(b *testing.B) {
 		for b.Loop() {
 			var fresh shaping.HarfbuzzShaper
 			r := render.Renderer{FontSize: 20, PixScale: 1, Color: color.Black}

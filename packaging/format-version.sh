@@ -1,8 +1,8 @@
 #!/bin/sh
 # Converts a version to the formats that package managers and Windows compare.
 #
-#   numbers.sh VERSION          0.2.0 for v0.2.0; 0.2.0+5.gabc1234 five commits later; 0.1.0~1234.abc1234 before the first tag
-#   numbers.sh VERSION numbers  four numbers, for Windows: 0.2.0.5
+#   format-version.sh VERSION          0.2.0 for v0.2.0; 0.2.0+5.gabc1234 five commits later; 0.1.0~1234.abc1234 before the first tag
+#   format-version.sh VERSION numbers  four numbers, for Windows: 0.2.0.5
 set -eu
 cd "$(dirname "$0")"
 given=${1#v}
