@@ -29,7 +29,7 @@ func allStreams() []string {
 
 // fetchSnapshots connects as a new client and returns, by stream, the raw snapshot messages that p may read.
 func (h *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
-	ws, err := h.dial(p, "looking-"+p.id, "https://"+h.backend.nextAddress(), allStreams()...)
+	ws, err := h.dial(p, "snapshot-reader-"+p.id, "https://"+h.backend.nextAddress(), allStreams()...)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func (d *device) diffWithServer() ([]string, error) {
 				return nil, err
 			}
 			if !reflect.DeepEqual(is.Snapshot, has) {
-				out = append(out, fmt.Sprintf("%s shows %s as\n      %.2000s\n    and the server\n      %.2000s", d.client, stream, held[stream], all[stream]))
+				out = append(out, fmt.Sprintf("%s has stream %s as\n      %.2000s\n    but the server has\n      %.2000s", d.client, stream, held[stream], all[stream]))
 			}
 		}
 		if len(out) == 0 || time.Now().After(until) {

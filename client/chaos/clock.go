@@ -19,7 +19,7 @@ import (
 type skewedClock struct{ file string }
 
 // clockFileEnv is the environment variable that names the file with the clock offset in seconds.
-const clockFileEnv = "PHONGHOP_FAULTS_CLOCK"
+const clockFileEnv = "PHONGHOP_CHAOS_CLOCK_FILE"
 
 // skewedClockSource is the source code of the replacement clock.
 const skewedClockSource = `package app
@@ -30,7 +30,7 @@ import (
 	"time"
 )
 
-func wrong(now func() time.Time) func() time.Time {
+func skewed(now func() time.Time) func() time.Time {
 	return func() time.Time {
 		text, _ := os.ReadFile(os.Getenv("` + clockFileEnv + `"))
 		seconds, _ := strconv.Atoi(string(text))
@@ -56,13 +56,13 @@ func buildServer(ctx context.Context, dir string) (program string, c *skewedCloc
 		if err != nil {
 			return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
 		}
-		wrong := clockUsePattern.ReplaceAll(data, []byte("${1}wrong(time.Now)$2"))
-		if bytes.Equal(wrong, data) {
+		patched := clockUsePattern.ReplaceAll(data, []byte("${1}skewed(time.Now)$2"))
+		if bytes.Equal(patched, data) {
 			return "", nil, fmt.Errorf("%s no longer passes time.Now as a clock: update clockUsePattern or the file list", name)
 		}
-		put(name, wrong)
+		put(name, patched)
 	}
-	put("wrongclock.go", []byte(skewedClockSource))
+	put("skewedclock.go", []byte(skewedClockSource))
 	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
 	list := filepath.Join(dir, "overlay.json")
 	if err = errors.Join(err, failed, os.WriteFile(list, overlay, 0o600)); err != nil {

@@ -61,7 +61,7 @@ func (s *clusterFaults) watchOwner(ctx context.Context) {
 				s.room.ledger.RecordKill()
 			}
 			last = term
-			s.room.ledger.Note("server %d has the room", server+1)
+			s.room.ledger.Note("server %d owns the room", server+1)
 		}
 		time.Sleep(300 * time.Millisecond)
 	}
@@ -101,9 +101,9 @@ func (s *clusterFaults) kill() error {
 	duration := time.Duration(1000+s.random.IntN(4000)) * time.Millisecond
 	s.cluster.markUp(one, false)
 	s.cluster.servers[one].kill()
-	s.record("killed", "server %d is killed", one+1)
+	s.record("kills", "server %d is killed", one+1)
 	if owner {
-		s.counts["killed with the room"]++
+		s.counts["kills of the room's owner"]++
 		s.recovering.Go(s.measureFailover)
 	}
 	s.recovering.Go(func() {
@@ -137,10 +137,10 @@ func (s *clusterFaults) databaseChangeCount() int {
 
 func (s *clusterFaults) failoverSummary() string {
 	if len(s.failoverTimes) == 0 {
-		return "no server was killed that had the room"
+		return "no failover: the room's owner was never killed"
 	}
 	slices.Sort(s.failoverTimes)
-	return fmt.Sprintf("a killed server's room answered elsewhere after %s, at most %s", s.failoverTimes[len(s.failoverTimes)/2].Round(10*time.Millisecond), s.failoverTimes[len(s.failoverTimes)-1].Round(10*time.Millisecond))
+	return fmt.Sprintf("failover time: median %s, maximum %s", s.failoverTimes[len(s.failoverTimes)/2].Round(10*time.Millisecond), s.failoverTimes[len(s.failoverTimes)-1].Round(10*time.Millisecond))
 }
 
 func (s *clusterFaults) freeze() error {
@@ -154,13 +154,13 @@ func (s *clusterFaults) freeze() error {
 	if err := pause(process, true); err != nil {
 		return fmt.Errorf("pause server %d: %w", one+1, err)
 	}
-	s.record("stood still", "server %d stands still for %s", one+1, duration)
+	s.record("pauses", "server %d is paused for %s", one+1, duration)
 	if owner {
-		s.counts["stood still with the room"]++
+		s.counts["pauses of the room's owner"]++
 	}
 	s.recovering.Go(func() {
 		time.Sleep(duration)
-		s.room.ledger.Note("server %d goes on", one+1)
+		s.room.ledger.Note("server %d resumes", one+1)
 		if err := pause(process, false); err != nil {
 			s.fail(err)
 		}
@@ -174,7 +174,7 @@ func (s *clusterFaults) killDatabase() error {
 	s.mu.Lock()
 	s.databaseChanges++
 	s.mu.Unlock()
-	s.record("database away", "the database is killed, and away for %s", duration)
+	s.record("database outages", "the database is killed and stays down for %s", duration)
 	s.cluster.database.kill()
 	time.Sleep(duration)
 	err := s.cluster.database.start(context.Background())

@@ -28,28 +28,28 @@ type cluster struct {
 // newCluster starts a database and count servers.
 func newCluster(ctx context.Context, program, dir string, count int) (c *cluster, err error) {
 	c = &cluster{dir: dir, up: make([]bool, count)}
-	var wrong bool
+	var skewClocks bool
 	if program == "" {
 		if program, _, err = buildServer(ctx, dir); err != nil {
 			return nil, err
 		}
-		wrong = true
+		skewClocks = true
 	}
 	if c.database, err = newPostgres(ctx); err != nil {
 		return nil, err
 	}
-	if err := c.setUp(ctx, program, wrong); err != nil {
+	if err := c.setUp(ctx, program, skewClocks); err != nil {
 		return nil, errors.Join(err, c.close(true))
 	}
 	return c, nil
 }
 
 // setUp creates the room and starts the servers.
-func (c *cluster) setUp(ctx context.Context, program string, wrong bool) error {
-	var inner int
+func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) error {
+	var clusterPort int
 	var err error
 	if c.port, err = freePort(ctx, len(c.up)); err == nil {
-		inner, err = freePort(ctx, len(c.up))
+		clusterPort, err = freePort(ctx, len(c.up))
 	}
 	files := filepath.Join(c.dir, "documents")
 	if err = errors.Join(err, os.Mkdir(files, 0o700)); err != nil {
@@ -59,8 +59,8 @@ func (c *cluster) setUp(ctx context.Context, program string, wrong bool) error {
 	for i := range c.up {
 		host, name := hostOf(i), fmt.Sprint("server", i+1)
 		s := &server{program: program, dir: c.dir, name: name, data: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
-		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(inner)), "--listen", net.JoinHostPort(host, "0")}
-		if wrong {
+		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(clusterPort)), "--listen", net.JoinHostPort(host, "0")}
+		if skewClocks {
 			s.clock = &skewedClock{filepath.Join(c.dir, name+"-clock")}
 		}
 		c.servers = append(c.servers, s)
@@ -114,16 +114,16 @@ func (c *cluster) start(server int) error {
 	}
 	d := net.Dialer{Timeout: time.Second}
 	for range 1200 {
-		if there, err := d.DialContext(context.Background(), "tcp", s.address); err == nil {
+		if conn, err := d.DialContext(context.Background(), "tcp", s.address); err == nil {
 			c.markUp(server, true)
-			return there.Close()
+			return conn.Close()
 		}
 		if err := s.checkExited(); err != nil {
 			return err
 		}
 		time.Sleep(50 * time.Millisecond)
 	}
-	return fmt.Errorf("nobody can come to the %s:\n%s", s.name, s.logTail())
+	return fmt.Errorf("%s does not accept connections:\n%s", s.name, s.logTail())
 }
 
 func (c *cluster) markUp(server int, up bool) {
@@ -216,7 +216,7 @@ func (p config) runCluster(ctx context.Context, dir string) (passed bool, err er
 		return false, errors.Join(err, os.RemoveAll(dir))
 	}
 	defer func() { err = errors.Join(err, c.close(p.keepFiles)) }()
-	fmt.Printf("%d servers keep the room, with PostgreSQL\n", p.servers)
+	fmt.Printf("running a cluster of %d servers on PostgreSQL\n", p.servers)
 	n, err := newProxy(c.addresses()...)
 	if err != nil {
 		return false, err

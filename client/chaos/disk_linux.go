@@ -49,7 +49,7 @@ func (d *tmpfsDisk) close() error {
 	return exec.Command("umount", "-l", d.dir).Run() //nolint:noctx,gosec // returns immediately
 }
 
-func (d *tmpfsDisk) String() string { return "a small file system that gets full" }
+func (d *tmpfsDisk) String() string { return "simulated with a small tmpfs" }
 
 // fileSizeLimit simulates a full disk with RLIMIT_FSIZE.
 type fileSizeLimit struct {
@@ -71,5 +71,5 @@ func (l *fileSizeLimit) free() error {
 
 func (l *fileSizeLimit) close() error { return nil }
 func (l *fileSizeLimit) String() string {
-	return "a limit of what may be written (to mount a disk needs root)"
+	return "simulated with a file size limit (a tmpfs needs root)"
 }

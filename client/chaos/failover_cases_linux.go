@@ -107,7 +107,7 @@ func (t *trial) blockReplication(ctx context.Context) error {
 	since := time.Now()
 	t.note("replication is blocked")
 	time.Sleep(45 * time.Second)
-	t.forbidAcks(since, "", "", "no standby could have it")
+	t.forbidAcks(since, "", "", "no standby could have received it")
 	if out, err := standbys[0].recipe(ctx, "three-hosts.sh", "promote"); err == nil || !strings.Contains(out, "is a running primary") {
 		return fmt.Errorf("three-hosts.sh promote was not refused while the primary runs: %s", out)
 	}

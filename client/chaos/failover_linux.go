@@ -377,7 +377,7 @@ func (r caseResult) String() string {
 	if ratio > 1.3 {
 		note = " (target: at most 1.3)"
 	}
-	return fmt.Sprintf("%-13s acknowledged %4d, lost %d, doubled %d, reordered %d, differing %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
+	return fmt.Sprintf("%-13s acknowledged %4d, lost %d, duplicated %d, reordered %d, diverged %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
 		r.name, r.acknowledged, r.counts[ledger.Lost], r.counts[ledger.Duplicated], r.counts[ledger.Reordered], r.counts[ledger.Diverged], r.counts[splitBrain],
 		r.devices.Seconds(), r.database.Seconds(), ratio, note)
 }

@@ -16,12 +16,12 @@ import (
 
 func main() {
 	p := config{}
-	flag.StringVar(&p.program, "server", "", "a server's `program`, whose clock then stays right; without, the sources around are built")
-	flag.DurationVar(&p.duration, "for", 40*time.Second, "how long faults are made; preparing and checking come on top")
-	flag.IntVar(&p.servers, "servers", 1, "how many servers keep the room; several do with PostgreSQL")
-	flag.IntVar(&p.clients, "clients", 40, "how many people take part, each with a device")
-	flag.Uint64Var(&p.seed, "seed", 0, "what happens when, as a former run printed it; 0: something new")
-	flag.BoolVar(&p.keepFiles, "keep", false, "leave the server's log and the backup where they are")
+	flag.StringVar(&p.program, "server", "", "test this server `binary`, without clock faults (default: build the server from the working directory)")
+	flag.DurationVar(&p.duration, "for", 40*time.Second, "how long to inject faults, not counting setup and verification")
+	flag.IntVar(&p.servers, "servers", 1, "number of servers; more than one runs a cluster on PostgreSQL")
+	flag.IntVar(&p.clients, "clients", 40, "number of participants, each with one device")
+	flag.Uint64Var(&p.seed, "seed", 0, "seed of the fault schedule, to repeat an earlier run (default: random)")
+	flag.BoolVar(&p.keepFiles, "keep", false, "keep the server's log and the backup after the run")
 	flag.StringVar(&p.cases, "failover", "", "run these comma-separated `cases`, or all, on the recipes of packaging/ha instead; needs root and -server")
 	flag.Parse()
 	if p.seed == 0 {

@@ -114,7 +114,7 @@ func (p *postgres) query(ctx context.Context, database, text string) (string, er
 // start starts PostgreSQL and waits until it answers. It retries, because processes of a killed instance may still be
 // exiting.
 func (p *postgres) start(ctx context.Context) error {
-	output, err := os.OpenFile(filepath.Join(p.dir, "said"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	output, err := os.OpenFile(filepath.Join(p.dir, "postgres.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}

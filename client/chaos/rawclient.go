@@ -28,7 +28,7 @@ type pendingCommand struct {
 }
 
 func newRawClient(p simUser) *rawClient {
-	return &rawClient{simUser: p, client: "stranger-" + p.me.id}
+	return &rawClient{simUser: p, client: "raw-client-" + p.me.id}
 }
 
 func (s *rawClient) generateLoad(ctx context.Context, pace func() time.Duration) {

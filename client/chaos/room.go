@@ -178,7 +178,7 @@ func (h *testRoom) presenter() person { return h.people[2] }
 
 // command sends a command over HTTP, without recording it in the ledger.
 func (h *testRoom) command(by person, kind string, data object) error {
-	in := object{"client": "preparing", "command": fmt.Sprintf("c-%d", time.Now().UnixNano()), "body": object{"kind": kind, "data": data}}
+	in := object{"client": "test-setup", "command": fmt.Sprintf("c-%d", time.Now().UnixNano()), "body": object{"kind": kind, "data": data}}
 	return h.call(by.token, "POST", "/v1/meetings/"+meetingID+"/commands", in, nil)
 }
 

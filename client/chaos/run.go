@@ -119,11 +119,11 @@ func (r *testRun) runClients(ctx context.Context, while func(context.Context) er
 	if err != nil {
 		return err
 	}
-	r.room.ledger.Note("everybody rests")
+	r.room.ledger.Note("the clients stop sending new commands")
 	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
 	for i, c := range r.clients {
-		if waits := c.drain(until); waits != "" {
-			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, waits, r.room.ledger.Explain(r.room.ledger.Unanswered(waits)))
+		if pending := c.drain(until); pending != "" {
+			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.Explain(r.room.ledger.Unanswered(pending)))
 		}
 	}
 	return nil
@@ -145,7 +145,7 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 	if err := r.compareReplicas(v); err != nil {
 		return false, err
 	}
-	again, err := r.resendSettled(time.Time{})
+	resent, err := r.resendSettled(time.Time{})
 	if err != nil {
 		return false, err
 	}
@@ -158,8 +158,8 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 			return false, fmt.Errorf("verify the restored backup: %w", err)
 		}
 	}
-	fmt.Printf("%s; %d commands were given again\n", r.schedule, again)
-	fmt.Printf("acknowledged %d (%d changed something; %d more were refused), lost %d, doubled %d, overtaken %d, replicas that differ %d\n",
+	fmt.Printf("%s; %d commands were resent\n", r.schedule, resent)
+	fmt.Printf("acknowledged %d (%d changed state; another %d were refused), lost %d, duplicated %d, reordered %d, diverged replicas %d\n",
 		done, changing, refused, v.counts[ledger.Lost], v.counts[ledger.Duplicated], v.counts[ledger.Reordered], v.counts[ledger.Diverged])
 	for _, s := range v.reports[:min(len(v.reports), maxReports)] {
 		fmt.Println(s)
@@ -170,12 +170,12 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 // compareReplicas compares each device's replica with the server, then closes the devices.
 func (r *testRun) compareReplicas(v *verdict) error {
 	for _, d := range r.devices {
-		differ, err := d.diffWithServer()
+		diffs, err := d.diffWithServer()
 		if err != nil {
 			return err
 		}
-		v.counts[ledger.Diverged] += len(differ)
-		v.reports = append(v.reports, differ...)
+		v.counts[ledger.Diverged] += len(diffs)
+		v.reports = append(v.reports, diffs...)
 	}
 	for _, d := range r.devices {
 		d.close()

@@ -75,12 +75,12 @@ func (w *faultSchedule) skewClock(s *server) error {
 	if s.clock == nil {
 		return nil
 	}
-	w.record("clock set", "the clock of the %s is wrong by %s", s.name, by)
+	w.record("clock jumps", "the clock of %s is now off by %s", s.name, by)
 	return s.clock.setOffset(by)
 }
 
 func (w *faultSchedule) resetConnections() error {
-	w.counts["torn connections"] += w.room.proxy.scheduleResets(w.random, 0.5)
-	w.room.ledger.Note("connections tear")
+	w.counts["connection resets"] += w.room.proxy.scheduleResets(w.random, 0.5)
+	w.room.ledger.Note("connections are reset")
 	return nil
 }

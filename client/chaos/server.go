@@ -110,14 +110,14 @@ func (s *server) kill() {
 
 // describeFaults describes which disk and clock faults are available on this machine.
 func (s *server) describeFaults() string {
-	disk, clock := "no full disk (only on Linux)", "a clock that jumps"
+	disk, clock := "none (Linux only)", "enabled"
 	if s.disk != nil {
 		disk = fmt.Sprint(s.disk)
 	}
 	if s.clock == nil {
-		clock = "a clock that is right (only the sources have another one)"
+		clock = "none (not available with -server)"
 	}
-	return "the server has " + disk + ", and " + clock
+	return "full-disk faults: " + disk + "; clock faults: " + clock
 }
 
 // close kills the server and, unless keep is set, removes its files.
@@ -127,7 +127,7 @@ func (s *server) close(keep bool) (err error) {
 		err = s.disk.close()
 	}
 	if keep {
-		fmt.Println("left in", s.dir)
+		fmt.Println("files kept in", s.dir)
 		return err
 	}
 	return errors.Join(err, os.RemoveAll(s.dir))
@@ -143,7 +143,7 @@ func (s *server) checkExited() error {
 	select {
 	case <-s.ended:
 		if !s.killed {
-			return fmt.Errorf("the server ended by itself:\n%s", s.logTail())
+			return fmt.Errorf("the server exited unexpectedly:\n%s", s.logTail())
 		}
 	default:
 	}

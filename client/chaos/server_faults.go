@@ -30,14 +30,14 @@ func (w *serverFaults) inject(ctx context.Context, until time.Time) error {
 		if err := votes.closeAndVerify(ctx); err != nil { // a backup must not contain an open secret vote
 			return err
 		}
-		w.record("backup", "a backup is made")
+		w.record("backups", "a backup starts")
 		w.backupTime = time.Now()
 		return w.server.run("backup", "--data", w.server.data, w.server.backupPath())
 	})
 }
 
 func (w *serverFaults) kill() error {
-	w.counts["killed"]++
+	w.counts["kills"]++
 	w.server.kill()
 	w.room.waitSocketsClosed()
 	w.room.ledger.RecordKill()
@@ -49,7 +49,7 @@ func (w *serverFaults) kill() error {
 
 func (w *serverFaults) freeze() error {
 	duration := time.Duration(100+w.random.IntN(1500)) * time.Millisecond
-	w.record("stood still", "the server's machine stands still for %s", duration)
+	w.record("pauses", "the server is paused for %s", duration)
 	if err := pause(w.server.process, true); err != nil {
 		return fmt.Errorf("pause the server: %w", err)
 	}
@@ -65,11 +65,11 @@ func (w *serverFaults) fillDisk() error {
 	if disk == nil {
 		return nil
 	}
-	w.record("full disk", "the disk is full")
+	w.record("full disks", "the disk is full")
 	if err := disk.fill(); err != nil {
 		return fmt.Errorf("fill the disk: %w", err)
 	}
 	time.Sleep(duration)
-	w.room.ledger.Note("the disk has room again")
+	w.room.ledger.Note("the disk has free space again")
 	return disk.free()
 }

@@ -41,7 +41,7 @@ func (l *Ledger) CheckTally(answered []int, result []byte) error {
 		} else if i < len(is.Options) && is.Options[i].Count > n {
 			kind = Duplicated
 		}
-		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("%v secret ballots were answered, and this is their result: %s", answered, result)})
+		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", answered, result)})
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func (l *Ledger) checkEvents() {
 			l.checkExactlyOnce(w, at)
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
-					l.violations = append(l.violations, Violation{Reordered, "carried out after " + w.id + ", which was wished later", before, before.order})
+					l.violations = append(l.violations, Violation{Reordered, "executed after " + w.id + ", which was sent later", before, before.order})
 				}
 				if p.seq > reached[p.stream] {
 					latest[p.stream], reached[p.stream] = w, p.seq
@@ -100,7 +100,7 @@ func (l *Ledger) checkExactlyOnce(w *command, at []eventPosition) {
 	}
 	if len(w.positions) == 0 {
 		if len(at) > 0 {
-			add(Reordered, "answered without a change, and carried out later as %s %d", at[0].stream, at[0].seq)
+			add(Reordered, "acknowledged as a no-op, but executed later at %s %d", at[0].stream, at[0].seq)
 		}
 		return
 	}
@@ -109,13 +109,13 @@ func (l *Ledger) checkExactlyOnce(w *command, at []eventPosition) {
 		// An answer lists only streams that its person may read, and few people may read the reasons for absence.
 		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > w.positions[told].Seq
 		if unexpected || i > 0 && at[i-1].stream == p.stream && at[i-1].seq+1 != p.seq {
-			add(Duplicated, "happened at %s %d as well", p.stream, p.seq)
+			add(Duplicated, "also executed at %s %d", p.stream, p.seq)
 			return
 		}
 	}
 	for _, p := range w.positions {
 		if e, known := l.events[qualifyStream(p.Stream, w.person)][p.Seq]; known && e.Command != w.id {
-			add(Lost, "at %s %d is something else: %s", p.Stream, p.Seq, e.Body)
+			add(Lost, "acknowledged at %s %d, but another event is there: %s", p.Stream, p.Seq, e.Body)
 			return
 		}
 	}
@@ -142,7 +142,7 @@ func (l *Ledger) checkEffects(now *State) {
 		if is == value || l.alreadyReported(by[key]) || !now.has(key) {
 			continue
 		}
-		f := Violation{Lost, fmt.Sprintf("%s is %q, and was last wished to be %q", key, is, value), by[key], by[key].order}
+		f := Violation{Lost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].order}
 		for _, w := range all {
 			if w.client == f.command.client && w.order < f.command.order && w.expectedEffect(want)[key] == is && is != "" {
 				f.fromOrder = w.order
@@ -161,7 +161,7 @@ func (l *Ledger) alreadyReported(w *command) bool {
 func (l *Ledger) Unanswered(id string) Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	f := Violation{Kind: Lost, Description: "waits in vain", command: l.commands[id]}
+	f := Violation{Kind: Lost, Description: "never answered", command: l.commands[id]}
 	if f.command != nil {
 		f.fromOrder = f.command.order
 	}

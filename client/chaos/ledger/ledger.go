@@ -57,10 +57,10 @@ type Kind string
 
 // Kinds of violation.
 const (
-	Lost       Kind = "lost"      // acknowledged but missing
-	Duplicated Kind = "doubled"   // executed more than once
-	Reordered  Kind = "overtaken" // executed after a later command
-	Diverged   Kind = "differ"    // two clients saw different data
+	Lost       Kind = "lost"       // acknowledged but missing
+	Duplicated Kind = "duplicated" // executed more than once
+	Reordered  Kind = "reordered"  // executed after a later command
+	Diverged   Kind = "diverged"   // two clients saw different data
 )
 
 // Violation is a broken guarantee.
@@ -145,7 +145,7 @@ func (l *Ledger) recordAnswer(m message) {
 	if w == nil {
 		return
 	}
-	summary := "done, nothing to do"
+	summary := "done (no-op)"
 	if m.Type == "refused" {
 		summary = "refused: " + m.Code
 	} else if len(m.Positions) > 0 {
@@ -158,7 +158,7 @@ func (l *Ledger) recordAnswer(m message) {
 			if len(m.Positions) == 0 {
 				kind = Lost
 			}
-			l.violations = append(l.violations, Violation{Kind: kind, Description: "the same command was answered in two ways", command: w, fromOrder: w.order})
+			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, fromOrder: w.order})
 		}
 		return
 	}
@@ -179,7 +179,7 @@ func (l *Ledger) recordEvent(stream string, e event) {
 		return
 	}
 	if was.Command != e.Command || !bytes.Equal(was.Body, e.Body) {
-		l.violations = append(l.violations, Violation{Kind: Diverged, Description: fmt.Sprintf("%s %d was told as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commands[e.Command]})
+		l.violations = append(l.violations, Violation{Kind: Diverged, Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commands[e.Command]})
 	}
 }
 
@@ -200,8 +200,8 @@ func (l *Ledger) CheckRead(server string, known map[string]uint64, now []Positio
 	for _, p := range now {
 		l.advance(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
-			l.timeline = append(l.timeline, l.newEntry("%s tells %s %d, and %d was known", server, p.Stream, p.Seq, known[p.Stream]))
-			l.violations = append(l.violations, Violation{Kind: Reordered, Description: fmt.Sprintf("%s told %s as of %d when somebody had been told of %d", server, p.Stream, p.Seq, known[p.Stream])})
+			l.timeline = append(l.timeline, l.newEntry("%s returns %s at %d, but %d was already delivered", server, p.Stream, p.Seq, known[p.Stream]))
+			l.violations = append(l.violations, Violation{Kind: Reordered, Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d", server, p.Stream, p.Seq, known[p.Stream])})
 		}
 	}
 }

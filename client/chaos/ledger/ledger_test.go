@@ -40,21 +40,21 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 		mark int
 		want []Kind
 	}{
-		"nothing":                   {`{"type":"done","command":"k1"}`, 1, nil},
-		"another ballot is there":   {`{}`, 0, []Kind{Lost}},
-		"another event is told":     {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{Diverged}},
-		"it happens again":          {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{Duplicated}},
-		"it happens after all":      {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{Reordered}},
-		"it is answered again":      {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{Duplicated}},
-		"it is forgotten":           {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{Lost}},
-		"the disk was full, for it": {`{"type":"refused","command":"k2","code":"storage_full"}`, 1, nil},
+		"same answer again":                     {`{"type":"done","command":"k1"}`, 1, nil},
+		"final state has another ballot":        {`{}`, 0, []Kind{Lost}},
+		"different event at the same position":  {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{Diverged}},
+		"command is executed twice":             {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{Duplicated}},
+		"no-op is executed later":               {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{Reordered}},
+		"second answer has another position":    {`{"type":"done","command":"k2","positions":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{Duplicated}},
+		"acknowledged command is later refused": {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{Lost}},
+		"resend is refused for a full disk":     {`{"type":"refused","command":"k2","code":"storage_full"}`, 1, nil},
 	} {
 		l := sampleLedger(t)
 		l.RecordReceived("p", []byte(c.then))
 		var got []Kind
 		for _, f := range l.Audit(stateWithBallot(t, c.mark)) {
 			if l.Explain(f) == "" {
-				t.Errorf("%s: a fault without its story", name)
+				t.Errorf("%s: a violation has no explanation", name)
 			}
 			if !slices.Contains(got, f.Kind) {
 				got = append(got, f.Kind)
@@ -72,16 +72,16 @@ func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
 	l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, "k0", 1))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0"}`))
 	if got := l.Settled("c", time.Time{}); len(got) != 1 {
-		t.Errorf("%v is answered for good while the server runs", got)
+		t.Errorf("settled before the kill: %v, want the one command", got)
 	}
 	l.RecordKill()
 	if got := l.Settled("c", time.Time{}); len(got) != 0 {
-		t.Errorf("%v is asked again of a server that need not know", got)
+		t.Errorf("settled after the kill: %v, want none", got)
 	}
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions":[{"stream":"item/m/i","seq":1}]}`))
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
-		t.Errorf("%+v", got)
+		t.Errorf("violations: %+v, want none", got)
 	}
 }
 
@@ -114,7 +114,7 @@ func TestCheckReadFindsStaleReads(t *testing.T) {
 		l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // arrives after the request
 		l.CheckRead("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
 		if got := l.Audit(NewState()); len(got) != want || want > 0 && got[0].Kind != Reordered {
-			t.Errorf("%d: %+v", seq, got)
+			t.Errorf("read at position %d: violations %+v, want %d", seq, got, want)
 		}
 	}
 }
@@ -124,10 +124,10 @@ func TestReasonForAbsenceIsNotNamedInTheAnswer(t *testing.T) {
 	l := sampleLedger(t)
 	l.RecordReceived("secretary", fmt.Appendf(nil, event, 1))
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
-		t.Errorf("one reason: %v", got)
+		t.Errorf("reason recorded once: violations %v, want none", got)
 	}
 	l.RecordReceived("secretary", fmt.Appendf(nil, event, 3))
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 1 || got[0].Kind != Duplicated {
-		t.Errorf("the reason twice: %v", got)
+		t.Errorf("reason recorded twice: violations %v, want one duplicate", got)
 	}
 }

@@ -62,7 +62,7 @@ func conflict(earlier, later Ack) (Position, bool) {
 }
 
 // ExpectRestarts declares that the server may be replaced at any moment, unobserved. An answer
-// that changed nothing is then never expected to be repeated, as after Killed.
+// that changed nothing is then never expected to be repeated, as after RecordKill.
 func (l *Ledger) ExpectRestarts() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
