@@ -232,6 +232,10 @@ linters:
         linters: [funlen]
       - path: (^|/)storetest/
         linters: [funlen, gocyclo]
+      # A test fake: its methods only mirror the feature services, and the names of its samples describe them.
+      - path: ui/screentest/
+        linters: [revive]
+        text: should have comment
       # The ban on reading the clock applies only to domain packages.
       - path-except: (^|/)shared/(domain/(meeting|ink|notes|poll|roster|task)|protocol|replica|text)/[^/]*\.go$
         linters: [forbidigo]

@@ -13,7 +13,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -54,11 +54,11 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	prefs := test.NewTempApp(t).Preferences()
 	var s settings
 	s.parseInitialPrefs("en 2 150")
-	want := screen.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
+	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
 	if p := s.preferences(prefs); p != want {
 		t.Errorf("first start: %+v", p)
 	}
-	chosen := screen.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 2}
+	chosen := shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 2}
 	s.savePreferences(prefs, chosen)
 	if p := s.preferences(prefs); p != chosen {
 		t.Errorf("after saving: %+v", p)
@@ -78,7 +78,7 @@ func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
 	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
 		t.Errorf("first start: %+v", p)
 	}
-	want := screen.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
+	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5}
 	s.savePreferences(prefs, want)
 	if p := s.preferences(prefs); p != want {
 		t.Errorf("%+v, want %+v", p, want)
@@ -87,7 +87,7 @@ func TestPreferencesSurviveAndStayInBounds(t *testing.T) {
 	if p := other.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 {
 		t.Errorf("another data folder shares the preferences: %+v", p)
 	}
-	s.savePreferences(prefs, screen.Preferences{Language: "xx", Mode: 17, Scale: 40})
+	s.savePreferences(prefs, shell.Preferences{Language: "xx", Mode: 17, Scale: 40})
 	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
 		t.Errorf("invalid saved values: %+v", p)
 	}

@@ -9,27 +9,23 @@ import (
 	"phonghop/client/internal/ui/chairscreen"
 	"phonghop/client/internal/ui/deskscreen"
 	"phonghop/client/internal/ui/floorscreen"
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/votescreen"
 	"phonghop/shared/domain/meeting"
 )
 
 // newConsoles returns the factories for the chair's and secretary's screens.
-func newConsoles(device *controller.Controller) screen.Consoles {
+func newConsoles(device *controller.Controller) shell.Consoles {
 	newVotePanel := func(id string, on fyne.Window) *votescreen.Chair {
 		return votescreen.NewChair(device.VoteService, device.AnnotationService, id, votescreen.NewSaver(on))
 	}
-	return screen.Consoles{
-		Save: func(on fyne.Window, name string, data []byte, done func(string)) {
-			votescreen.NewSaver(on)(name, data, done)
-		},
-		Pick: func(on fyne.Window, chosen func([]admin.File)) { deskscreen.Dialogs{Window: on}.Pick(chosen) },
-		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) screen.BallotOverlay {
+	return shell.Consoles{
+		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
 			b := votescreen.NewBallot(device.VoteService, device.AnnotationService)
 			b.OnViewDocument, b.Save = onViewDocument, votescreen.NewSaver(on)
 			return b
 		},
-		Chair: func(id string, on fyne.Window, nav screen.Navigation) screen.Console {
+		Chair: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
 			services := chairscreen.Services{Chair: device.ChairService, Reader: device.ReaderService, Conclusions: device.ConclusionService,
 				RollCall: device.RollCallService, Drafts: device.AnnotationService}
 			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnRead: func(item meeting.ItemID) { nav.Read(id, item, "") },
@@ -37,17 +33,25 @@ func newConsoles(device *controller.Controller) screen.Consoles {
 				OnConclusion: func(item meeting.ItemID) { nav.Conclusion(id, item) },
 				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(device.SpeakerService, id)})
 		},
-		Desk: func(id string, on fyne.Window, nav screen.Navigation) screen.Console {
+		Desk: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
 			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
 				Votes: votescreen.NewDesk(device.VoteService, newVotePanel("", on), device.Rules), Save: votescreen.NewPrintSaver(on)})
 			target := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
-		Machine: func(on fyne.Window, nav screen.Navigation) screen.Console {
+		Machine: func(on fyne.Window, nav shell.Navigation) shell.Console {
 			return deskscreen.NewStatusScreen(device, deskscreen.Callbacks{OnLeave: nav.Leave, Save: votescreen.NewPrintSaver(on)})
 		},
 	}
+}
+
+func saveFile(on fyne.Window, name string, data []byte, done func(code string)) {
+	votescreen.NewSaver(on)(name, data, done)
+}
+
+func pickFiles(on fyne.Window, chosen func([]admin.File)) {
+	deskscreen.Dialogs{Window: on}.Pick(chosen)
 }
 
 // dropTarget is a meeting editor that accepts files dropped on its window until it is closed. Close does not

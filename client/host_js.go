@@ -7,7 +7,7 @@ import (
 	"syscall/js"
 	"time"
 
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/text"
 )
@@ -32,9 +32,9 @@ func loadSettings() (settings, error) {
 		}
 		return ""
 	}
-	s.arrival = screen.Arrival{Meeting: id("here"), Person: meeting.PersonID(id("as"))}
+	s.arrival = shell.Arrival{Meeting: id("here"), Person: meeting.PersonID(id("as"))}
 	if chosen := id("open"); chosen != "" {
-		s.arrival = screen.Arrival{Meeting: chosen, Chosen: true}
+		s.arrival = shell.Arrival{Meeting: chosen, Chosen: true}
 	}
 	s.shared = query.Call("has", "shared").Bool()
 	if look := query.Call("get", "look"); look.Type() == js.TypeString {
@@ -46,7 +46,7 @@ func loadSettings() (settings, error) {
 // roomPageOpener returns a function that navigates to a meeting on another room's page. The sign-in cookie is shared
 // across ports but browser storage is not, so the URL carries the display preferences and the shared-device flag. On a
 // shared device, this page's data is wiped the next time it opens, as if its tab had been closed.
-func roomPageOpener(look func() screen.Preferences) func(base, meeting string, shared bool) {
+func roomPageOpener(look func() shell.Preferences) func(base, meeting string, shared bool) {
 	return func(base, meeting string, shared bool) {
 		p := look()
 		query := url.Values{"open": {meeting}, "look": {fmt.Sprintf("%s %d %d", p.Language, p.Mode, int(p.Scale*100))}}

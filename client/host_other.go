@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"github.com/alecthomas/kong"
 
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 )
 
 // inBrowser reports whether this is the web client.
@@ -40,7 +40,7 @@ func keepAwake() { fyne.CurrentApp().Driver().SetDisableScreenBlanking(true) }
 func fullScreenToggler() func() { return nil }
 
 // roomPageOpener returns nil, because a native client switches rooms in the same window.
-func roomPageOpener(func() screen.Preferences) func(base, meeting string, shared bool) { return nil }
+func roomPageOpener(func() shell.Preferences) func(base, meeting string, shared bool) { return nil }
 
 // limitMemory does nothing outside browsers.
 func limitMemory() {}

@@ -12,14 +12,15 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/app"
+	fyneapp "fyne.io/fyne/v2/app"
 
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/watchdog"
+	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -66,23 +67,23 @@ func main() {
 // run shows the window and returns when it is closed.
 func run(settings settings) {
 	// All UI updates go through the mainthread package, so Fyne need not check for other goroutines.
-	app.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
-	a := app.NewWithID(appID)
+	fyneapp.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
+	a := fyneapp.NewWithID(appID)
 	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
 		mainthread.Claim() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
 	device := controller.New(device.Options{Dir: settings.Data, Program: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), Shared: settings.shared,
-		OpenRoomPage: roomPageOpener(func() screen.Preferences { return settings.preferences(a.Preferences()) })})
+		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer device.Close()
 
 	var inBackground atomic.Bool
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.size)
 	window.SetMaster()
-	shell := screen.New(screen.NewActions(device), window, screen.Options{
+	ui := app.New(app.ServicesOf(device), window, shell.Options{
 		Preferences:      settings.preferences(a.Preferences()),
-		SavePreferences:  func(p screen.Preferences) { settings.savePreferences(a.Preferences(), p) },
+		SavePreferences:  func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		Projector:        settings.Projector,
 		SingleRoom:       settings.homeURL() != "",
 		Routes:           routeStore(),
@@ -90,10 +91,12 @@ func run(settings settings) {
 		Unencrypted:      strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen: fullScreenToggler(),
 		SystemNotify:     newNotifier(a, func() bool { return !inBackground.Load() }),
+		SaveFile:         saveFile,
+		PickFiles:        pickFiles,
 		Consoles:         newConsoles(device),
-	})
-	defer shell.Close()
-	stop := subscribeShell(device, shell, settings)
+	}).Shell
+	defer ui.Close()
+	stop := subscribeShell(device, ui, settings)
 	defer stop()
 	defer serveUIInspector(window)()
 
@@ -108,35 +111,35 @@ func run(settings settings) {
 			window.SetFullScreen(true)
 		}
 	})
-	go shell.Tick()
-	defer startWatchdog(settings, device, shell)()
+	go ui.Tick()
+	defer startWatchdog(settings, device, ui)()
 	window.ShowAndRun()
 }
 
 // startWatchdog writes a goroutine dump to the data directory (or stderr) if the client hangs. It is disabled in
 // browsers, which have one thread, and on mobile, where background apps are suspended.
-func startWatchdog(settings settings, device *controller.Controller, shell *screen.Shell) (stop func()) {
+func startWatchdog(settings settings, device *controller.Controller, ui *shell.Shell) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
 		return stop
 	}
 	go watchdog.Watch(ctx, []watchdog.Probe{
 		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
-		{Component: "the screen", Ping: shell.AfterUpdate},
+		{Component: "the screen", Ping: ui.AfterUpdate},
 		{Component: "the meeting room", Ping: func(answered func()) { go func() { device.Stage(); answered() }() }},
 	}, watchdog.NewReporter(settings.Data, time.Now, os.Stderr))
 	return stop
 }
 
 // subscribeShell forwards changes and notices to the UI, and drives the automatic sign-in.
-func subscribeShell(ctrl *controller.Controller, shell *screen.Shell, settings settings) (stop func()) {
+func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings settings) (stop func()) {
 	auto := newAutoSignIn(settings)
 	changed := ctrl.Subscribe(func() {
 		reloadOnVersionMismatch(ctrl)
 		auto.step(ctrl)
-		shell.Changed()
+		ui.Changed()
 	})
-	noticed := ctrl.OnNotice(func(n device.Notice) { shell.Notify(n.Code) })
+	noticed := ctrl.OnNotice(func(n device.Notice) { ui.Notify(n.Code) })
 	auto.step(ctrl)
 	return func() {
 		changed()

@@ -15,7 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 )
 
 // settings holds the command-line and environment options.
@@ -33,11 +33,11 @@ type settings struct {
 
 	size fyne.Size
 	// arrival holds the parameters of the QR code that opened the page.
-	arrival screen.Arrival
+	arrival shell.Arrival
 	// shared means that the referring page marked the device as shared.
 	shared bool
 	// initialPrefs applies until the user chooses their own preferences.
-	initialPrefs screen.Preferences
+	initialPrefs shell.Preferences
 }
 
 // parseInitialPrefs parses the language, theme mode and font percentage passed by another room's page. The preferences
@@ -46,12 +46,12 @@ func (s *settings) parseInitialPrefs(text string) {
 	var language string
 	var mode, percent int
 	if n, err := fmt.Sscanf(text, "%s %d %d", &language, &mode, &percent); n == 3 && err == nil {
-		s.initialPrefs = screen.Preferences{Language: i18n.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
+		s.initialPrefs = shell.Preferences{Language: i18n.Parse(language), Mode: theme.Mode(mode), Scale: float32(percent) / 100}
 	}
 }
 
 // defaultPrefs are the preferences on a new device.
-var defaultPrefs = screen.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: theme.MinScale}
+var defaultPrefs = shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: theme.MinScale}
 
 var defaultWindowSize = fyne.NewSize(1180, 760)
 
@@ -137,12 +137,12 @@ func (s *settings) scopedPrefs(all fyne.Preferences) scopedPrefs {
 }
 
 // preferences loads the saved preferences. A language given at startup takes priority.
-func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
+func (s *settings) preferences(all fyne.Preferences) shell.Preferences {
 	prefs, first := s.scopedPrefs(all), s.initialPrefs
-	if first == (screen.Preferences{}) {
+	if first == (shell.Preferences{}) {
 		first = defaultPrefs
 	}
-	p := screen.Preferences{
+	p := shell.Preferences{
 		Language: i18n.Parse(prefs.StringWithFallback(keyLanguage+prefs.suffix, string(first.Language))),
 		Mode:     theme.Mode(prefs.IntWithFallback(keyMode+prefs.suffix, int(first.Mode))),
 		Scale:    float32(prefs.FloatWithFallback(keyScale+prefs.suffix, float64(first.Scale))),
@@ -169,7 +169,7 @@ func (s *settings) preferences(all fyne.Preferences) screen.Preferences {
 	return p
 }
 
-func (s *settings) savePreferences(all fyne.Preferences, p screen.Preferences) {
+func (s *settings) savePreferences(all fyne.Preferences, p shell.Preferences) {
 	to := s.scopedPrefs(all)
 	to.SetString(keyLanguage+to.suffix, string(p.Language))
 	to.SetInt(keyMode+to.suffix, int(p.Mode))

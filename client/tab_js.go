@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/ui/screen"
+	"phonghop/client/internal/ui/shell"
 )
 
 // Keys in sessionStorage, which is private to a tab, survives reloads and ends with the tab.
@@ -48,15 +48,15 @@ func isResumed() bool {
 // tabRouteStore saves the user's current screen in the tab.
 type tabRouteStore struct{}
 
-func routeStore() screen.RouteStore { return tabRouteStore{} }
+func routeStore() shell.RouteStore { return tabRouteStore{} }
 
-// Load implements screen.RouteStore.
-func (tabRouteStore) Load() (at screen.Route, ok bool) {
+// Load implements shell.RouteStore.
+func (tabRouteStore) Load() (at shell.Route, ok bool) {
 	return at, json.Unmarshal([]byte(getTabItem(tabKeyRoute)), &at) == nil
 }
 
-// Save implements screen.RouteStore.
-func (tabRouteStore) Save(at screen.Route) {
+// Save implements shell.RouteStore.
+func (tabRouteStore) Save(at shell.Route) {
 	if data, err := json.Marshal(at); err == nil {
 		setTabItem(tabKeyRoute, string(data))
 	}

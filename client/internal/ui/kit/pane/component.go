@@ -36,7 +36,7 @@ func NewComponent() *Component { return &Component{box: widget.Column(0)} }
 
 // NewFillComponent creates an empty component that fills the space it is given, such as a whole page, instead of
 // taking its natural height.
-func NewFillComponent() *Component { return &Component{box: container.New(fillLayout{})} }
+func NewFillComponent() *Component { return &Component{box: container.New(FillLayout{})} }
 
 // Object returns the component's canvas object, which needs to be added to the screen only once.
 func (p *Component) Object() fyne.CanvasObject { return p.box }

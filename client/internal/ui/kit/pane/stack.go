@@ -37,7 +37,7 @@ type Stack struct {
 
 // NewStack creates a stack that shows base.
 func NewStack(base fyne.CanvasObject) *Stack {
-	return &Stack{box: container.New(fillLayout{}, base), base: Page{Object: base}}
+	return &Stack{box: container.New(FillLayout{}, base), base: Page{Object: base}}
 }
 
 // Object returns the stack's canvas object.
@@ -119,13 +119,15 @@ func (s *Stack) Refresh() {
 	}
 }
 
-// fillLayout gives its objects the whole area. Its minimum size fits a small phone, because all content wraps and
+// FillLayout gives its objects the whole area. Its minimum size fits a small phone, because all content wraps and
 // scrolls.
-type fillLayout struct{}
+type FillLayout struct{}
 
-func (fillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
+// MinSize implements fyne.Layout.
+func (FillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
 
-func (fillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+// Layout implements fyne.Layout.
+func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objects {
 		o.Move(fyne.NewPos(0, 0))
 		o.Resize(size)

@@ -1,0 +1,366 @@
+package agendascreen
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// Page is a participant's start screen in a meeting. It lists the agenda items.
+type Page struct {
+	shell.BaseView
+	*Area
+	MeetingID string
+	data      agenda.MeetingView
+	scroll    *widget.Scroll
+	side      *widget.Scroll
+	// editingAnswer is true while the user is changing their reply to the invitation.
+	editingAnswer bool
+	floorControls display.FloorControls
+	// cards caches the last card drawn for each item, so that only changed items are rebuilt. An agenda may have 200
+	// items.
+	cards map[meeting.ItemID]agendaCard
+}
+
+// agendaCard is a cached item card and the data it was built from.
+type agendaCard struct {
+	row  agenda.ItemRow
+	card fyne.CanvasObject
+}
+
+func newPage(a *Area, id string) *Page {
+	a.Device.OpenMeeting(id)
+	return &Page{Area: a, MeetingID: id, scroll: pane.NewScroll(), side: pane.NewScroll(), floorControls: a.NewFloorControls(id)}
+}
+
+// Close implements shell.View.
+func (v *Page) Close() {
+	v.Agenda.MarkMeetingSeen(v.MeetingID)
+	v.Device.LeaveMeeting(v.MeetingID)
+}
+
+// Model omits data that is invisible or changes too often: the seconds of the clock and per-page download progress.
+func (v *Page) Model() any {
+	if v.Shell.IsFullRedraw() {
+		v.cards = nil // the language, scale or theme may have changed
+	}
+	v.data = v.Agenda.Meeting(v.MeetingID)
+	m := v.data
+	m.Now = m.Now.Truncate(time.Minute)
+	m.Items = make([]agenda.ItemRow, len(v.data.Items))
+	for i, row := range v.data.Items {
+		m.Items[i] = quantizeItem(row)
+	}
+	return agendaModel{m, v.editingAnswer, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
+}
+
+// quantizeItem rounds the used time and download progress of an item to the precision shown on screen.
+func quantizeItem(i agenda.ItemRow) agenda.ItemRow {
+	i.Used = i.Used.Truncate(time.Minute)
+	i.Documents = display.QuantizeProgress(i.Documents)
+	return i
+}
+
+type agendaModel struct {
+	Meeting       agenda.MeetingView
+	Answering     bool
+	Speaking      any
+	CanAsk        bool
+	Calls         requests.View
+	Announcements []requests.Announcement
+}
+
+// Title implements shell.View.
+func (v *Page) Title() string { return display.JoinWithDots(v.roleLabel(), v.data.Title) }
+
+// roleLabel returns the label of the user's highest role in the meeting.
+func (v *Page) roleLabel() string {
+	switch {
+	case !v.data.Exists:
+		return ""
+	case v.data.Me.Has(meeting.Projector):
+		return i18n.T("role.projector")
+	case v.data.Me.Has(meeting.Chair):
+		return i18n.T("role.chair")
+	case v.data.Me.Has(meeting.Secretary):
+		return i18n.T("role.secretary")
+	case v.data.Me.Has(meeting.Guest):
+		return i18n.T("role.guest")
+	case v.data.Me.Member:
+		return i18n.T("role.member")
+	}
+	return i18n.T("role.delegate")
+}
+
+// Draw implements shell.View.
+func (v *Page) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, "", v.topBarButtons()...)
+	if !v.data.Exists {
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.placeholder()...), nil)
+	}
+	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+		if wide {
+			return pane.WithSidebar(widget.WithNotices(pane.ScrollBody(v.scroll, 1200, v.buildList(24)...), pane.BannerStack(v.banners())), v.sidebar(), pane.SidebarWidth)
+		}
+		list, foot := slices.Concat(v.buildList(0), v.presenterPanels(), v.serviceCards()), v.participationButtons()
+		for _, b := range v.consoleButtons() {
+			if b.Kind() == widget.Filled {
+				foot = append(foot, b)
+			} else {
+				list = append(list, b)
+			}
+		}
+		if v.Shell.IsTinyWidth() {
+			// A footer would leave no space for the list.
+			return pane.ScrollBody(v.scroll, 1200, append(append(foot, v.banners()...), list...)...)
+		}
+		return widget.Frame(nil, widget.WithNotices(pane.ScrollBody(v.scroll, 1200, list...), pane.BannerStack(v.banners())), pane.ButtonFooter(foot))
+	}), nil)
+}
+
+// topBarButtons returns the search button, if the meeting has documents, and the user button.
+func (v *Page) topBarButtons() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	if v.data.Status.Documents > 0 {
+		word := i18n.T("common.search")
+		if v.Shell.IsTinyWidth() {
+			word = ""
+		}
+		out = append(out, widget.NewIconButton(icons.Search, word, v.StartSearch).WithLabelBeside())
+	}
+	return append(out, v.UserButton())
+}
+
+// StartSearch implements shell.Searcher.
+func (v *Page) StartSearch() {
+	v.OpenSearch(v.MeetingID)
+}
+
+// statusChips returns chips for the meeting phase, download progress and connection state.
+func (v *Page) statusChips() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	st := v.data.Status
+	if v.data.Exists {
+		kind := widget.ChipNeutral
+		switch v.data.Phase {
+		case meeting.Open:
+			kind = widget.ChipLive
+		case meeting.Draft, meeting.Paused, meeting.Adjourned:
+			kind = widget.ChipNotice
+		}
+		word := i18n.T(v.data.PhaseKey)
+		if !v.data.Resumes.IsZero() {
+			word = i18n.T("meetings.paused_until", i18n.Clock(v.data.Resumes.Local()))
+		}
+		out = append(out, widget.NewChip(word, kind))
+	}
+	switch {
+	case st.Documents > 0 && st.Ready >= st.Documents:
+		out = append(out, widget.NewChip(i18n.N("state.loaded", st.Documents), widget.ChipNeutral).WithIcon(icons.Check))
+	case st.Documents > 0 && st.Link == session.Live:
+		out = append(out, widget.NewChip(i18n.T("state.loading_of", st.Ready+1, st.Documents), widget.ChipNeutral).WithIcon(icons.Download))
+	}
+	if chip := display.ConnectionChip(st); chip != nil && st.Link == session.Connecting {
+		out = append(out, chip)
+	}
+	return out
+}
+
+// placeholder returns the content shown while the meeting is loading or unavailable.
+func (v *Page) placeholder() []fyne.CanvasObject {
+	out := v.Shell.StatusBanners(v.data.Status)
+	switch {
+	case v.data.UnavailableCode != "":
+		leave := widget.NewButton(i18n.T("meetings.title"), widget.Outlined, v.Shell.Pop)
+		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.data.UnavailableCode), leave))
+	case v.data.Status.Link == session.Offline:
+		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
+	}
+	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
+}
+
+// buildList returns the meeting header and the item cards. The documents of the current item are indented below it.
+func (v *Page) buildList(indent float32) []fyne.CanvasObject {
+	m := v.data
+	chairText := ""
+	if m.Presiding != "" {
+		chairText = i18n.T("meetings.chair", m.Presiding)
+	}
+	out := []fyne.CanvasObject{widget.NewText(m.Title, widget.StyleTitle)}
+	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place, chairText); sub != "" {
+		out = append(out, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
+	}
+	out = append(out, widget.Inset(0, 4, widget.Flow(8, v.statusChips()...)))
+	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.answerPanel(), v.attendanceCard(), v.reportsCard()} {
+		if p != nil {
+			out = append(out, p)
+		}
+	}
+	if len(m.Items) == 0 {
+		out = append(out, widget.EmptyState(icons.List, i18n.T("agenda.empty"), "", nil))
+	}
+	cards := make(map[meeting.ItemID]agendaCard, len(m.Items))
+	for _, i := range m.Items {
+		c := v.cards[i.ID]
+		if row := quantizeItem(i); c.card == nil || !reflect.DeepEqual(c.row, row) {
+			c = agendaCard{row, v.itemCard(i)}
+		}
+		cards[i.ID] = c
+		if i.Parent == "" {
+			out = append(out, c.card)
+		} else {
+			out = append(out, widget.Indent(subItemIndent, c.card))
+		}
+		for _, vote := range i.Votes {
+			out = append(out, widget.Inset(indent, 0, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) })))
+		}
+		if line := v.ConclusionCard(v.MeetingID, i); line != nil {
+			out = append(out, widget.Inset(indent, 0, line))
+		}
+		if i.Current && len(i.Documents) > 1 {
+			for _, d := range i.Documents {
+				out = append(out, widget.Inset(indent, 0, documentCard(d, func() { v.openDocument(d) })))
+			}
+		}
+	}
+	v.cards = cards
+	return out
+}
+
+// banners returns the banners for the connection, the user's speaking turn, announcements, and a running item that the
+// user may not see.
+func (v *Page) banners() []fyne.CanvasObject {
+	out := v.Shell.StatusBanners(v.data.Status)
+	if mine := v.floorControls.Banner(); mine != nil {
+		out = append(out, mine)
+	}
+	if n := v.AnnouncementBanner(v.MeetingID); n != nil {
+		out = append(out, n)
+	}
+	if v.data.RestrictedNow {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.restricted_now"), "", nil))
+	}
+	return out
+}
+
+// subItemIndent is the indentation of a sub-item relative to its parent.
+const subItemIndent = 28
+
+// openItem opens the only document of an item, or lists its documents if it has several.
+func (v *Page) openItem(i agenda.ItemRow) {
+	if len(i.Documents) == 1 {
+		v.openDocument(i.Documents[0])
+		return
+	}
+	v.OpenItem(v.MeetingID, i.ID)
+}
+
+func (v *Page) openDocument(d agenda.DocumentRow) { v.OpenDocument(v.MeetingID, d) }
+
+// presenterPanels returns the panel that shows who is presenting what, if any.
+func (v *Page) presenterPanels() []fyne.CanvasObject {
+	p := v.data.Presenting
+	var objects []fyne.CanvasObject
+	switch {
+	case v.data.RestrictedNow:
+		return nil
+	case p.Presenter != "" || p.Document != "":
+		objects = append(objects, widget.NewText(i18n.T("agenda.presenting_now"), widget.StyleSecondary.Colored(theme.Secondary)))
+		if p.Presenter != "" {
+			objects = append(objects, widget.NewText(p.Presenter, widget.StyleStrong))
+		}
+		if p.Document != "" {
+			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.Document, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
+		}
+	case v.data.Phase == meeting.Open:
+		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))
+	case v.data.Phase == meeting.Published:
+		objects = append(objects, widget.NewText(i18n.T("projector.waiting"), widget.StyleSecondary.Colored(theme.Secondary)))
+	}
+	if len(objects) == 0 {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(6, objects...))}
+}
+
+// presentedPageButton returns the button that opens the presented page, if there is one.
+func (v *Page) presentedPageButton() []fyne.CanvasObject {
+	if v.data.Presenting.Position.IsZero() || v.data.RestrictedNow {
+		return nil
+	}
+	b := widget.NewButton(i18n.T("agenda.enter_presented"), widget.Filled, func() { v.OpenPresentedPage(v.MeetingID) }).WithHeight(widget.HeightLarge)
+	if !v.Shell.IsTinyWidth() {
+		b.SetIcon(icons.BookOpen)
+	}
+	return []fyne.CanvasObject{b}
+}
+
+// participationButtons returns the buttons to follow the presenter, request the floor and ask a question.
+func (v *Page) participationButtons() []fyne.CanvasObject {
+	out := v.presentedPageButton()
+	if speak := v.floorControls.Button(); speak != nil {
+		out = append(out, speak)
+	}
+	if v.Speakers.Questions(v.MeetingID).CanAsk {
+		out = append(out, widget.NewButton(i18n.T("question.ask"), widget.Outlined, func() { v.OpenQuestions(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.Send))
+	}
+	return out
+}
+
+// primaryConsole returns the role whose console is the user's next step, or "" if there is none. Before a sitting
+// opens there is no presented page: the secretary prepares the sitting and the chair opens it.
+func (v *Page) primaryConsole() meeting.Role {
+	switch {
+	case v.data.Phase != meeting.Draft && v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned:
+		return ""
+	case v.data.IsSecretary && v.OpenSecretaryConsole != nil && v.data.Phase == meeting.Draft:
+		return meeting.Secretary
+	case v.data.IsChair && v.OpenChairConsole != nil:
+		return meeting.Chair
+	case v.data.IsSecretary && v.OpenSecretaryConsole != nil && v.data.Phase == meeting.Published:
+		return meeting.Secretary
+	}
+	return ""
+}
+
+// consoleButtons returns the buttons that open the chair's and the secretary's consoles.
+func (v *Page) consoleButtons() []*widget.Button {
+	var out []*widget.Button
+	main := v.primaryConsole()
+	kind := func(of meeting.Role) widget.ButtonKind {
+		if of == main {
+			return widget.Filled
+		}
+		return widget.Outlined
+	}
+	if v.data.IsChair && v.OpenChairConsole != nil {
+		out = append(out, widget.NewButton(i18n.T("chair.title"), kind(meeting.Chair), func() { v.OpenChairConsole(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.LayoutGrid))
+	}
+	if v.data.IsSecretary && v.OpenSecretaryConsole != nil {
+		out = append(out, widget.NewButton(i18n.T("desk.title"), kind(meeting.Secretary), func() { v.OpenSecretaryConsole(v.MeetingID) }).WithHeight(widget.HeightLarge).WithIcon(icons.Pencil))
+	}
+	return out
+}
+
+func (v *Page) sidebar() fyne.CanvasObject {
+	buttons := v.participationButtons()
+	for _, b := range v.consoleButtons() {
+		buttons = append(buttons, b)
+	}
+	pane.SetScrollContent(v.side, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.presenterPanels(), v.serviceCards()...)...)))
+	return widget.Frame(nil, v.side, pane.ButtonFooter(buttons))
+}

@@ -1,0 +1,164 @@
+package agendascreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// Only the changed item is rebuilt, but a language change rebuilds all.
+func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	v := newPage(area(s), "m")
+	s.Push(v)
+	cards := func() (out []*widget.Card) {
+		for _, i := range f.MeetingView.Items {
+			card, ok := v.cards[i.ID].card.(*widget.Card)
+			if !ok || !slices.Contains(screentest.LaidOut[*widget.Card](s), card) {
+				t.Fatalf("the card of %s is not in the window", i.ID)
+			}
+			out = append(out, card)
+		}
+		return out
+	}
+	before := cards()
+	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
+	f.MeetingView.Items[1].Title = "Tên khác"
+	s.Update()
+	after := cards()
+	for i := range before {
+		if saved := before[i] == after[i]; saved != (i != 1) {
+			t.Errorf("item %d: card reused = %v", i+1, saved)
+		}
+	}
+	if got := after[1].Data().Title; got != "Tên khác" {
+		t.Errorf("item title = %q", got)
+	}
+	caption := after[0].Data().Subtitle
+	i18n.SetLanguage(i18n.English)
+	s.Drain()
+	if got := cards()[0].Data().Subtitle; got == caption {
+		t.Errorf("the subtitle is still %q after a language change", got)
+	}
+}
+
+func TestCheckInWithOneTap(t *testing.T) {
+	f := screentest.FakeWithAttendance(false)
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	f.Commands = nil
+	s.Tap(i18n.T("attendance.i_am_here"))
+	s.ExpectCommands("here m")
+	if s.Shows(i18n.T("attendance.title")) {
+		t.Error("a delegate is offered the attendance list")
+	}
+	f.MeetingView.CheckIn = agenda.CheckIn{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
+	s.Update()
+	if s.Shows(i18n.T("attendance.i_am_here")) || !s.Shows(i18n.T("attendance.noted", "07:52")) {
+		t.Error("the check-in is not confirmed")
+	}
+}
+
+func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
+	kind := func(s *screentest.Harness, label string) (widget.ButtonKind, bool) {
+		for _, b := range screentest.LaidOut[*widget.Button](s) {
+			if b.Label() == label {
+				return b.Kind(), true
+			}
+		}
+		return 0, false
+	}
+	for _, size := range []fyne.Size{screentest.Tablet, screentest.Phone} {
+		f := screentest.SignedInFake()
+		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.Current = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+		s := screentest.New(t, f, screentest.ViOptions(1), size)
+		s.OpenAgenda("m")
+		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.Filled {
+			t.Errorf("chair's button: kind %v, found %t", k, ok)
+		}
+		f.MeetingView.IsChair = false
+		s.Update()
+		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.Filled {
+			t.Errorf("secretary's button: kind %v, found %t", k, ok)
+		}
+	}
+}
+
+func TestTheAgendaSaysWhenTheBreakEnds(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.MeetingView.Phase, f.MeetingView.PhaseKey = meeting.Paused, "meetings.paused"
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	if !s.Shows(i18n.T("meetings.paused")) {
+		t.Error("a break without an end time is not shown")
+	}
+	f.MeetingView.Resumes = screentest.Monday.Add(15 * time.Minute)
+	s.Update()
+	if want := i18n.T("meetings.paused_until", i18n.Clock(f.MeetingView.Resumes.Local())); !s.Shows(want) {
+		t.Errorf("the screen does not show %s", want)
+	}
+}
+
+func TestUnchangedModelsDrawNothing(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	before := s.Drawn()
+	f.MeetingView.Now = f.MeetingView.Now.Add(time.Second)
+	f.MeetingView.Items[1].Used += time.Second
+	s.Update()
+	if s.Drawn() != before {
+		t.Error("an invisible change of one second caused a redraw")
+	}
+	f.MeetingView.Items[1].Used += time.Minute
+	s.Update()
+	if s.Drawn() == before {
+		t.Error("a change of one minute caused no redraw")
+	}
+}
+
+func TestRedrawKeepsScrollOffset(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(2), screentest.Tablet)
+	a := newPage(area(s), "m")
+	s.Push(a)
+	a.scroll.Offset = fyne.NewPos(0, 200)
+	a.scroll.Refresh()
+	f.MeetingView.Items[3].Number = "5"
+	s.Update()
+	if a.scroll.Offset.Y != 200 {
+		t.Errorf("scrolled to %v after a change elsewhere", a.scroll.Offset.Y)
+	}
+}
+
+func TestPerPageProgressDoesNotRedraw(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	drawn := 0
+	before := s.Drawn()
+	for page := range 101 {
+		d := screentest.SampleDocuments("i3")
+		d[1].Progress = session.DownloadProgress{Ready: page, Pages: 100}
+		f.MeetingView.Items[2].Documents = d
+		s.Update()
+		if s.Drawn() != before {
+			drawn++
+			before = s.Drawn()
+		}
+	}
+	if drawn < 1 || drawn > 5 {
+		t.Errorf("redrawn %d times while 100 pages loaded", drawn)
+	}
+}

@@ -1,0 +1,168 @@
+package agendascreen
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
+	var tap func()
+	if i.Readable && len(i.Documents) > 0 {
+		tap = func() { v.openItem(i) }
+	}
+	return widget.NewCard(widget.CardData{
+		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.Current}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
+		Chips: itemChips(i), Selected: i.Current, Chevron: tap != nil}, tap)
+}
+
+// itemSubtitle returns the unit, reporter, duration and document count of an item on one line.
+func itemSubtitle(i agenda.ItemRow) string {
+	var docs, timeText string
+	if i.Readable && len(i.Documents) > 0 {
+		docs = i18n.N("agenda.documents", len(i.Documents))
+	}
+	planned, used := int(i.Planned/time.Minute), int(i.Used/time.Minute)
+	switch {
+	case planned > 0 && used > 0:
+		timeText = i18n.T("agenda.minutes_used", used, planned)
+	case planned > 0:
+		timeText = i18n.T("agenda.minutes", planned)
+	}
+	return display.JoinWithDots(i.Unit, i.Reporter, timeText, docs, i.Reason)
+}
+
+func itemChips(i agenda.ItemRow) []*widget.Chip {
+	var out []*widget.Chip
+	if i.Restricted && i.Title != "" {
+		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
+	}
+	switch {
+	case i.New:
+		out = append(out, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
+	case i.AddedLate:
+		out = append(out, widget.NewChip(i18n.T("toread.late"), widget.ChipNeutral))
+	}
+	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
+	if renewed >= 0 && !(i.Current && len(i.Documents) > 1) {
+		out = append(out, display.ProgressChips(i.Documents[renewed], false)...)
+	}
+	switch i.State {
+	case meeting.Running:
+		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipAccent))
+		if i.Overtime {
+			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.Used-i.Planned)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
+		}
+	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
+		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipNeutral))
+	}
+	ready := 0
+	for _, d := range i.Documents {
+		if d.Progress.Complete() {
+			ready++
+		}
+	}
+	if n := len(i.Documents); i.Readable && n > 0 && ready < n && !(i.Current && n > 1) {
+		out = append(out, widget.NewChip(i18n.T("agenda.loaded_of", ready, n), widget.ChipNeutral).WithIcon(icons.Download))
+	}
+	return out
+}
+
+// documentCard builds the card of a document, including its download progress.
+func documentCard(d agenda.DocumentRow, tap func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), progressText(d)), Chevron: true}
+	data.Chips = display.ProgressChips(d, false)
+	if d.PresentedPage > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
+		data.Selected = true
+	}
+	if d.AddedAfterClose {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
+	}
+	switch {
+	case d.Progress.Complete():
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
+	case d.Progress.Ready > 0:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.Ready), strconv.Itoa(d.Progress.Pages)), widget.ChipNeutral).WithIcon(icons.Download))
+	}
+	return widget.NewCard(data, tap)
+}
+
+// checkInPanel asks the user to check in, or confirms the check-in. It returns nil if neither applies.
+func (v *Page) checkInPanel() fyne.CanvasObject {
+	in := v.data.CheckIn
+	if in.IsPending() {
+		kind := widget.Filled
+		if len(v.presentedPageButton()) > 0 || v.primaryConsole() != "" {
+			kind = widget.Outlined // only one button per screen is filled
+		}
+		here := widget.NewButton(i18n.T("attendance.i_am_here"), kind, func() {
+			if code := v.RollCall.CheckIn(v.MeetingID); code != "" {
+				v.Shell.ShowResult(code)
+			}
+			v.Shell.Update()
+		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)
+		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Surface, theme.Accent)
+	}
+	if in.Presence != attendance.Present || !in.CanCheckIn || in.Since.IsZero() {
+		return nil
+	}
+	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.Accent, 24),
+		widget.NewText(i18n.T("attendance.noted", i18n.Clock(in.Since.Local())), widget.StyleBody))
+}
+
+// attendanceCard returns the card that opens the attendance list, or nil unless the user is the chair or a secretary.
+func (v *Page) attendanceCard() fyne.CanvasObject {
+	if !v.data.IsSecretary && !v.data.IsChair || v.data.Phase == meeting.Draft {
+		return nil
+	}
+	a := v.RollCall.Attendance(v.MeetingID)
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("attendance.title"), Subtitle: i18n.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), Chevron: true},
+		func() { v.OpenAttendance(v.MeetingID) })
+}
+
+// serviceCards returns the cards beside the agenda for service calls and, for a secretary, the minutes.
+func (v *Page) serviceCards() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	if card := v.CallCard(v.MeetingID); card != nil {
+		out = append(out, card)
+	}
+	if !v.data.IsSecretary || v.data.Phase == meeting.Draft {
+		return out
+	}
+	return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("noting.title"), Subtitle: i18n.T("noting.lead"), Chevron: true, Compact: true},
+		func() { v.OpenMinutes(v.MeetingID) }))
+}
+
+// progressText describes how far a document was read, or returns "" if it is unread.
+func progressText(d agenda.DocumentRow) string {
+	switch {
+	case d.HasUnreadVersion():
+		return i18n.T("toread.read_old", d.ReadPage)
+	case d.ReadPage > 0:
+		return i18n.T("toread.read_to", d.ReadPage)
+	}
+	return ""
+}
+
+// reportsCard returns the card that opens the generated documents. The chair and secretaries see it while the meeting
+// is paused, adjourned or closed.
+func (v *Page) reportsCard() fyne.CanvasObject {
+	held := v.data.Phase == meeting.Paused || v.data.Phase == meeting.Adjourned || v.data.Phase == meeting.Closed
+	if !held || !v.data.IsSecretary && !v.data.IsChair || v.Shell.Options.SaveFile == nil {
+		return nil
+	}
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.title"), Subtitle: i18n.T("papers.which"), Chevron: true},
+		func() { v.OpenReports(v.MeetingID) })
+}

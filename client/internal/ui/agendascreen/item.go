@@ -1,0 +1,97 @@
+package agendascreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// itemPage shows one agenda item with its documents.
+type itemPage struct {
+	shell.BaseView
+	*Area
+	meeting string
+	id      meeting.ItemID
+	data    agenda.MeetingView
+	row     agenda.ItemRow
+	exists  bool
+	scroll  *widget.Scroll
+}
+
+type itemModel struct {
+	Status agenda.Status
+	Row    agenda.ItemRow
+	Exists bool
+}
+
+func (v *itemPage) Model() any {
+	v.data = v.Agenda.Meeting(v.meeting)
+	v.row, v.exists = agenda.ItemRow{}, false
+	for _, i := range v.data.Items {
+		if i.ID == v.id {
+			v.row, v.exists = i, true
+		}
+	}
+	row := v.row
+	row.Used, row.Documents = 0, display.QuantizeProgress(row.Documents)
+	return itemModel{v.data.Status, row, v.exists}
+}
+
+func (v *itemPage) Title() string { return i18n.T("agenda.item", v.row.Number) }
+
+func (v *itemPage) Draw() fyne.CanvasObject {
+	var trailing []fyne.CanvasObject
+	if chip := display.ConnectionChip(v.data.Status); chip != nil {
+		trailing = append(trailing, chip)
+	}
+	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("agenda.item", v.row.Number), trailing...)
+	var objects []fyne.CanvasObject
+	foot := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
+	if !v.exists || !v.row.Readable {
+		objects = append(objects, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil))
+		return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
+	}
+	objects = append(objects, widget.NewText(display.ItemTitle(v.row), widget.StyleTitle))
+	if facts := display.JoinWithDots(v.row.Unit, v.row.Reporter, v.row.Reason); facts != "" {
+		objects = append(objects, widget.NewText(facts, widget.StyleSecondary.Colored(theme.Secondary)))
+	}
+	for _, vote := range v.row.Votes {
+		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
+	}
+	if line := v.ConclusionCard(v.meeting, v.row); line != nil {
+		objects = append(objects, line)
+	}
+	if len(v.row.Documents) == 0 {
+		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("agenda.no_documents"), "", nil))
+	}
+	for _, d := range v.row.Documents {
+		objects = append(objects, documentCard(d, func() { v.OpenDocument(v.meeting, d) }))
+	}
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
+}
+
+// voteCard builds the card for a vote below its item. It shows the result, or that an opinion is requested.
+func voteCard(v agenda.ItemVote, tap func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.PreviewText(v.Question), Compact: true, Chevron: true}
+	switch {
+	case v.Announced:
+		data.Subtitle = v.Sentence.Render(i18n.T)
+	case v.Answered:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.answered"), widget.ChipLive).WithIcon(icons.Check)}
+	case v.NeedsOpinion:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice)}
+	}
+	if !v.Announced && !v.Deadline.IsZero() {
+		end := v.Deadline.Local()
+		data.Subtitle = i18n.T("vote.ahead.until", i18n.Clock(end)+", "+i18n.Date(end))
+	}
+	return widget.NewCard(data, tap)
+}

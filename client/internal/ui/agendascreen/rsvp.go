@@ -1,0 +1,177 @@
+package agendascreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// answerPanel asks whether the user will attend, or shows the reply already given. It returns nil before the
+// invitation is sent and once the sitting has started.
+func (v *Page) answerPanel() fyne.CanvasObject {
+	i := v.data.Invitation
+	if v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned || !i.Asks || v.data.CheckIn.Presence != "" {
+		return nil
+	}
+	if i.NeedsAnswer() || v.editingAnswer {
+		kind := widget.Outlined
+		if v.primaryConsole() == "" && !v.data.CheckIn.IsPending() { // check-in has priority for a user who is in the room
+			kind = widget.Filled
+		}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
+		if i.Reminded {
+			objects = append(objects, widget.NewText(i18n.T("answer.reminded"), widget.StyleBody))
+		}
+		objects = append(objects, v.AnswerButtons(v.MeetingID, kind, func() { v.editingAnswer = false }))
+		return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, theme.Accent)
+	}
+	word, icon := display.ReplyLabel(i.Answer.Reply)
+	caption := i18n.T("answer.said", word)
+	if i.Answer.Reply == meeting.StandsIn {
+		caption = i18n.T("answer.said_stand_in", display.JoinWithDots(i.Answer.Name, i.Answer.Position))
+	}
+	change := widget.NewButton(i18n.T("answer.change"), widget.Outlined, func() {
+		v.editingAnswer = true
+		v.Shell.Update()
+	})
+	return widget.NewPanel(widget.Column(8, widget.Row(10, 1, widget.NewIcon(icon, theme.Accent, 24), widget.NewText(display.JoinWithDots(caption, i.Answer.Reason), widget.StyleStrong)),
+		widget.Flow(theme.Gap, change)))
+}
+
+// AnswerButtons returns the three reply buttons: attend, decline and send a stand-in. onAnswered, if not nil, runs
+// after a reply is accepted.
+func (a *Area) AnswerButtons(id string, coming widget.ButtonKind, onAnswered func()) fyne.CanvasObject {
+	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
+		word, icon := display.ReplyLabel(r)
+		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.HeightLarge)
+	}
+	form := func(r meeting.RSVPReply) func() {
+		return func() { a.Shell.Push(newAnswerForm(a, id, r, onAnswered)) }
+	}
+	return widget.Flow(theme.Gap,
+		button(meeting.Coming, coming, func() { a.submitAnswer(id, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
+		button(meeting.Absent, widget.Outlined, form(meeting.Absent)),
+		button(meeting.StandsIn, widget.Outlined, form(meeting.StandsIn)))
+}
+
+// submitAnswer sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
+func (a *Area) submitAnswer(id string, reply meeting.GiveRSVP, onAnswered func()) bool {
+	code := a.Agenda.AnswerInvitation(id, reply)
+	if code != "" {
+		a.Shell.ShowResult(code)
+		return false
+	}
+	if onAnswered != nil {
+		onAnswered()
+	}
+	a.Shell.Toast(i18n.T(a.Agenda.Meetings().Status.ConfirmationKey("answer.thanks")))
+	a.Shell.Update()
+	return true
+}
+
+// answerForm is the screen for entering a reason for absence or the name of a stand-in.
+type answerForm struct {
+	shell.BaseView
+	*Area
+	id                                    string
+	reply                                 meeting.RSVPReply
+	onAnswered                            func()
+	scroll                                *widget.Scroll
+	nameField, positionField, reasonField *input.TextField
+	language                              i18n.Language // language in which the fields were built
+	draft                                 *pane.Draft
+}
+
+func newAnswerForm(a *Area, id string, reply meeting.RSVPReply, onAnswered func()) *answerForm {
+	return &answerForm{Area: a, id: id, reply: reply, onAnswered: onAnswered, scroll: pane.NewScroll()}
+}
+
+type answerFormModel struct {
+	Title    string
+	Language i18n.Language
+}
+
+func (v *answerForm) Model() any { return answerFormModel{v.meetingTitle(), i18n.Current()} }
+
+func (v *answerForm) meetingTitle() string {
+	if m := v.Agenda.Meeting(v.id); m.Exists {
+		return m.Title
+	}
+	return ""
+}
+
+func (v *answerForm) Title() string {
+	word, _ := display.ReplyLabel(v.reply)
+	return word
+}
+
+// ensureFields builds the fields once per language. Typed text is saved as a draft and restored into the new fields.
+func (v *answerForm) ensureFields() {
+	if v.reasonField != nil && v.language == i18n.Current() {
+		return
+	}
+	v.language = i18n.Current()
+	field := func(label string) *input.TextField {
+		f := input.NewTextField(label, "")
+		f.OnSubmitted = func(string) { v.send() }
+		f.OnCancelled = v.Shell.Pop
+		return f
+	}
+	v.nameField = field(i18n.T("answer.stand_in_name"))
+	v.positionField = field(i18n.T("answer.stand_in_position"))
+	reason := i18n.T("answer.reason")
+	if v.reply == meeting.StandsIn {
+		reason = i18n.T("answer.reason_if_any")
+	}
+	v.reasonField = field(reason)
+	v.draft = pane.NewDraft(v.Shell.Drafts, "answer/"+v.id+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
+}
+
+func (v *answerForm) Draw() fyne.CanvasObject {
+	v.ensureFields()
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	objects := []fyne.CanvasObject{widget.NewText(v.meetingTitle(), widget.StyleHeading)}
+	if v.reply == meeting.StandsIn {
+		objects = append(objects, v.nameField, v.positionField, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))
+	}
+	objects = append(objects, v.reasonField, v.reasonButtons(),
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop).WithHeight(widget.HeightLarge),
+			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
+	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
+}
+
+// reasonButtons returns buttons that fill in the common reasons.
+func (v *answerForm) reasonButtons() fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {
+		out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() { v.reasonField.SetText(i18n.T(key)) }))
+	}
+	return widget.Flow(8, out...)
+}
+
+func (v *answerForm) send() {
+	v.nameField.SetError("")
+	v.reasonField.SetError("")
+	switch {
+	case v.reply == meeting.StandsIn && v.nameField.Text() == "":
+		v.nameField.SetError(i18n.T("desk.needed"))
+	case v.reply == meeting.Absent && v.reasonField.Text() == "":
+		v.reasonField.SetError(i18n.Refusal(string(meeting.NeedsReason)))
+	default:
+		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.reasonField.Text(), Name: v.nameField.Text(), Position: v.positionField.Text()}
+		if v.submitAnswer(v.id, a, v.onAnswered) {
+			v.draft.Discard()
+			v.Shell.Pop()
+		}
+		return
+	}
+	v.scroll.Refresh() // the error text under a field changes the layout
+}

@@ -1,0 +1,108 @@
+package agendascreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/meeting"
+)
+
+// fakeInvited returns a fake whose user is invited to a published meeting.
+func fakeInvited(i agenda.Invitation) *screentest.Fake {
+	f := screentest.SignedInFake()
+	f.MeetingsView.Running, f.MeetingsView.Direct = nil, ""
+	f.MeetingsView.Coming[0].Invitation = i
+	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, i
+	return f
+}
+
+func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
+	s := screentest.New(t, fakeInvited(agenda.Invitation{Asks: true}), screentest.ViOptions(1), screentest.Tablet)
+	s.Tap(i18n.T("answer.coming"))
+	s.ExpectCommands("answer n coming|||")
+	s.OpenAgenda("m")
+	s.Fake.Commands = nil
+	s.Tap(i18n.T("answer.coming"))
+	s.ExpectCommands("answer m coming|||")
+}
+
+// Nothing is sent without the required field, and a refusal keeps the typed text.
+func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
+	s := screentest.New(t, fakeInvited(agenda.Invitation{Asks: true}), screentest.ViOptions(1), screentest.Phone)
+	s.Tap(i18n.T("answer.absent"))
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands()
+	s.Tap(i18n.T("answer.away"))
+	s.Fake.Code = "unavailable"
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("answer n absent|Đi công tác||")
+	v, exists := s.Top().(*answerForm)
+	if !exists || v.reasonField.Text() != "Đi công tác" {
+		t.Fatalf("the typed text is lost after a refusal")
+	}
+	s.Fake.Code = ""
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("answer n absent|Đi công tác||")
+	if _, list := s.Top().(*homescreen.Page); !list {
+		t.Error("an accepted reply does not return to the list")
+	}
+	s.Tap(i18n.T("answer.stand_in"))
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands()
+	v = s.Top().(*answerForm)
+	v.nameField.SetText("Nguyễn Thị Ưỡn")
+	v.positionField.SetText("Phó Chánh Văn phòng")
+	i18n.SetLanguage(i18n.English) // a language change keeps the typed text
+	s.Update()
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
+}
+
+// The agenda shows the reply and lets the user change it, unless no reply is requested or the sitting has started.
+func TestAnswerOnTheAgenda(t *testing.T) {
+	f := fakeInvited(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	if s.Shows(i18n.T("answer.coming")) {
+		t.Error("the list asks again after a reply")
+	}
+	s.OpenAgenda("m")
+	if !s.Shows(i18n.T("answer.said", i18n.T("answer.absent"))) {
+		t.Error("the reply is not shown")
+	}
+	s.Tap(i18n.T("answer.change"))
+	s.Fake.Commands = nil
+	s.Tap(i18n.T("answer.coming"))
+	s.ExpectCommands("answer m coming|||")
+	f.MeetingView.Phase = meeting.Open
+	s.Update()
+	if s.Shows(i18n.T("answer.change")) || s.Shows(i18n.T("answer.title")) {
+		t.Error("a reply is requested during the sitting")
+	}
+	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.Invitation{}
+	s.Update()
+	if s.Shows(i18n.T("answer.title")) {
+		t.Error("a user who is not invited is asked to reply")
+	}
+}
+
+func TestAnswerDraftSurvivesRestart(t *testing.T) {
+	f := fakeInvited(agenda.Invitation{Asks: true})
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap(i18n.T("answer.stand_in"))
+	s.Top().(*answerForm).nameField.SetText("Nguyễn Thị Ưỡn")
+	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap(i18n.T("answer.absent"))
+	if got := s.Top().(*answerForm).reasonField.Text(); got != "" {
+		t.Errorf("the form of another reply contains %q", got)
+	}
+	s.Pop()
+	s.Tap(i18n.T("answer.stand_in"))
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("answer n " + string(meeting.StandsIn) + "||Nguyễn Thị Ưỡn|")
+	if len(f.Texts) != 0 {
+		t.Errorf("drafts remain after sending: %v", f.Texts)
+	}
+}

@@ -1,0 +1,40 @@
+package agendascreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+)
+
+// When the chair's device goes offline, users who can continue the meeting are prompted on every screen.
+func TestUnattendedMeetingPrompt(t *testing.T) {
+	f := screentest.SignedInFake()
+	a := chair.ChairAbsence{Meeting: "m", Chair: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	f.Absence = a
+	o := screentest.ViOptions(1)
+	o.Consoles, o.PickFiles = shell.Consoles{}, nil
+	s := screentest.New(t, f, o, screentest.Tablet)
+	s.AssertScreenshot("alone-tablet")
+	s.OpenSettings()
+	s.Tap("Để sau")
+	if s.Shows("mất kết nối từ") {
+		t.Error("the prompt remains after being postponed")
+	}
+	a.Since = a.Since.Add(time.Hour)
+	f.Absence = a
+	s.Update()
+	s.Tap("Điều hành thay")
+	if !slices.Contains(f.Commands, "go on m") || s.Shows("mất kết nối từ") {
+		t.Errorf("commands after the tap: %q", f.Commands)
+	}
+	a.CanPreside = true
+	f.Absence = a
+	s.Update()
+	if !s.Shows("Nhận điều hành") {
+		t.Error("a deputy is not offered the chair")
+	}
+}

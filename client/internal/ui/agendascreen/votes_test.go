@@ -1,0 +1,96 @@
+package agendascreen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// fakeWithVotes returns a fake with one vote result and two opinion requests on the agenda.
+func fakeWithVotes() *screentest.Fake {
+	f := screentest.SignedInFake()
+	f.MeetingView = screentest.SampleMeeting()
+	at := func(vote string) agenda.VoteRef {
+		return agenda.VoteRef{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
+	}
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
+		Options: []poll.Outcome{{Count: 12}, {Count: 3}, {Count: 2}}}
+	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
+	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, Sentence: result.Sentence(p)}}
+	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
+		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.Monday.AddDate(0, 0, 3)},
+		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: screentest.Monday.AddDate(0, 0, 3)},
+	}
+	return f
+}
+
+// tapCards taps all cards whose title has the given prefix and returns their number.
+func tapCards(s *screentest.Harness, title string) (n int) {
+	for _, c := range screentest.LaidOut[*widget.Card](s) {
+		if strings.HasPrefix(c.Data().Title, title) && c.OnTapped != nil {
+			c.OnTapped()
+			n++
+		}
+	}
+	return n
+}
+
+func TestVotesOnTheAgendaAreOpened(t *testing.T) {
+	over := &screentest.FakeBallotOverlay{}
+	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.Consoles{Ballot: over.Factory}}, screentest.Tablet)
+	s.OpenAgenda("m")
+	for _, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
+		if n := tapCards(s, title); n != 1 {
+			t.Errorf("%q: %d cards", title, n)
+		}
+	}
+	if !slices.Equal(over.Opened, []string{"past", "asked", "answered"}) {
+		t.Errorf("opened %q", over.Opened)
+	}
+}
+
+func TestVotesOnTheAgendaWithoutABallot(t *testing.T) {
+	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.Tablet)
+	s.OpenAgenda("m")
+	tapCards(s, "Thông qua báo cáo") // must not panic without a ballot overlay
+}
+
+func TestVoteScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, p := range []struct {
+		name     string
+		language i18n.Language
+		mode     theme.Mode
+		size     fyne.Size
+	}{
+		{"agenda-votes-vi", i18n.Vietnamese, theme.Light, screentest.Tablet},
+		{"agenda-votes-phone-en", i18n.English, theme.Dark, screentest.Phone},
+	} {
+		t.Run(p.name, func(t *testing.T) {
+			s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
+			s.OpenAgenda("m")
+			s.AssertScreenshot(p.name)
+		})
+	}
+	t.Run("meetings-asked-vi", func(t *testing.T) {
+		f := screentest.SignedInFake()
+		f.MeetingsView = screentest.SampleMeetings()
+		f.MeetingsView.Running[0].Asked, f.MeetingsView.Coming[0].Asked = 1, 2
+		s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.Tablet)
+		s.AssertScreenshot("meetings-asked-vi")
+	})
+}

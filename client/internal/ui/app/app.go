@@ -1,0 +1,133 @@
+// Package app assembles the user interface. It creates the shell and the areas (one package each, such as
+// agendascreen), gives each area its feature services, and connects the areas with callbacks, so that they need not
+// import each other. Navigation that spans several areas, such as restoring the last route, also lives here.
+package app
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/attendancescreen"
+	"phonghop/client/internal/ui/comparescreen"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/minutesscreen"
+	"phonghop/client/internal/ui/projectorscreen"
+	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/reportscreen"
+	"phonghop/client/internal/ui/requestscreen"
+	"phonghop/client/internal/ui/settingsscreen"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/signinscreen"
+	"phonghop/client/internal/ui/speakscreen"
+	"phonghop/client/internal/ui/taskscreen"
+)
+
+// App is the user interface of one window. It implements shell.Router.
+type App struct {
+	Shell *shell.Shell
+
+	SignIn     signinscreen.Area
+	Settings   settingsscreen.Area
+	Home       homescreen.Area
+	Agenda     agendascreen.Area
+	Attendance attendancescreen.Area
+	Speak      speakscreen.Area
+	Requests   requestscreen.Area
+	Minutes    minutesscreen.Area
+	Reports    reportscreen.Area
+	Reader     readerscreen.Area
+	Compare    comparescreen.Area
+	Projector  projectorscreen.Area
+	Tasks      taskscreen.Area
+
+	device DeviceService
+	agenda AgendaService
+	reader ReaderService
+
+	autoOpened     string        // ID of the meeting that was opened automatically
+	pendingTarget  *searchTarget // search hit waiting for its data, or nil
+	pendingRoute   *shell.Route  // route saved by the previous run, until it has been restored
+	routeLoaded    bool
+	restoredAgenda bool // restoreRoute has already opened the agenda
+	savedRoute     shell.Route
+}
+
+// New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
+func New(services Services, window fyne.Window, options shell.Options) *App {
+	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
+	a.connectAreas(services)
+	a.connectConsoles()
+	a.Agenda.AddUnattendedPrompt()
+	a.Attendance.AddGuestCallPrompt()
+	var ballot shell.BallotOverlay
+	if !options.Projector && options.Consoles.Ballot != nil {
+		ballot = options.Consoles.Ballot(window, a.openVotePage)
+	}
+	a.Shell.Start(a, ballot)
+	return a
+}
+
+// connectAreas sets every link from one area to another.
+func (a *App) connectAreas(services Services) {
+	s := a.Shell
+	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
+	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings}
+	a.Home = homescreen.Area{Shell: s, Services: services.Home,
+		OpenAgenda: a.Agenda.Open, OpenSearchHit: a.openSearchHit, OpenAllHits: a.openAllHits, OpenToReadEntry: a.openToReadEntry,
+		UserButton: a.Settings.UserButton, AnswerButtons: a.Agenda.AnswerButtons, TaskSection: a.Tasks.HomeSection}
+	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
+		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
+		OpenAttendance: a.Attendance.Open, OpenQuestions: a.Speak.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
+		UserButton: a.Settings.UserButton, ConclusionCard: a.Minutes.ConclusionCard, CallCard: a.Requests.CallCard,
+		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
+	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance}
+	a.Speak = speakscreen.Area{Shell: s, Services: services.Speak}
+	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
+	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, CallCard: a.Requests.CallCard, TaskSection: a.Tasks.ConclusionSection}
+	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports}
+	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
+		OpenCompare: a.Compare.Open, OpenCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
+		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
+	a.Compare = comparescreen.Area{Shell: s, Services: services.Compare}
+	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
+	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenOrigin: a.openTaskOrigin}
+}
+
+// FirstView implements shell.Router.
+func (a *App) FirstView(stage device.Stage) shell.View {
+	a.autoOpened = ""
+	if stage != device.StageSignedIn {
+		a.Reader.CloseTabs() // the next user has other documents
+	}
+	switch {
+	case stage == device.StageSignIn:
+		return a.SignIn.NewSignInPage()
+	case stage != device.StageSignedIn:
+		return a.SignIn.NewJoinPage()
+	case a.Shell.Options.Projector || a.agenda.Meetings().Me.Screen:
+		return a.Projector.NewPage()
+	}
+	return a.Home.NewPage()
+}
+
+// BeforeDraw implements shell.Router. It continues navigation that was waiting for data.
+func (a *App) BeforeDraw() {
+	a.restoreRoute()
+	a.autoOpenMeeting()
+	a.openPendingTarget()
+	a.Settings.ShowPINResets()
+}
+
+// AfterDraw implements shell.Router.
+func (a *App) AfterDraw() {
+	a.Tasks.NotifyUpdates()
+	a.saveRoute()
+}
+
+// OpenHelp opens the help on top of any screen except the projector view.
+func (a *App) OpenHelp() {
+	if _, projector := a.Shell.Top().(*projectorscreen.Page); !projector {
+		a.Settings.OpenHelp()
+	}
+}

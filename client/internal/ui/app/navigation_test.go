@@ -1,0 +1,117 @@
+package app
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/screentest"
+)
+
+// The console lists the documents if there are several, and opens a single presented one directly.
+func TestTheConsoleLeadsToEveryDocument(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	at := f.MeetingView.Presenting.Position.Item
+	i := slices.IndexFunc(f.MeetingView.Items, func(r agenda.ItemRow) bool { return r.ID == at })
+	if i < 0 || len(f.MeetingView.Items[i].Documents) < 2 {
+		t.Fatal("the sample has no item with several documents that is presented")
+	}
+	area(s).openFromConsole("m", at, "")
+	if s.TopType() != "*agendascreen.itemPage" {
+		t.Errorf("top view = %T", s.Top())
+	}
+	s.Pop()
+	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
+	f.MeetingView.Items[i].Documents = f.MeetingView.Items[i].Documents[:1]
+	area(s).openFromConsole("m", at, "")
+	if _, ok := s.Top().(*readerscreen.Page); !ok {
+		t.Errorf("top view = %T", s.Top())
+	}
+}
+
+// A tap opens the page even if the meeting has yet to load.
+func TestSearchHitOpensPage(t *testing.T) {
+	f := screentest.FakeWithSearchResults()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	f.Code = "not_found" // the meeting has not loaded yet
+	rows := screentest.LaidOut[*widget.Excerpt](s)
+	if len(rows) != 4 {
+		t.Fatalf("%d hits are shown", len(rows))
+	}
+	rows[1].Tapped(nil)
+	if _, ok := s.Top().(*agendascreen.Page); !ok || !s.HasCommand("open o0") || !s.HasCommand(`search "đầu tư" in ""`) {
+		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
+	}
+	f.Code = ""
+	s.Update()
+	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasCommand("document i2 d1 1 6") || area(s).pendingTarget != nil {
+		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
+	}
+	s.Pop()
+	s.Pop()
+	screentest.LaidOut[*widget.Excerpt](s)[0].Tapped(nil)
+	if s.TopType() != "*agendascreen.itemPage" || s.Top().Title() != i18n.T("agenda.item", "2") {
+		t.Fatalf("a hit in a conclusion opens %T", s.Top())
+	}
+	s.Pop()
+	s.Pop()
+	// Navigating elsewhere cancels the pending hit.
+	f.Code = "not_found"
+	screentest.LaidOut[*widget.Excerpt](s)[1].Tapped(nil)
+	s.Pop()
+	f.Code = ""
+	s.Update()
+	if _, ok := s.Top().(*homescreen.Page); !ok || area(s).pendingTarget != nil {
+		t.Errorf("top view = %T", s.Top())
+	}
+	s.Tap(i18n.N("finding.pages", 14))
+	if s.TopType() != "*readerscreen.searchScreen" || f.SearchedMeeting != "o0" {
+		t.Errorf("the button for all hits opens %T", s.Top())
+	}
+	s.Pop()
+	s.Pop()
+	s.Tap(i18n.T("finding.more"))
+	if !s.HasCommand("find more") {
+		t.Errorf("commands: %v", f.Commands)
+	}
+}
+
+func TestStagesLeadToTheirScreens(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap("Hội trường Thống Nhất")
+	s.ExpectCommands("choose b")
+	f.CurrentStage = device.StageSignIn
+	s.Update()
+	if !s.Shows(i18n.T("signin.choose_name")) {
+		t.Error("the name list is not shown after entering a room")
+	}
+	f.CurrentStage = device.StageSignedIn
+	f.MeetingsView, f.MeetingView = screentest.SampleMeetings(), screentest.SampleMeeting()
+	f.MeetingsView.Direct = "m"
+	s.Update()
+	s.ExpectCommands("open m")
+	if !s.Shows("Dự toán ngân sách nhà nước năm 2027") {
+		t.Error("the running meeting was not opened automatically")
+	}
+	s.PressKey(fyne.KeyEscape)
+	s.ExpectCommands("saw m", "leave m")
+	s.Update()
+	if len(s.Views()) != 1 {
+		t.Error("the meeting reopened after the user left it")
+	}
+	f.CurrentStage = device.StageRooms
+	s.Update()
+	if !s.Shows(i18n.T("join.title")) {
+		t.Error("the room list is not shown after leaving the room")
+	}
+}

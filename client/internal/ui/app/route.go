@@ -1,0 +1,86 @@
+package app
+
+import (
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/shell"
+)
+
+// saveRoute saves the current route if it has changed.
+func (a *App) saveRoute() {
+	if a.Shell.Options.Routes == nil || a.pendingRoute != nil {
+		return
+	}
+	now := a.currentRoute()
+	if now != a.savedRoute {
+		a.savedRoute = now
+		a.Shell.Options.Routes.Save(now)
+	}
+}
+
+// currentRoute returns the user's location. It records only the agenda and the reader, not other screens.
+func (a *App) currentRoute() (at shell.Route) {
+	at.Person = a.agenda.Meetings().Me.ID
+	for _, v := range a.Shell.Views() {
+		switch v := v.(type) {
+		case *agendascreen.Page:
+			at.Meeting = v.MeetingID
+		case *readerscreen.Page:
+			at.Meeting, at.Reading = v.MeetingID(), true
+			if own := v.OwnPosition(); !own.IsZero() {
+				at.Apart, at.At = true, own
+			}
+		}
+	}
+	return at
+}
+
+// loadRoute reads the route saved by the previous run, once.
+func (a *App) loadRoute() {
+	if a.Shell.Options.Routes == nil || a.routeLoaded {
+		return
+	}
+	a.routeLoaded = true
+	if at, ok := a.Shell.Options.Routes.Load(); ok && at.Meeting != "" && at.Person == a.agenda.Meetings().Me.ID {
+		a.pendingRoute = &at
+		a.autoOpened = at.Meeting // prevents autoOpenMeeting from opening it too
+	}
+}
+
+// restoreRoute navigates to the saved route as far as the data loaded so far allows. It gives up if the user navigates
+// elsewhere.
+func (a *App) restoreRoute() {
+	a.loadRoute()
+	at := a.pendingRoute
+	if at == nil {
+		return
+	}
+	if len(a.Shell.Views()) == 1 {
+		if _, list := a.Shell.Views()[0].(*homescreen.Page); !list || a.restoredAgenda {
+			a.pendingRoute = nil // not the meeting list, or the user went back to it
+			return
+		}
+		a.restoredAgenda = true
+		a.Agenda.Open(at.Meeting)
+	}
+	v, ok := a.Shell.Top().(*agendascreen.Page)
+	if !ok || v.MeetingID != at.Meeting || !at.Reading {
+		a.pendingRoute = nil
+		return
+	}
+	var exists bool
+	if at.Apart {
+		exists = a.reader.OpenDocument(at.Meeting, at.At.Item, at.At.Place.Document, at.At.Place.Version, at.At.Place.Page) == ""
+	} else {
+		exists = !a.reader.Reader(at.Meeting).Position.IsZero()
+	}
+	// Keep trying while the client is still connecting: the data may yet arrive.
+	if exists || a.agenda.Meeting(at.Meeting).Status.Link != session.Connecting {
+		a.pendingRoute = nil
+	}
+	if exists {
+		a.Reader.Open(at.Meeting)
+	}
+}

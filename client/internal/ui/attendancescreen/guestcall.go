@@ -1,0 +1,31 @@
+package attendancescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// AddGuestCallPrompt makes the shell prompt a waiting guest to enter the room for their agenda item.
+func (a *Area) AddGuestCallPrompt() {
+	shell.AddPrompt(a.Shell, a.RollCall.PendingGuestCall, a.guestCallPanel)
+}
+
+func (a *Area) guestCallPanel(to rollcall.GuestCall, postpone func()) fyne.CanvasObject {
+	title := "guests.called"
+	if to.Address == meeting.SirMadam {
+		title = "guests.called_sir"
+	}
+	return widget.NewPanel(widget.Column(10,
+		widget.NewText(i18n.T(title, to.Number), widget.StyleStrong),
+		widget.NewText(i18n.T("guests.called_at", i18n.Clock(to.Since.Local())), widget.StyleSecondary),
+		widget.Flow(theme.Gap,
+			widget.NewButton(i18n.T("guests.i_am_in"), widget.Filled, func() { a.Shell.ShowResult(a.RollCall.AcceptGuestCall(to)) }),
+			widget.NewButton(i18n.T("alone.later"), widget.Outlined, postpone),
+		))).Colored(theme.Surface, theme.Accent)
+}

@@ -1,0 +1,40 @@
+package attendancescreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/meeting"
+)
+
+// A waiting guest is prompted on every screen, and can confirm or postpone.
+func TestGuestCallPrompt(t *testing.T) {
+	f := screentest.SignedInFake()
+	to := rollcall.GuestCall{Meeting: "m", Item: "i3", Number: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	f.GuestCall = to
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.AssertScreenshot("called-tablet")
+	if !s.Shows("Mời ông, bà vào phòng họp: nội dung 3") {
+		t.Error("the prompt does not use the meeting's form of address (ông, bà)")
+	}
+	s.Tap("Để sau")
+	if s.Shows("vào phòng họp") {
+		t.Error("the prompt remains after being postponed")
+	}
+	to.Address, to.Since = meeting.Comrade, to.Since.Add(time.Minute)
+	f.GuestCall = to
+	s.Update()
+	if !s.Shows("Mời đại biểu vào phòng họp: nội dung 3") {
+		t.Error("a guest must be addressed as đại biểu, not đồng chí")
+	}
+	s.Tap("Tôi đã vào")
+	if !slices.Contains(f.Commands, "come in to i3 of m") || s.Shows("vào phòng họp") {
+		t.Errorf("commands after the tap: %q", f.Commands)
+	}
+	f.GuestCall = to
+	phoned := screentest.New(t, f, screentest.ViOptions(2), screentest.Phone)
+	phoned.AssertScreenshot("called-phone-200")
+}

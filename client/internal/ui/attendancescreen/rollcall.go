@@ -1,0 +1,181 @@
+package attendancescreen
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// Open shows the attendance list of a meeting.
+func (a *Area) Open(id string) {
+	a.Shell.Push(&rollCallPage{Area: a, id: id, scroll: pane.NewScroll()})
+}
+
+// rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.
+type rollCallPage struct {
+	shell.BaseView
+	*Area
+	id     string
+	scroll *widget.Scroll
+	data   rollcall.AttendanceView
+}
+
+type rollCallModel struct {
+	View     rollcall.AttendanceView
+	Language i18n.Language
+}
+
+func (v *rollCallPage) Model() any {
+	v.data = v.RollCall.Attendance(v.id)
+	return rollCallModel{v.data, i18n.Current()}
+}
+
+func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }
+
+func (v *rollCallPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	a := v.data
+	if !a.Exists {
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
+	}
+	objects := append(v.Shell.StatusBanners(a.Status), v.quorumPanel(), v.seatsCard(v.id))
+	if a.CanRecord {
+		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
+	}
+	for _, r := range a.Rows {
+		objects = append(objects, v.row(r))
+	}
+	if a.HasSitting && v.Shell.Options.SaveFile != nil {
+		get := func(key, format string) fyne.CanvasObject {
+			return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(format) }).WithIcon(icons.Download)
+		}
+		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
+	}
+	var foot fyne.CanvasObject
+	if a.CanRecord && v.countUnrecorded() > 0 {
+		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowResult(v.RollCall.MarkAllPresent(v.id)) }).
+			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
+	}
+	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
+}
+
+// quorumPanel shows how many members are present, how many are required and by which rule, and who else is present.
+func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
+	q := v.data.Quorum
+	if q.Members == 0 {
+		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.Others), widget.StyleTitle))
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
+	if q.Needed > 0 {
+		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipLive).WithIcon(icons.Check)
+		if !q.Met() {
+			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
+		}
+		source := i18n.T("attendance.no_rule")
+		if q.Source != "" {
+			source = i18n.T("attendance.rule", q.Source)
+		}
+		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
+	}
+	if v.data.StandIns+v.data.Others > 0 {
+		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.data.StandIns, v.data.Others), widget.StyleBody))
+	}
+	return widget.NewPanel(widget.Column(8, objects...))
+}
+
+// countUnrecorded returns how many people the "all present" button would record as present.
+func (v *rollCallPage) countUnrecorded() (n int) {
+	for _, r := range v.data.Rows {
+		if r.IsExpected() {
+			n++
+		}
+	}
+	return n
+}
+
+func (v *rollCallPage) row(r rollcall.Attendee) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
+	if r.StandInFor != "" {
+		data.Subtitle = display.JoinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
+	}
+	if r.Answer.Reason != "" && r.Presence != attendance.Present {
+		data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("answer.because", r.Answer.Reason))
+	}
+	if !v.data.CanRecord {
+		return widget.NewCard(data, nil)
+	}
+	return widget.NewCard(data, func() {
+		if r.Presence == "" {
+			v.Shell.ShowResult(v.RollCall.RecordPresence(v.id, r.ID, attendance.Present))
+			return
+		}
+		v.showPresenceDialog(r)
+	})
+}
+
+// presenceOptions lists the presence states with their label keys, in display order.
+var presenceOptions = []struct {
+	as   attendance.Presence
+	key  string
+	kind widget.ChipKind
+}{
+	{attendance.Present, "attendance.present", widget.ChipLive},
+	{attendance.Absent, "attendance.absent", widget.ChipNeutral},
+	{attendance.Phone, "attendance.phone", widget.ChipNeutral},
+	{attendance.Left, "attendance.left", widget.ChipNeutral},
+}
+
+func presenceChips(r rollcall.Attendee) []*widget.Chip {
+	for _, p := range presenceOptions {
+		if p.as != r.Presence {
+			continue
+		}
+		word := i18n.T(p.key)
+		if r.Presence != attendance.Absent && !r.Since.IsZero() {
+			word = display.JoinWithDots(word, i18n.Clock(r.Since.Local()))
+		}
+		out := []*widget.Chip{widget.NewChip(word, p.kind)}
+		if r.Late {
+			out = append(out, widget.NewChip(i18n.T("attendance.late"), widget.ChipNotice))
+		}
+		return out
+	}
+	if r.Answer.Reply == meeting.Absent || r.Answer.Reply == meeting.StandsIn {
+		return []*widget.Chip{widget.NewChip(i18n.T("attendance.said_absent"), widget.ChipNotice)}
+	}
+	return []*widget.Chip{widget.NewChip(i18n.T("attendance.unknown"), widget.ChipNeutral)}
+}
+
+// showPresenceDialog lets the secretary correct a person's recorded presence.
+func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
+	objects := []fyne.CanvasObject{widget.NewText(r.Name, widget.StyleHeading)}
+	var popup *widget.Dialog
+	for _, p := range presenceOptions {
+		kind := widget.Outlined
+		if p.as == r.Presence {
+			kind = widget.Filled
+		}
+		objects = append(objects, widget.NewButton(i18n.T(p.key), kind, func() {
+			popup.Hide()
+			v.Shell.ShowResult(v.RollCall.RecordPresence(v.id, r.ID, p.as))
+		}).WithHeight(widget.HeightLarge))
+	}
+	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
+	popup.ShowOn(v.Shell.Window.Canvas())
+}
+
+// export fetches the attendance list as a file and lets the user save it.
+func (v *rollCallPage) export(format string) {
+	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, string)) { v.RollCall.AttendanceReport(v.id, format, done) })
+}

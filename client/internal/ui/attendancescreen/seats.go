@@ -1,0 +1,281 @@
+package attendancescreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+)
+
+// seatingPage shows the seating plan. A secretary seats everybody with one tap, or one person by tapping the person
+// and then the seat. For the chair it is read-only.
+type seatingPage struct {
+	shell.BaseView
+	*Area
+	id     string
+	scroll *widget.Scroll
+	data   rollcall.SeatsView
+	// chosen is the person being reseated. zoomSeat is the seat on which the plan is zoomed, or 0 for the whole room.
+	chosen         device.PersonRow
+	zoomSeat       int
+	choosingLayout bool
+}
+
+type seatingModel struct {
+	View           rollcall.SeatsView
+	Chosen         meeting.PersonID
+	ZoomSeat       int
+	ChoosingLayout bool
+	Width          float32
+	Language       i18n.Language
+}
+
+func (a *Area) openSeats(id string) {
+	a.Shell.Push(&seatingPage{Area: a, id: id, scroll: pane.NewScroll()})
+}
+
+// seatsCard returns the card that opens the seating plan.
+func (a *Area) seatsCard(id string) fyne.CanvasObject {
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), Chevron: true}, func() { a.openSeats(id) })
+}
+
+func (v *seatingPage) Model() any {
+	v.data = v.RollCall.Seats(v.id)
+	if v.zoomSeat > len(v.data.Seats) {
+		v.zoomSeat = 0
+	}
+	return seatingModel{v.data, v.chosen.ID, v.zoomSeat, v.choosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.Current()}
+}
+
+func (v *seatingPage) Title() string { return i18n.T("seats.title") }
+
+// Back clears the selection, closes the layout choices or zooms out, in that order. It returns false if none applies.
+func (v *seatingPage) Back() bool {
+	switch {
+	case v.chosen.ID != "":
+		v.chosen = device.PersonRow{}
+	case v.choosingLayout:
+		v.choosingLayout = false
+	case v.zoomSeat > 0:
+		v.zoomSeat = 0
+	default:
+		return false
+	}
+	v.Shell.Update()
+	return true
+}
+
+func (v *seatingPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), func() {
+		if !v.Back() {
+			v.Shell.Pop()
+		}
+	}, v.Title())
+	s := v.data
+	switch {
+	case !s.Exists:
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
+	case s.Shape == seating.None && !s.CanAssignSeats:
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil)), nil)
+	case s.Shape == seating.None || v.choosingLayout:
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.layoutChoices()...), nil)
+	}
+	objects := append(v.Shell.StatusBanners(s.Status), v.legend(), v.buildPlan())
+	if s.CanAssignSeats && v.chosen.ID == "" {
+		objects = append(objects, v.tools())
+	}
+	if len(s.Unseated) > 0 {
+		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.Unseated)), widget.StyleHeading))
+		for _, p := range s.Unseated {
+			var choose func()
+			if s.CanAssignSeats {
+				choose = func() { v.choose(p) }
+			}
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.chosen.ID}, choose))
+		}
+	}
+	return widget.Frame(top, pane.ScrollBody(v.scroll, chart.SeatMapMaxWidth, objects...), v.footer())
+}
+
+// layoutLabelKeys maps each seating layout to its translation key.
+var layoutLabelKeys = map[seating.Shape]string{seating.U: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
+
+// layoutChoices offers the standard seating layouts. The first choice seats everybody by precedence; later choices
+// keep the seat numbers.
+func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
+	first := v.data.Shape == seating.None
+	help := "seats.choose_again"
+	if first {
+		help = "seats.choose"
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
+	for _, shape := range seating.Shapes() {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.Number(shape.Capacity())), Selected: shape == v.data.Shape}
+		objects = append(objects, widget.NewCard(data, func() {
+			v.choosingLayout, v.zoomSeat = false, 0
+			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
+		}))
+	}
+	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
+}
+
+// legend explains the seat symbols and counts the seats in each state.
+func (v *seatingPage) legend() fyne.CanvasObject {
+	count, speaker := map[chart.SeatState]int{}, ""
+	for _, s := range v.data.Seats {
+		state := display.SeatState(s)
+		count[state]++
+		if state == chart.SeatSpeaking {
+			speaker = s.Person.Name
+		}
+	}
+	var chips []fyne.CanvasObject
+	if speaker != "" {
+		chips = append(chips, widget.NewChip(i18n.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(chart.SeatSpeaking.Icon()))
+	}
+	for _, l := range []struct {
+		state chart.SeatState
+		key   string
+		kind  widget.ChipKind
+	}{
+		{chart.SeatPresent, "attendance.present", widget.ChipLive},
+		{chart.SeatAbsent, "seats.away", widget.ChipOffline},
+		{chart.SeatExpected, "attendance.unknown", widget.ChipNeutral},
+		{chart.SeatFree, "seats.free", widget.ChipNeutral},
+	} {
+		if count[l.state] > 0 {
+			chip := widget.NewChip(i18n.T("seats.count", i18n.T(l.key), i18n.Number(count[l.state])), l.kind)
+			if icon := l.state.Icon(); icon != "" {
+				chip.WithIcon(icon)
+			}
+			chips = append(chips, chip)
+		}
+	}
+	if n := len(v.data.Unseated); n > 0 {
+		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipNotice))
+	}
+	return widget.Flow(8, chips...)
+}
+
+// buildPlan draws the whole seating plan, or the region around the zoomed seat.
+func (v *seatingPage) buildPlan() fyne.CanvasObject {
+	left, top, across, down := v.visibleRegion()
+	var seats []chart.Seat
+	for _, s := range v.data.Seats {
+		x, y := s.At.X-left, s.At.Y-top
+		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
+			continue
+		}
+		seats = append(seats, chart.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s),
+			Selected: v.chosen.ID != "" && s.Person.ID == v.chosen.ID})
+	}
+	return chart.NewSeatMap(float32(across), float32(down), seats, v.tapped)
+}
+
+// visibleRegion returns the visible region of the plan, in seat units.
+func (v *seatingPage) visibleRegion() (left, top, across, down float64) {
+	across, down = v.data.Width, v.data.Height
+	if v.zoomSeat == 0 {
+		return 0, 0, across, down
+	}
+	wide := min(v.Shell.Window.Canvas().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
+	at := v.data.Seats[v.zoomSeat-1].At
+	part := func(middle, all, limit float64) (from, size float64) {
+		size = min(all, limit)
+		return min(max(middle-size/2, 0), all-size), size
+	}
+	left, across = part(at.X, across, max(2, float64(int(wide/theme.Scaled(chart.SeatFullNameWidth)))))
+	top, down = part(at.Y, down, 7)
+	return left, top, across, down
+}
+
+func (v *seatingPage) tapped(number int, small bool) {
+	seat := v.data.Seats[number-1]
+	switch {
+	case small:
+		v.zoomSeat = number
+		v.Shell.Update()
+	case v.chosen.ID != "" && seat.Person.ID == v.chosen.ID:
+		v.choose(device.PersonRow{})
+	case v.chosen.ID != "":
+		who := v.chosen.ID
+		v.chosen = device.PersonRow{}
+		v.Shell.ShowResult(v.RollCall.AssignSeat(v.id, meeting.AssignSeat{Person: who, Seat: number, ExpectedOccupant: seat.Person.ID}))
+	case seat.Person.ID == "":
+	case v.data.CanAssignSeats:
+		v.choose(seat.Person)
+	default:
+		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.Shell.Window.Canvas())
+	}
+}
+
+func (v *seatingPage) choose(p device.PersonRow) {
+	v.chosen = p
+	v.Shell.Update()
+}
+
+// tools returns the buttons that change the whole plan. Reseating everybody asks for confirmation, because it discards
+// manual changes.
+func (v *seatingPage) tools() fyne.CanvasObject {
+	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
+		return widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon)
+	}
+	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
+		button("seats.more", icons.Plus, func() {
+			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, Seats: len(v.data.Seats) + max(1, len(v.data.Unseated))}))
+		}),
+		button("seats.by_precedence", icons.Users, func() {
+			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), Yes: i18n.T("seats.by_precedence"), No: i18n.T("common.cancel")}, func() {
+				v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.id, meeting.ArrangeSeats{Shape: v.data.Shape, ByPrecedence: true}))
+			})
+		}),
+		button("seats.other", icons.LayoutGrid, func() { v.choosingLayout = true; v.Shell.Update() }))...)
+}
+
+// qrCardsButton returns the button that exports the check-in QR codes, if files can be saved.
+func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
+	if v.Shell.Options.SaveFile == nil {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.Outlined, func() {
+		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, string)) { v.RollCall.SeatCards(v.id, done) })
+	}).WithIcon(icons.QRCode)}
+}
+
+// footer shows who is being reseated and the zoom-out button. It returns nil if neither applies.
+func (v *seatingPage) footer() fyne.CanvasObject {
+	var buttons []fyne.CanvasObject
+	add := func(key string, icon icons.Name, do func()) {
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon))
+	}
+	if v.zoomSeat > 0 {
+		add("seats.whole", icons.ZoomOut, func() { v.zoomSeat = 0; v.Shell.Update() })
+	}
+	who := v.chosen.ID
+	if who == "" {
+		if len(buttons) == 0 {
+			return nil
+		}
+		return widget.Inset(16, 12, widget.Flow(theme.Gap, buttons...))
+	}
+	if slices.ContainsFunc(v.data.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
+		add("seats.take_away", icons.X, func() {
+			v.chosen = device.PersonRow{}
+			v.Shell.ShowResult(v.RollCall.AssignSeat(v.id, meeting.AssignSeat{Person: who}))
+		})
+	}
+	add("common.cancel", icons.CornerUpLeft, func() { v.choose(device.PersonRow{}) })
+	return widget.Inset(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.chosen.Name), widget.StyleHeading), widget.Flow(theme.Gap, buttons...)))
+}

@@ -1,0 +1,171 @@
+package attendancescreen
+
+import (
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/seating"
+)
+
+var seatedNames = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa", "Vũ Đức Giang",
+	"Bùi Thị Thu Hà", "Đỗ Minh Khôi", "Ngô Thanh Lâm", "Hồ Xuân Nam", "Dương Thị Oanh", "Lý Hồng Phúc", "Phan Nhật Quang", "Trịnh Thị Sen", "Mai Văn Tú", "Cao Thị Uyên"}
+
+// fakeWithSeating returns a constructor of a fake with the given number of seats, all but the last two occupied.
+func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *screentest.Fake {
+	return func() *screentest.Fake {
+		f := screentest.FakeWithAttendance(canSeat)
+		room := seating.NewLayout(shape, seats)
+		f.SeatsView = rollcall.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
+			Unseated: []device.PersonRow{{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}}}
+		for i, at := range room.Seats {
+			row := rollcall.SeatRow{Number: i + 1, At: at}
+			if i < seats-2 {
+				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: seatedNames[i%len(seatedNames)], Position: "Ủy viên Ủy ban nhân dân"}
+				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
+				row.IsSpeaking = i == 5
+			}
+			f.SeatsView.Seats = append(f.SeatsView.Seats, row)
+		}
+		return f
+	}
+}
+
+func seatStates() []screentest.Case {
+	open := func(s *screentest.Harness) {
+		s.Options.SaveFile = func(fyne.Window, string, []byte, func(string)) {}
+		area(s).openSeats("m")
+	}
+	chosen := func(s *screentest.Harness) {
+		open(s)
+		tapSeat(s, 3)
+	}
+	near := func(s *screentest.Harness) {
+		open(s)
+		tapSeat(s, 12)
+	}
+	none := func() *screentest.Fake {
+		f := screentest.FakeWithAttendance(true)
+		f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
+		return f
+	}
+	onWall := func(shape seating.Shape, seats int) func() *screentest.Fake {
+		return func() *screentest.Fake {
+			f := fakeWithSeating(shape, seats, false)()
+			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, Speaker: seatedNames[5], Now: screentest.Monday}
+			return f
+		}
+	}
+	wall := screentest.ViOptions(1)
+	wall.Projector = true
+	upright := fyne.NewSize(800, 1280)
+	return []screentest.Case{
+		{"projector-seats-vi", onWall(seating.U, 19), wall, screentest.ProjectorSize, nil},
+		{"projector-seats-hall-vi", onWall(seating.Hall, 600), wall, screentest.ProjectorSize, nil},
+		{"seats-none-vi", none, screentest.ViOptions(1), screentest.Tablet, open},
+		{"seats-vi", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Tablet, open},
+		{"seats-chosen-vi", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Tablet, chosen},
+		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnOptions(theme.Dark), screentest.Tablet, open},
+		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.ViOptions(1), upright, open},
+		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Phone, open},
+		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(1), screentest.Phone, near},
+		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.ViOptions(2), screentest.Tablet, open},
+		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.ViOptions(1), screentest.Tablet, open},
+		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.ViOptions(1), screentest.Tablet, near},
+	}
+}
+
+// tapSeat taps a seat on the seating plan.
+func tapSeat(s *screentest.Harness, number int) {
+	s.T.Helper()
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
+		if m, ok := o.(*chart.SeatMap); ok {
+			for n, seat := range m.Seats() {
+				if seat.Number == number {
+					m.Press(n)
+					return
+				}
+			}
+		}
+	}
+	s.T.Fatalf("there is no seat %d on the screen", number)
+}
+
+// One tap seats everybody. Two taps seat one person: the person, then the seat.
+func TestAssignSeats(t *testing.T) { synctest.Test(t, testAssignSeats) }
+
+func testAssignSeats(t *testing.T) {
+	f := screentest.FakeWithAttendance(true)
+	f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	var saved string
+	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(string)) { saved = name + " " + string(data) }
+	area(s).Open("m")
+	s.Tap(i18n.T("seats.title"))
+	f.Commands = nil
+	s.Tap(i18n.T("seats.u"))
+	s.ExpectCommands("seats of m u 0 true")
+	f.SeatsView = fakeWithSeating(seating.U, 19, true)().SeatsView
+	s.Update()
+	s.Tap("Tạ Bích Vân")
+	tapSeat(s, 18)
+	s.ExpectCommands("seat 18 of m to late for ")
+	tapSeat(s, 2)
+	tapSeat(s, 1)
+	s.ExpectCommands("seat 1 of m to p2 for p1")
+	tapSeat(s, 2)
+	s.Tap(i18n.T("seats.take_away"))
+	s.ExpectCommands("seat 0 of m to p2 for ")
+	tapSeat(s, 2)
+	s.PressKey(fyne.KeyEscape)
+	tapSeat(s, 2)
+	tapSeat(s, 2) // cancel the selection
+	s.ExpectCommands()
+	s.Tap(i18n.T("seats.more"))
+	s.Tap(i18n.T("seats.by_precedence"))
+	time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+	s.Tap(i18n.T("seats.by_precedence"))   // asks for confirmation first
+	s.ExpectCommands("seats of m u 20 false", "seats of m u 0 true")
+	s.Tap(i18n.T("seats.cards"))
+	s.Drain()
+	if s.ExpectCommands("seat cards of m"); saved != "ma-qr-bao-co-mat.pdf cards" {
+		t.Errorf("saved file: %q", saved)
+	}
+	s.Tap(i18n.T("seats.other"))
+	s.Tap(i18n.T("seats.hall"))
+	s.ExpectCommands("seats of m hall 0 false")
+}
+
+// In a large hall the seats are too small to tap, so the first tap zooms in. A read-only user sees who sits there.
+func TestLargeHallZoomsOnTap(t *testing.T) {
+	f := fakeWithSeating(seating.Hall, 2000, false)()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).openSeats("m")
+	if s.Shows("Minh") {
+		t.Error("a large hall shows names before zooming in")
+	}
+	tapSeat(s, 1)
+	if !s.Shows("Nguyễn Văn Minh") {
+		t.Error("the zoomed plan shows no names")
+	}
+	f.Commands = nil
+	tapSeat(s, 1)
+	s.ExpectCommands()
+	if s.Window.Canvas().Overlays().Top() == nil {
+		t.Error("the occupant is not shown")
+	}
+}

@@ -1,0 +1,46 @@
+// Package comparescreen shows two versions of a document side by side.
+package comparescreen
+
+import (
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+type Area struct {
+	Shell *shell.Shell
+	Services
+}
+
+// Open compares the version at the given position with its predecessor, starting at that page.
+func (a *Area) Open(id string, at agenda.Position) { a.Shell.Push(newComparePage(a, id, at)) }
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Agenda       AgendaService
+	Reader       ReaderService
+	Ink          InkService
+	LoadDocument display.DocumentLoader
+}
+
+// AgendaService is the part of agenda.AgendaService that this package uses.
+type AgendaService interface {
+	Meeting(id string) agenda.MeetingView
+}
+
+// ReaderService is the part of reader.ReaderService that this package uses.
+type ReaderService interface {
+	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reader.VersionRow)
+	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
+	// there is none.
+	PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
+}
+
+// InkService is the part of annotations.AnnotationService that this package uses.
+type InkService interface {
+	InkAt(id string, at agenda.Position) annotations.InkView
+}

@@ -1,0 +1,285 @@
+package comparescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/inkview"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// comparePage shows two versions of a document with synchronized paging: side by side, or one at a time on a narrow
+// screen. Pages with the same text are paired. Until that mapping is known, or after a manual shift, pages are paired
+// by number plus the shift.
+type comparePage struct {
+	*Area
+	id   string
+	item meeting.ItemID
+	doc  meeting.DocumentID
+
+	title        string
+	versions     []reader.VersionRow
+	status       agenda.Status
+	older, newer *compareSide
+	rows         []pagePair
+	rowIndex     int // index into rows
+	shift        int
+	manual       bool // pair pages by shift, not by text
+	showOld      bool // narrow screens: show the older version
+	adjusting    bool // tiny screens: show the alignment controls instead of the page
+	scroll       *widget.Scroll
+	// adjustScroll holds the alignment controls on tiny screens.
+	adjustScroll *widget.Scroll
+}
+
+// compareSide is one of the two compared versions.
+type compareSide struct {
+	page    *pageview.PageView
+	ink     *inkview.View
+	version reader.VersionRow
+	doc     display.Document
+	shown   display.Document
+	code    string
+}
+
+func newCompareSide(a *Area) *compareSide {
+	c := &compareSide{page: pageview.NewPageView()}
+	c.ink = inkview.New(c.page, inkview.Callbacks{})
+	c.page.SetColorMode(a.Shell.Preferences().Paper)
+	return c
+}
+
+// newComparePage compares the version at the given position with its predecessor, starting at that page.
+func newComparePage(a *Area, id string, at agenda.Position) *comparePage {
+	c := &comparePage{Area: a, id: id, item: at.Item, doc: at.Place.Document, rows: []pagePair{{0, max(at.Place.Page, 1)}}, older: newCompareSide(a), newer: newCompareSide(a), scroll: pane.NewScroll(), adjustScroll: pane.NewScroll()}
+	_, all := a.Reader.Versions(id, c.item, c.doc)
+	for i, v := range all {
+		if i > 0 && (i == len(all)-1 || v.Number == at.Place.Version) {
+			c.older.version, c.newer.version = all[i-1], v
+			break
+		}
+	}
+	c.older.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{older: page})) }
+	c.newer.page.OnTurn = func(page int) { c.turnTo(c.rowOf(pagePair{newer: page})) }
+	c.older.page.OnMoved = func(part pageview.PageRect) { c.newer.page.ShowRect(part) }
+	c.newer.page.OnMoved = func(part pageview.PageRect) { c.older.page.ShowRect(part) }
+	return c
+}
+
+// hasMultipleVersions reports whether there are at least two versions to compare.
+func hasMultipleVersions(versions []reader.VersionRow) bool { return len(versions) > 1 }
+
+type compareModel struct {
+	Title        string
+	Versions     []reader.VersionRow
+	Link         session.ConnState
+	Pages        pagePair
+	Row, Last    int
+	Older, Newer compareSideModel
+	ShowOld      bool
+	Adjusting    bool
+}
+
+type compareSideModel struct {
+	Number int
+	Hash   string
+	Code   string
+}
+
+func (c *comparePage) Model() any {
+	c.title, c.versions = c.Reader.Versions(c.id, c.item, c.doc)
+	c.status = c.Agenda.Meeting(c.id).Status
+	for _, s := range []*compareSide{c.older, c.newer} {
+		c.loadDocument(s)
+	}
+	c.alignPages()
+	p := c.currentPair()
+	c.showInk(c.older, p.older)
+	c.showInk(c.newer, p.newer)
+	return compareModel{c.title, c.versions, c.status.Link, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOld, c.adjusting}
+}
+
+func (s *compareSide) snapshot() compareSideModel {
+	out := compareSideModel{Number: s.version.Number, Code: s.code}
+	if s.doc != nil {
+		out.Hash = s.doc.Hash()
+	}
+	return out
+}
+
+// loadDocument loads the document of one side. After a failure, only the user can retry.
+func (c *comparePage) loadDocument(s *compareSide) {
+	if s.version.Hash == "" || s.code != "" || s.doc != nil && s.doc.Hash() == s.version.Hash {
+		return
+	}
+	s.doc, s.code = c.LoadDocument(c.id, c.item, s.version.Hash)
+}
+
+func (c *comparePage) showInk(s *compareSide, page int) {
+	s.ink.Show(c.Ink.InkAt(c.id, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
+}
+
+func (c *comparePage) retry() {
+	c.older.code, c.newer.code = "", ""
+	c.Shell.Redraw()
+}
+
+func (c *comparePage) Title() string { return i18n.T("compare.title") }
+
+func (c *comparePage) Close() {
+	for _, s := range []*compareSide{c.older, c.newer} {
+		s.ink.Close()
+		s.page.Close()
+	}
+}
+
+func (c *comparePage) Back() bool {
+	was := c.adjusting
+	c.adjusting = false
+	return was
+}
+
+func (c *comparePage) TypedKey(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyRight, fyne.KeyPageDown:
+		c.turn(1)
+	case fyne.KeyLeft, fyne.KeyPageUp:
+		c.turn(-1)
+	}
+}
+
+func (c *comparePage) TypedRune(r rune) {
+	c.newer.page.TypedRune(r)
+}
+
+func (c *comparePage) Draw() fyne.CanvasObject {
+	var trailing []fyne.CanvasObject
+	if chip := display.ConnectionChip(c.status); chip != nil {
+		trailing = append(trailing, chip)
+	}
+	if c.Shell.IsTinyWidth() {
+		return c.drawTiny()
+	}
+	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, display.JoinWithDots(i18n.T("compare.title"), c.title), trailing...)
+	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
+		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
+	}
+	if code := c.older.code + c.newer.code; code != "" {
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(code), again)), nil)
+	}
+	p := c.currentPair()
+	c.showPage(c.older, p.older)
+	c.showPage(c.newer, p.newer)
+	middle := pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+		if wide {
+			return widget.Halves(c.buildSide(c.older, p.older), c.buildSide(c.newer, p.newer))
+		}
+		s, page := c.newer, p.newer
+		if c.showOld {
+			s, page = c.older, p.older
+		}
+		chosen := 1
+		if c.showOld {
+			chosen = 0
+		}
+		choice := input.NewChoice([]string{i18n.T("compare.old"), i18n.T("compare.new")}, chosen, func(i int) {
+			c.showOld = i == 0
+			c.Shell.Redraw()
+		})
+		return widget.Frame(widget.Inset(12, 4, choice), c.buildSide(s, page), nil)
+	})
+	return widget.Frame(top, middle, widget.Column(0, widget.Divider(), widget.Inset(12, 4, c.toolbar())))
+}
+
+// showPage shows a page on one side. It ignores pages that are out of range.
+func (c *comparePage) showPage(s *compareSide, page int) {
+	if s.doc == nil || page < 1 || page > s.doc.Pages() {
+		return
+	}
+	if s.shown != s.doc {
+		s.shown = s.doc
+		s.page.SetSource(s.doc, page)
+		return
+	}
+	s.page.SetPage(page)
+}
+
+// buildSide builds the view of one version under its caption.
+func (c *comparePage) buildSide(s *compareSide, page int) fyne.CanvasObject {
+	caption := i18n.T("compare.version", s.version.Number, i18n.ShortDate(s.version.At.Local()), page, s.version.Pages)
+	head := widget.Inset(16, 6, widget.NewText(caption, widget.StyleStrong))
+	switch {
+	case s.doc == nil:
+		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
+	case page < 1 || page > s.doc.Pages():
+		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local())), widget.StyleStrong))
+		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
+	}
+	return widget.Frame(head, s.page, nil)
+}
+
+// toolbar returns the buttons that turn both versions and shift one against the other.
+func (c *comparePage) toolbar() fyne.CanvasObject {
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { c.turn(-1) })
+	back.SetEnabled(c.rowIndex > 0)
+	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { c.turn(1) })
+	on.SetEnabled(c.rowIndex < len(c.rows)-1)
+	out := []fyne.CanvasObject{back, on}
+	for _, w := range c.shiftTools() {
+		b := widget.NewIconButton(w.icon, i18n.T(w.key), w.do)
+		b.SetEnabled(w.enabled)
+		out = append(out, b)
+	}
+	return widget.Flow(theme.Gap, out...)
+}
+
+// shiftTool is an action that changes which pages or versions are compared.
+type shiftTool struct {
+	icon    icons.Name
+	key     string
+	enabled bool
+	do      func()
+}
+
+// shiftTools returns the actions that shift the page pairing and, where possible, select another older version.
+func (c *comparePage) shiftTools() []shiftTool {
+	old := c.nearestPair().older
+	out := []shiftTool{
+		{icons.Minus, "compare.shift_back", old > 1, func() { c.shiftOlder(-1) }},
+		{icons.Plus, "compare.shift_on", old < c.older.version.Pages, func() { c.shiftOlder(1) }},
+	}
+	i := c.versionIndex(c.older.version.Number)
+	if i > 0 {
+		out = append(out, shiftTool{icons.Undo2, "compare.older", true, func() { c.selectOlderVersion(c.versions[i-1]) }})
+	}
+	if i >= 0 && i+1 < len(c.versions) && c.versions[i+1].Number < c.newer.version.Number {
+		out = append(out, shiftTool{icons.Redo2, "compare.newer", true, func() { c.selectOlderVersion(c.versions[i+1]) }})
+	}
+	return out
+}
+
+// versionIndex returns the index of a version in the list, or -1.
+func (c *comparePage) versionIndex(version int) int {
+	for i, v := range c.versions {
+		if v.Number == version {
+			return i
+		}
+	}
+	return -1
+}
+
+func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
+	c.older.version, c.older.doc, c.older.code, c.shift, c.manual = v, nil, "", 0, false
+	c.Shell.Redraw()
+}

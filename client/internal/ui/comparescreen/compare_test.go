@@ -1,0 +1,198 @@
+package comparescreen
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"pgregory.net/rapid"
+
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// area returns the Area that the harness runs.
+func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+
+func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screentest.Harness, *comparePage) {
+	t.Helper()
+	s := screentest.New(t, screentest.SignedInFake(), o, size)
+	s.Fake.VersionRows = screentest.SampleVersions()
+	s.Fake.UseSeparateDocuments()
+	at := screentest.FollowingView().Position
+	at.Place.Version = 3
+	c := newComparePage(area(s), "m", at)
+	s.Push(c)
+	return s, c
+}
+
+func TestVersionsTurnTogether(t *testing.T) {
+	_, c := newCompareHarness(t, screentest.ViOptions(1), screentest.Tablet)
+	want := func(what string, old, now int) {
+		t.Helper()
+		if c.older.page.Page() != old || c.newer.page.Page() != now {
+			t.Errorf("%s: pages %d and %d, want %d and %d", what, c.older.page.Page(), c.newer.page.Page(), old, now)
+		}
+	}
+	if c.older.version.Number != 2 || c.newer.version.Number != 3 {
+		t.Fatalf("versions %d and %d", c.older.version.Number, c.newer.version.Number)
+	}
+	want("at first", 6, 6)
+	c.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
+	want("turned", 7, 7)
+	c.shiftOlder(-2)
+	want("the old one moved", 5, 7)
+	c.newer.page.OnTurn(8)
+	want("turned by the new one", 6, 8)
+	c.older.page.OnTurn(2)
+	want("turned by the old one", 2, 4)
+	c.turnTo(c.rowOf(pagePair{newer: 1}))
+	if c.currentPair() != (pagePair{0, 1}) {
+		t.Error("the first row should have no older page")
+	}
+	c.shiftOlder(-1)
+	if c.shift != -2 {
+		t.Errorf("shifted to a page that does not exist: %d", c.shift)
+	}
+	c.turnTo(99)
+	if c.currentPair() != (pagePair{12, 0}) {
+		t.Errorf("last pair = %v", c.currentPair())
+	}
+	c.turnTo(c.rowOf(pagePair{newer: 6}))
+	c.selectOlderVersion(c.versions[0])
+	if c.older.version.Number != 1 || c.shift != 0 {
+		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.shift)
+	}
+	want("with the first version", 6, 6)
+	c.older.page.ZoomBy(2)
+	c.older.page.OnMoved(c.older.page.VisibleRect())
+	if a, b := c.older.page.Zoom(), c.newer.page.Zoom(); a/b > 1.02 || b/a > 1.02 {
+		t.Errorf("zoom levels differ: %v and %v", a, b)
+	}
+}
+
+// Pages stay paired by text when a cover page is inserted.
+func TestComparePairsPagesByText(t *testing.T) {
+	s, c := newCompareHarness(t, screentest.ViOptions(1), screentest.Tablet)
+	if c.currentPair() != (pagePair{6, 6}) {
+		t.Fatalf("pair before the mapping is known = %v", c.currentPair())
+	}
+	s.Fake.MappedPages = []int{2, 3, 4, 5, 6, 7, 0, 8, 9, 10, 11, 12} // page 7 was removed
+	s.Redraw()
+	want := func(what string, p pagePair) {
+		t.Helper()
+		if c.currentPair() != p || p.older > 0 && c.older.page.Page() != p.older || p.newer > 0 && c.newer.page.Page() != p.newer {
+			t.Errorf("%s: %v, pages %d and %d, want %v", what, c.currentPair(), c.older.page.Page(), c.newer.page.Page(), p)
+		}
+	}
+	want("with the words", pagePair{5, 6})
+	c.turn(1)
+	want("on", pagePair{6, 7})
+	c.turn(1)
+	want("what is gone", pagePair{7, 0})
+	c.turn(1)
+	want("behind it", pagePair{8, 8})
+	c.older.page.OnTurn(1)
+	want("turned by the old one", pagePair{1, 2})
+	c.turn(-1)
+	want("the cover", pagePair{0, 1})
+	c.shiftOlder(1)
+	want("by hand", pagePair{1, 1})
+	c.turn(4)
+	want("by hand, on", pagePair{5, 5})
+	s.Fake.MappedPages = s.Fake.MappedPages[:10]
+	c.selectOlderVersion(c.versions[0])
+	want("with another version", pagePair{4, 5})
+}
+
+// Every page of both versions appears in the comparison, whatever the mapping.
+func TestEveryPageCanBeCompared(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		now := rapid.IntRange(1, 9).Draw(t, "now")
+		pages := rapid.SliceOfN(rapid.IntRange(0, now), 1, 9).Draw(t, "pages")
+		old, seen := map[int]int{}, map[int]bool{}
+		for _, p := range pairByContent(pages, now) {
+			if old[p.older]++; p.older > 0 && (old[p.older] > 1 || pages[p.older-1] != p.newer && pages[p.older-1] > 0) {
+				t.Fatalf("%v of %v", p, pages)
+			}
+			seen[p.newer] = true
+		}
+		for n := 1; n <= now; n++ {
+			if !seen[n] {
+				t.Fatalf("page %d is missing", n)
+			}
+		}
+		if delete(old, 0); len(old) != len(pages) {
+			t.Fatalf("%d of %d older pages", len(old), len(pages))
+		}
+	})
+}
+
+func TestRemovedPageIsPairedWithReplacement(t *testing.T) {
+	for _, c := range []struct {
+		pages []int
+		now   int
+		want  []pagePair
+	}{
+		{[]int{0, 0, 0}, 2, []pagePair{{1, 1}, {2, 2}, {3, 0}}},
+		{[]int{2, 0, 4}, 4, []pagePair{{0, 1}, {1, 2}, {2, 3}, {3, 4}}},
+		{[]int{1, 1, 2}, 2, []pagePair{{1, 1}, {2, 1}, {3, 2}}},
+		{[]int{1, 0, 2}, 3, []pagePair{{1, 1}, {2, 0}, {3, 2}, {0, 3}}},
+	} {
+		if got := pairByContent(c.pages, c.now); !slices.Equal(got, c.want) {
+			t.Errorf("%v: %v, want %v", c.pages, got, c.want)
+		}
+	}
+}
+
+func TestCompareWithOneVersionDoesNotPanic(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s.Fake.VersionRows = screentest.SampleVersions()[:1]
+	c := newComparePage(area(s), "m", screentest.FollowingView().Position)
+	s.Push(c)
+	c.turnTo(3)
+	c.retry()
+	s.Pop()
+}
+
+func TestCompareScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, c := range []struct {
+		name    string
+		options shell.Options
+		size    fyne.Size
+		then    func(*comparePage)
+	}{
+		{"compare-vi", screentest.ViOptions(1), screentest.Tablet, func(c *comparePage) { c.shiftOlder(-1) }},
+		{"compare-cover-vi", screentest.ViOptions(1), screentest.Tablet, func(c *comparePage) {
+			c.Reader.(*screentest.Fake).MappedPages = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
+			c.Shell.Redraw()
+			c.turnTo(0)
+		}},
+		{"compare-en-dark-phone", screentest.EnOptions(theme.Dark), screentest.Phone, func(c *comparePage) { c.showOld = true; c.Shell.Redraw() }},
+		{"compare-vi-phone-200", screentest.ViOptions(2), screentest.Phone, func(*comparePage) {}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s, v := newCompareHarness(t, c.options, c.size)
+			c.then(v)
+			s.AssertScreenshot(c.name)
+		})
+	}
+}
+
+func TestExtremeDataIsNotClipped(t *testing.T) {
+	open := func(adjusting bool) func(*screentest.Harness) {
+		return func(s *screentest.Harness) {
+			s.Fake.VersionRows = screentest.SampleVersions()
+			c := newComparePage(area(s), "m", screentest.FollowingView().Position)
+			s.Push(c)
+			c.adjusting = adjusting
+		}
+	}
+	screentest.AssertNotClipped(t, []screentest.Case{
+		{"pages", screentest.FakeWithExtremeData, screentest.ViOptions(1), screentest.Tablet, open(false)},
+		{"adjusting", screentest.FakeWithExtremeData, screentest.ViOptions(1), screentest.Tablet, open(true)},
+	})
+}

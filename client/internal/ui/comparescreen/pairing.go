@@ -1,0 +1,136 @@
+package comparescreen
+
+import (
+	"slices"
+)
+
+// pagePair holds the two page numbers shown side by side in a comparison. 0 means that the version has no matching
+// page.
+type pagePair struct{ older, newer int }
+
+// pairByContent pairs the pages that have the same text. pages maps each page of the older version to a page of the
+// newer one, or to 0 if it was removed; now is the newer version's page count. Removed pages are paired with their
+// replacements. Every page of both versions appears in the result.
+func pairByContent(pages []int, now int) []pagePair {
+	first := make([]int, now+1) // indexed by newer page
+	for i, to := range slices.Backward(pages) {
+		if to >= 1 && to <= now {
+			first[to] = i + 1
+		}
+	}
+	behind, at := map[int][]pagePair{}, 0 // removed and merged pages, keyed by the preceding older page
+	for i, to := range pages {
+		if to >= 1 && to <= now && first[to] == i+1 {
+			at = i + 1
+			continue
+		}
+		behind[at] = append(behind[at], pagePair{i + 1, min(to, now)})
+	}
+	rows := behind[0]
+	for n := 1; n <= now; n++ {
+		rows = append(rows, pagePair{first[n], n})
+		if first[n] > 0 {
+			rows = append(rows, behind[first[n]]...)
+		}
+	}
+	return pairReplacements(rows)
+}
+
+// pairReplacements pairs removed pages with the added pages that follow them.
+func pairReplacements(rows []pagePair) (out []pagePair) {
+	free := 0 // index of the first row that still lacks a newer page
+	for _, p := range rows {
+		if p.older == 0 && free < len(out) {
+			out[free].newer = p.newer
+			free++
+			continue
+		}
+		if out = append(out, p); p.newer > 0 {
+			free = len(out)
+		}
+	}
+	return out
+}
+
+// pairByOffset pairs page n of the newer version with page n+shift of the older one.
+func pairByOffset(old, now, shift int) []pagePair {
+	out := []pagePair{}
+	for n := min(1, 1-shift); n <= max(now, old-shift); n++ {
+		p := pagePair{n + shift, n}
+		if p.older > old {
+			p.older = 0
+		}
+		if p.newer > now {
+			p.newer = 0
+		}
+		out = append(out, pagePair{max(p.older, 0), max(p.newer, 0)})
+	}
+	return out
+}
+
+// alignPages recomputes the page pairs and stays on the current pages. A manual shift overrides pairing by text.
+func (c *comparePage) alignPages() {
+	was := c.currentPair()
+	rows := pairByOffset(c.older.version.Pages, c.newer.version.Pages, c.shift)
+	if !c.manual {
+		if pages, known := c.Reader.PageMapping(c.id, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.Pages {
+			rows = pairByContent(pages, c.newer.version.Pages)
+		}
+	}
+	if !slices.Equal(rows, c.rows) {
+		c.rows = rows
+		c.rowIndex = c.rowOf(was)
+	}
+}
+
+// rowOf returns the row that has p's newer page or, failing that, its older page. It defaults to row 0.
+func (c *comparePage) rowOf(p pagePair) int {
+	at := slices.IndexFunc(c.rows, func(r pagePair) bool { return r.newer == p.newer && p.newer > 0 })
+	if at < 0 {
+		at = slices.IndexFunc(c.rows, func(r pagePair) bool { return r.older == p.older && p.older > 0 })
+	}
+	return max(at, 0)
+}
+
+func (c *comparePage) currentPair() pagePair {
+	if c.rowIndex >= len(c.rows) {
+		return pagePair{}
+	}
+	return c.rows[c.rowIndex]
+}
+
+// nearestPair returns the current pair, with a missing page replaced by the closest preceding page of that version.
+func (c *comparePage) nearestPair() pagePair {
+	p := c.currentPair()
+	for i := c.rowIndex; i >= 0 && i < len(c.rows) && (p.older == 0 || p.newer == 0); i-- {
+		if p.older == 0 {
+			p.older = c.rows[i].older
+		}
+		if p.newer == 0 {
+			p.newer = c.rows[i].newer
+		}
+	}
+	return p
+}
+
+// turn moves forward or backward by the given number of pairs.
+func (c *comparePage) turn(by int) { c.turnTo(c.rowIndex + by) }
+
+func (c *comparePage) turnTo(at int) {
+	at = max(min(at, len(c.rows)-1), 0)
+	if at != c.rowIndex {
+		c.rowIndex = at
+		c.Shell.Redraw()
+	}
+}
+
+// shiftOlder shifts all pages of the older version against the newer one and switches to manual pairing.
+func (c *comparePage) shiftOlder(by int) {
+	p := c.nearestPair()
+	if to := p.older + by; to >= 1 && to <= c.older.version.Pages {
+		c.manual, c.shift = true, to-p.newer
+		c.alignPages()
+		c.rowIndex = c.rowOf(pagePair{to, p.newer})
+		c.Shell.Redraw()
+	}
+}

@@ -1,0 +1,78 @@
+package comparescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// drawTiny draws the screen for tiny displays: one version at a time, with buttons to turn pages and switch versions.
+// The alignment controls replace the page when opened.
+func (c *comparePage) drawTiny() fyne.CanvasObject {
+	if c.adjusting {
+		return c.drawAdjustControls()
+	}
+	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, "")
+	s, page := c.newer, c.currentPair().newer
+	if c.showOld {
+		s, page = c.older, c.currentPair().older
+	}
+	c.showPage(s, page)
+	var middle fyne.CanvasObject = s.page
+	switch {
+	case !hasMultipleVersions(c.versions):
+		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
+	case s.code != "":
+		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.Refusal(s.code), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry))
+	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
+		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
+	}
+	turn := widget.NewIconButton(icons.RefreshCw, "", func() {
+		c.showOld = !c.showOld
+		c.Shell.Redraw()
+	})
+	back := widget.NewIconButton(icons.ChevronLeft, "", func() { c.turn(-1) })
+	back.SetEnabled(c.rowIndex > 0)
+	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turn(1) })
+	on.SetEnabled(c.rowIndex < len(c.rows)-1)
+	foot := widget.Inset(4, 4, widget.EqualWidths(200, back, turn, on))
+	caption := widget.NewText(shortVersionLabel(s, page), widget.StyleSecondary)
+	head := fyne.CanvasObject(caption)
+	if hasMultipleVersions(c.versions) {
+		head = widget.Row(8, 0, caption, widget.NewIconButton(icons.Ellipsis, "", func() { c.setAdjusting(true) }))
+	}
+	return widget.Frame(widget.Column(0, top, widget.Inset(16, 2, head)), middle, widget.Column(0, widget.Divider(), foot))
+}
+
+// shortVersionLabel names a version and its page; page 0 is omitted.
+func shortVersionLabel(s *compareSide, page int) string {
+	if page == 0 {
+		return i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.At.Local()))
+	}
+	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
+}
+
+func (c *comparePage) setAdjusting(on bool) {
+	c.adjusting = on
+	c.Shell.Redraw()
+}
+
+// drawAdjustControls shows which pages are paired and the buttons that change the pairing.
+func (c *comparePage) drawAdjustControls() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{
+		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newer), widget.StyleStrong),
+		widget.NewText(shortVersionLabel(c.older, c.currentPair().older), widget.StyleStrong),
+	}
+	for _, w := range c.shiftTools() {
+		b := widget.NewButton(i18n.T(w.key), widget.Outlined, w.do).WithIcon(w.icon)
+		b.SetEnabled(w.enabled)
+		objects = append(objects, b)
+	}
+	pane.SetScrollContent(c.adjustScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	closeButton := widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { c.setAdjusting(false) })
+	return widget.Frame(widget.Inset(12, 6, closeButton), c.adjustScroll, nil)
+}

@@ -1,0 +1,87 @@
+package display
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
+)
+
+// QuantizeProgress rounds download progress to quarters, because redrawing for every page would cost more than loading
+// the page.
+func QuantizeProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
+	out := make([]agenda.DocumentRow, len(docs))
+	copy(out, docs)
+	for i := range out {
+		if l := out[i].Progress; l.Pages > 0 {
+			out[i].Progress = session.DownloadProgress{Ready: l.Ready * 4 / l.Pages, Pages: 4}
+		}
+	}
+	return out
+}
+
+// ItemTitle returns the title of an item, or a neutral placeholder if the title is hidden from the user.
+func ItemTitle(i agenda.ItemRow) string {
+	if i.Title == "" {
+		return i18n.T(i.TitleKey)
+	}
+	return i.Title
+}
+
+// ConnectionChip returns a chip with the connection state, or nil while connected.
+func ConnectionChip(st agenda.Status) fyne.CanvasObject {
+	switch st.Link {
+	case session.Offline, session.Ended:
+		return widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)
+	case session.Connecting:
+		return widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral)
+	}
+	return nil
+}
+
+// ProgressChips returns a chip if the document has a newer version than the one read or, with untouched set, if it was
+// never opened.
+func ProgressChips(d agenda.DocumentRow, untouched bool) []*widget.Chip {
+	switch {
+	case d.HasUnreadVersion():
+		return []*widget.Chip{widget.NewChip(i18n.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
+	case d.ReadPage == 0 && untouched:
+		return []*widget.Chip{widget.NewChip(i18n.T("toread.unread"), widget.ChipNeutral)}
+	}
+	return nil
+}
+
+// ReplyLabel returns the label and icon of a reply to an invitation.
+func ReplyLabel(r meeting.RSVPReply) (word string, icon icons.Name) {
+	switch r {
+	case meeting.Coming:
+		return i18n.T("answer.coming"), icons.Check
+	case meeting.Absent:
+		return i18n.T("answer.absent"), icons.X
+	case meeting.StandsIn:
+		return i18n.T("answer.stand_in"), icons.Users
+	}
+	return i18n.T("answer.none"), icons.Clock
+}
+
+// SeatState returns how a seat is drawn, based on its occupant's state.
+func SeatState(s rollcall.SeatRow) chart.SeatState {
+	switch {
+	case s.Person.ID == "":
+		return chart.SeatFree
+	case s.IsSpeaking:
+		return chart.SeatSpeaking
+	case s.Presence == attendance.Present:
+		return chart.SeatPresent
+	case s.Presence == "":
+		return chart.SeatExpected
+	}
+	return chart.SeatAbsent
+}

@@ -1,0 +1,86 @@
+package display
+
+import (
+	"strings"
+	"time"
+
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+// FormatSchedule formats a planned time span in local time. It returns "" if starts is zero.
+func FormatSchedule(starts, ends time.Time) string {
+	if starts.IsZero() {
+		return ""
+	}
+	starts, ends = starts.Local(), ends.Local()
+	if ends.IsZero() || starts.Format(time.DateOnly) != ends.Format(time.DateOnly) {
+		return JoinWithDots(i18n.Date(starts), i18n.Clock(starts))
+	}
+	return i18n.T("meetings.when", i18n.Date(starts), i18n.Clock(starts), i18n.Clock(ends))
+}
+
+// PreviewText truncates text to maxPreviewRunes, ending with an ellipsis.
+func PreviewText(text string) string {
+	if r := []rune(text); len(r) > maxPreviewRunes {
+		return string(r[:maxPreviewRunes-1]) + "…"
+	}
+	return text
+}
+
+// FormatDateTime formats a time and its date in the local zone.
+func FormatDateTime(t time.Time) string {
+	return i18n.Clock(t.Local()) + ", " + i18n.ShortDate(t.Local())
+}
+
+// maxPreviewRunes limits the length of a vote question or conclusion on the agenda. The detail screen shows the full
+// text.
+const maxPreviewRunes = 160
+
+// JoinWithDots joins the non-empty parts with " · ".
+func JoinWithDots(parts ...string) string {
+	full := parts[:0:0]
+	for _, p := range parts {
+		if p != "" {
+			full = append(full, p)
+		}
+	}
+	return strings.Join(full, " · ")
+}
+
+// Initials returns the first letters of the last two words of a name, which distinguish Vietnamese names best.
+func Initials(name string) string {
+	parts := strings.Fields(name)
+	if len(parts) > 2 {
+		parts = parts[len(parts)-2:]
+	}
+	out := ""
+	for _, p := range parts {
+		for _, r := range p {
+			out += string(r)
+			break
+		}
+	}
+	return strings.ToUpper(out)
+}
+
+// Truncate shortens text to at most limit runes, ending with an ellipsis. It cuts at a word boundary where possible.
+func Truncate(text string, limit int) string {
+	letters := []rune(text)
+	if len(letters) <= limit {
+		return text
+	}
+	cut := string(letters[:limit-1])
+	if i := strings.LastIndexByte(cut, ' '); i > len(cut)/2 {
+		cut = cut[:i]
+	}
+	return cut + "…"
+}
+
+// FormatDueDate formats a YYYY-MM-DD date in the current language. An invalid date is returned unchanged.
+func FormatDueDate(due string) string {
+	day, err := time.Parse(time.DateOnly, due)
+	if err != nil {
+		return due
+	}
+	return i18n.Date(day)
+}

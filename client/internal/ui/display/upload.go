@@ -1,0 +1,52 @@
+package display
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// uploadProgressSteps is the number of steps in which upload progress is shown.
+const uploadProgressSteps = 5
+
+// QuantizeUpload rounds upload progress to steps, so that the screen is not redrawn for every byte.
+func QuantizeUpload(u *admin.Upload) {
+	u.Sent = (int64(completedUploadSteps(*u))*max(u.Bytes, 0) + uploadProgressSteps - 1) / uploadProgressSteps
+}
+
+func completedUploadSteps(u admin.Upload) int {
+	if u.Bytes <= 0 {
+		return 0
+	}
+	return int(min(u.Sent, u.Bytes) * uploadProgressSteps / u.Bytes)
+}
+
+// UploadRow shows the progress of an upload. cancel and retry receive its ID; s is updated after each.
+func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(upload string)) fyne.CanvasObject {
+	row := widget.NewProgressRow(icons.FileText, u.Name)
+	row.OnCancel = func() { cancel(u.ID); s.Update() }
+	part := float32(completedUploadSteps(u)) / uploadProgressSteps
+	switch u.Stage {
+	case admin.UploadFailed:
+		if !strings.HasPrefix(u.Code, "pdf_") { // retrying cannot fix an invalid file
+			row.OnRetry = func() { retry(u.ID); s.Update() }
+		}
+		row.Set(widget.Failed, part, i18n.Refusal(u.Code))
+	case admin.UploadDone:
+		row.Set(widget.Done, 1, i18n.T("desk.lacks_letters"))
+	case admin.UploadProcessing:
+		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
+	default:
+		row.Set(widget.Running, part, i18n.T("handin.sending"))
+	}
+	if u.Stage != admin.UploadFailed && u.Stage != admin.UploadDone {
+		return row
+	}
+	return widget.Column(4, row, widget.Flow(8, widget.NewButton(i18n.T("common.close"), widget.Outlined, row.OnCancel).WithIcon(icons.X)))
+}

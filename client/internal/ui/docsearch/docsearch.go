@@ -1,0 +1,259 @@
+// Package docsearch provides the field and the result list for a text search in the documents of a meeting (Finder).
+package docsearch
+
+import (
+	"strconv"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// Service is the part of reader.ReaderService that this package uses.
+type Service interface {
+	// Search starts a search in the documents of a meeting. SearchResults returns the results so far.
+	Search(id string, in reader.SearchScope, typed string) (code string)
+	SearchResults(id string) reader.SearchView
+}
+
+const (
+	// hitsPageSize is how many hits are listed at first and added by each "more".
+	hitsPageSize = 40
+	// maxScansListed limits how many scanned documents without text are named.
+	maxScansListed = 6
+)
+
+// Finder searches the documents of a meeting and lists the hits. The reader shows it as a panel and the agenda
+// as a screen; both share the same search.
+type Finder struct {
+	Field        *input.TextField
+	AllDocuments bool              // search all documents even if there is a current one
+	Limit        int               // number of hits listed
+	Current      int               // index of the current hit, or -1
+	View         reader.SearchView // the results that Model last loaded
+
+	shell   *shell.Shell
+	service Service
+	id      string
+	hash    func() string
+	open    func(index int, hit reader.SearchHit)
+	timer   *time.Timer
+}
+
+// New returns a Finder for a meeting, continuing its last search. hash returns the hash of the current document,
+// or "" if there is none. open shows a hit and receives its index among all hits.
+func New(s *shell.Shell, service Service, id string, hash func() string, open func(int, reader.SearchHit)) *Finder {
+	f := &Finder{shell: s, service: service, id: id, hash: hash, open: open, Limit: hitsPageSize, Current: -1}
+	f.Field = input.NewTextField("", i18n.T("search.hint"))
+	f.Model()
+	f.AllDocuments = f.View.Scope.Hash == ""
+	f.Field.SetText(f.View.Phrase)
+	f.Field.OnChanged = func(string) { f.debounceSearch() }
+	f.Field.OnSubmitted = func(string) { f.Search() }
+	f.Field.OnCancelled = func() {
+		s.Window.Canvas().Unfocus()
+		s.GoBack()
+	}
+	return f
+}
+
+// Model loads and returns the results so far.
+func (f *Finder) Model() reader.SearchView {
+	f.View = f.service.SearchResults(f.id)
+	if f.Current >= f.View.Total {
+		f.Current = -1
+	}
+	return f.View
+}
+
+// Close cancels a search that is waiting for typing to pause.
+func (f *Finder) Close() {
+	if f.timer != nil {
+		f.timer.Stop()
+	}
+}
+
+// debounceSearch runs the search once typing has paused.
+func (f *Finder) debounceSearch() {
+	f.Close()
+	f.timer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.Search) })
+}
+
+func (f *Finder) scope() reader.SearchScope {
+	if f.AllDocuments {
+		return reader.SearchScope{}
+	}
+	return reader.SearchScope{Hash: f.hash()}
+}
+
+// Search runs the search unless the query and scope are unchanged and the last search succeeded.
+func (f *Finder) Search() {
+	f.Close()
+	in := f.scope()
+	if f.Field.Text() == f.View.Phrase && in == f.View.Scope && f.View.Code == "" {
+		return
+	}
+	f.Limit, f.Current = hitsPageSize, -1
+	if f.service.Search(f.id, in, f.Field.Text()) != "" {
+		f.Field.SetError(i18n.T("search.invalid"))
+	}
+	f.shell.Update()
+}
+
+// Reset clears the search.
+func (f *Finder) Reset() {
+	f.Field.SetText("")
+	f.Close()
+	f.Current = -1
+	f.service.Search(f.id, reader.SearchScope{}, "")
+	f.shell.Update()
+}
+
+// Focus moves the keyboard focus to the search field.
+func (f *Finder) Focus() { f.shell.Window.Canvas().Focus(f.Field.Focusable()) }
+
+// Step moves to the next or previous hit, wrapping around.
+func (f *Finder) Step(by int) {
+	hits := f.View.Hits()
+	if len(hits) == 0 {
+		return
+	}
+	n := len(hits)
+	if f.Current < 0 && by < 0 {
+		f.Current = 0
+	}
+	f.selectHit(((f.Current+by)%n+n)%n, hits)
+}
+
+func (f *Finder) selectHit(index int, hits []reader.SearchHit) {
+	f.Current = index
+	f.shell.Window.Canvas().Unfocus() // keys now go to the page
+	f.open(index, hits[index])
+}
+
+// Draw returns the search field, the scope choice and the results.
+func (f *Finder) Draw() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{f.Field}
+	if f.hash() != "" {
+		at := map[bool]int{false: 0, true: 1}[f.AllDocuments]
+		out = append(out, input.NewChoice([]string{i18n.T("search.here"), i18n.T("search.all")}, at, func(i int) {
+			f.AllDocuments = i == 1
+			f.Search()
+		}))
+	}
+	return append(out, f.Results()...)
+}
+
+// Results returns the status messages and the hits.
+func (f *Finder) Results() []fyne.CanvasObject {
+	v := f.View
+	if v.Phrase == "" {
+		return []fyne.CanvasObject{widget.NewText(i18n.T("search.help"), widget.StyleSecondary)}
+	}
+	out := f.statusMessages()
+	hits, index := v.Hits(), 0
+	for _, g := range v.Groups {
+		if index >= f.Limit {
+			break
+		}
+		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.Number), g.Title), widget.StyleStrong),
+			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
+		var rows []fyne.CanvasObject
+		for _, h := range g.Hits {
+			if index >= f.Limit {
+				break
+			}
+			n := index
+			index++
+			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.Current, func() { f.selectHit(n, hits) }))
+		}
+		out = append(out, widget.Column(0, rows...))
+	}
+	if index < v.Total {
+		out = append(out, widget.NewButton(i18n.T("search.more", v.Total-index), widget.Outlined, func() {
+			f.Limit += hitsPageSize
+			f.shell.Redraw()
+		}))
+	}
+	return out
+}
+
+// statusMessages returns the search status and lists what could not be searched.
+func (f *Finder) statusMessages() []fyne.CanvasObject {
+	v := f.View
+	var out []fyne.CanvasObject
+	say := func(text string) { out = append(out, widget.NewText(text, widget.StyleSecondary)) }
+	switch {
+	case v.Code != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.Code), i18n.T("common.retry"), func() {
+			f.View.Phrase = ""
+			f.Search()
+		}))
+	case v.Busy && v.Total == 0:
+		say(i18n.T("search.busy"))
+	case v.Total == 0:
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
+		if v.Exact {
+			say(i18n.T("search.none_exact"))
+		}
+	case v.More:
+		say(i18n.T("search.first", v.Total))
+	default:
+		say(i18n.N("search.hits_in", v.Total, i18n.N("agenda.documents", len(v.Groups))))
+	}
+	if v.Offline {
+		text := i18n.T("search.kept")
+		if v.UncachedPages > 0 {
+			text += " " + i18n.N("search.missing", v.UncachedPages)
+		}
+		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
+	}
+	if v.UnindexedPages > 0 {
+		say(i18n.N("search.unread", v.UnindexedPages))
+	}
+	for i, s := range v.Unsearchable {
+		if i == maxScansListed {
+			say(i18n.N("search.more_scans", len(v.Unsearchable)-i))
+			break
+		}
+		text := i18n.T("search.scan", s.Title)
+		if !s.Whole {
+			text = i18n.N("search.scanned_pages", s.Scanned, s.Title)
+		}
+		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.Notice, 24), widget.NewText(text, widget.StyleSecondary)))
+	}
+	return out
+}
+
+// NavigationBar returns the bar for stepping through hits in the reader, or nil if there are none.
+func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
+	if f.View.Total == 0 {
+		return nil
+	}
+	text := i18n.T("search.at", f.Current+1, f.View.Total)
+	if f.Current < 0 {
+		text = i18n.N("search.hits", f.View.Total)
+	}
+	if !narrow {
+		text = "“" + f.View.Phrase + "” · " + text
+	}
+	word := func(key string) string {
+		if narrow {
+			return ""
+		}
+		return i18n.T(key)
+	}
+	return widget.Row(4, 1,
+		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.Step(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
+		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.Step(1) }).WithLabelBeside(),
+		widget.NewIconButton(icons.X, word("search.end"), f.Reset).WithLabelBeside())
+}

@@ -1,0 +1,87 @@
+// Package fileviewer shows a single file, such as a submission or a task attachment, page by page.
+package fileviewer
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// fileViewer shows a submitted file or a task attachment as its readers will see it.
+type fileViewer struct {
+	shell.BaseView
+	shell    *shell.Shell
+	fileName string
+	load     func() (d display.Document, code string)
+	scroll   *widget.Scroll
+	page     *pageview.PageView
+	doc      display.Document
+	code     string
+}
+
+// Open shows a file under the given name. load is called on every update until it returns a document or a refusal
+// code.
+func Open(s *shell.Shell, name string, load func() (display.Document, string)) {
+	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), page: pageview.NewPageView()}
+	v.page.SetColorMode(s.Preferences().Paper)
+	v.page.OnTurn = v.turnTo
+	s.Push(v)
+}
+
+func (v *fileViewer) Model() any {
+	if v.doc == nil && v.code == "" {
+		if v.doc, v.code = v.load(); v.doc != nil {
+			v.page.SetSource(v.doc, 1)
+		}
+	}
+	return []any{v.doc != nil, v.code, v.page.Page(), i18n.Current()}
+}
+
+func (v *fileViewer) Title() string { return v.fileName }
+
+func (v *fileViewer) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.Title())
+	switch {
+	case v.code != "":
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.code = ""; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(v.code), again)), nil)
+	case v.doc == nil:
+		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
+	case v.doc.Pages() < 2:
+		return widget.Frame(top, v.page, nil)
+	}
+	page, pages := v.page.Page(), v.doc.Pages()
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { v.turnTo(page - 1) })
+	back.SetEnabled(page > 1)
+	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.turnTo(page + 1) })
+	on.SetEnabled(page < pages)
+	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
+	return widget.Frame(top, v.page, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
+}
+
+func (v *fileViewer) turnTo(page int) {
+	if v.doc != nil && page >= 1 && page <= v.doc.Pages() {
+		v.page.SetPage(page)
+		v.shell.Redraw()
+	}
+}
+
+func (v *fileViewer) TypedKey(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyRight, fyne.KeyPageDown:
+		v.turnTo(v.page.Page() + 1)
+	case fyne.KeyLeft, fyne.KeyPageUp:
+		v.turnTo(v.page.Page() - 1)
+	}
+}
+
+func (v *fileViewer) TypedRune(r rune) { v.page.TypedRune(r) }
+
+func (v *fileViewer) Close() { v.page.Close() }

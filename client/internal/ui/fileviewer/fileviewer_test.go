@@ -1,0 +1,33 @@
+package fileviewer
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+)
+
+// The submitter can page through a file before it is approved, also on a phone.
+func TestSubmittedFileCanBeRead(t *testing.T) {
+	f := screentest.FakeWithSubmissions()
+	f.Doc = &screentest.FakeDocument{PageCount: 3}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+	if !s.TapIcon(i18n.T("handin.read")) {
+		t.Fatal("the submitted file has no read button")
+	}
+	v := s.Top().(*fileViewer)
+	s.TapIcon(i18n.T("reader.next"))
+	if v.fileName != "Đề án.docx" || v.page.Page() != 2 || !s.Shows(i18n.T("approving.page", 2, 3)) {
+		t.Errorf("%s, page %d", v.fileName, v.page.Page())
+	}
+	v.turnTo(4)
+	if v.page.Page() != 2 {
+		t.Error("the viewer turned past the last page")
+	}
+	s.Pop()
+	f.Doc, f.DocCode = nil, "not_found"
+	s.TapIcon(i18n.T("handin.read"))
+	if !s.Shows(i18n.Refusal("not_found")) {
+		t.Error("the load error is not shown")
+	}
+}

@@ -1,0 +1,80 @@
+// Package homescreen implements the home screen: the user's meetings, reading lists and requested submissions, the
+// search across meetings, and taking over a colleague's meeting.
+package homescreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+type Area struct {
+	Shell *shell.Shell
+	Services
+
+	// Links to other areas, set by package app.
+	OpenAgenda           func(id string)
+	OpenSearchHit        func(id string, hit protocol.MeetingHit, phrase string)
+	OpenAllHits          func(id, phrase string)
+	OpenToReadEntry      func(e agenda.ToReadEntry)
+	OpenSecretaryConsole func(id string) // nil if that console is not available
+	UserButton           func() fyne.CanvasObject
+	AnswerButtons        func(id string, coming widget.ButtonKind, onAnswered func()) fyne.CanvasObject
+	TaskSection          func() display.Section
+
+	switchingTo string // ID of the meeting being opened in another room
+}
+
+// NewPage returns the home screen.
+func (a *Area) NewPage() *Page {
+	return &Page{Area: a, scroll: pane.NewScroll(), finder: newMeetingSearch(a)}
+}
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Device       DeviceService
+	Agenda       AgendaService
+	Search       SearchService
+	Admin        AdminService
+	LoadDocument display.DocumentLoader
+}
+
+// DeviceService is the part of device.Device that this package uses.
+type DeviceService interface {
+	SwitchRoom(to protocol.OtherRoom, meeting string, done func(code string))
+}
+
+// AgendaService is the part of agenda.AgendaService that this package uses.
+type AgendaService interface {
+	Meetings() agenda.MeetingsView
+	Meeting(id string) agenda.MeetingView
+	ToRead() agenda.ToReadView
+}
+
+// SearchService is the part of reader.ReaderService that searches text.
+type SearchService interface {
+	Units() []string
+	FindMeetings(in reader.MeetingFilter, typed string) (code string)
+	FindMoreMeetings()
+	MeetingSearchResults() reader.MeetingSearchView
+}
+
+// AdminService is the part of admin.MeetingAdminService that this package uses.
+type AdminService interface {
+	SubmissionsDue() []admin.SubmissionDueRow
+	SubmitDocument(id string, item meeting.ItemID, f admin.File)
+	WithdrawSubmission(id, item, paper string, done func(code string))
+	TakeoverCandidates() []admin.TakeoverCandidate
+	TakeOverMeeting(id string, done func(code string))
+	CancelUpload(upload string)
+	RetryUpload(upload string)
+}

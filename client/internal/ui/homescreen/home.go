@@ -1,0 +1,294 @@
+package homescreen
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// Page is the home screen, which lists the user's meetings.
+type Page struct {
+	shell.BaseView
+	*Area
+	data          agenda.MeetingsView
+	toRead        agenda.ToReadView
+	submissions   []admin.SubmissionDueRow
+	tasks         display.Section
+	takeoverCount int
+	scroll        *widget.Scroll
+	finder        *meetingSearch
+}
+
+// Model implements shell.View.
+func (v *Page) Model() any {
+	v.data, v.toRead, v.submissions = v.Agenda.Meetings(), v.Agenda.ToRead(), v.submissionRows()
+	v.toRead.Updates, v.toRead.Priority = quantizeToRead(v.toRead.Updates), quantizeToRead(v.toRead.Priority)
+	v.tasks, v.takeoverCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
+	return meetingsModel{v.data, v.toRead, v.submissions, v.tasks.Model, v.takeoverCount, v.finder.snapshot()}
+}
+
+type meetingsModel struct {
+	List          agenda.MeetingsView
+	ToRead        agenda.ToReadView
+	Submissions   []admin.SubmissionDueRow
+	Tasks         any
+	TakeoverCount int
+	Search        reader.MeetingSearchView
+}
+
+// Title implements shell.View.
+func (v *Page) Title() string { return i18n.T("meetings.title") }
+
+// Back ends the search and always consumes the key: only the on-screen button leaves the room.
+func (v *Page) Back() bool {
+	if v.finder.data.IsActive() {
+		v.finder.reset()
+	}
+	return true
+}
+
+// Close implements shell.View.
+func (v *Page) Close() { v.finder.stopTimer() }
+
+// hasManyMeetings reports whether the list is long enough to need a search field.
+func (v *Page) hasManyMeetings() bool {
+	return len(v.data.Running)+len(v.data.Coming)+len(v.data.Past) > maxMeetingsWithoutSearch
+}
+
+// StartSearch implements shell.Searcher. Only a long list has a search field.
+func (v *Page) StartSearch() {
+	if v.hasManyMeetings() {
+		v.Shell.Window.Canvas().Focus(v.finder.field.Focusable())
+	}
+}
+
+// TypedRune starts a search.
+func (v *Page) TypedRune(r rune) {
+	if v.hasManyMeetings() {
+		v.StartSearch()
+		v.finder.field.Focusable().TypedRune(r)
+	}
+}
+
+// Draw implements shell.View.
+func (v *Page) Draw() fyne.CanvasObject {
+	if v.hasManyMeetings() && v.finder.data.IsActive() {
+		return v.drawSearchResults()
+	}
+	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", v.UserButton())
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("meetings.title"), widget.StyleTitle)}
+	if room := v.Shell.RoomName(); room != "" {
+		objects = append(objects, widget.NewText(room, widget.StyleSecondary.Colored(theme.Secondary)))
+	}
+	if v.hasManyMeetings() {
+		objects = append(objects, v.finder.draw())
+	}
+	for _, m := range v.data.Running {
+		objects = append(objects, v.runningPanel(m))
+	}
+	objects = append(objects, v.tasks.Draw()...)
+	objects = append(objects, v.submissionPanels(v.submissions)...)
+	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
+	for _, m := range v.data.Coming {
+		if m.Today {
+			today = append(today, m)
+		} else {
+			later = append(later, m)
+		}
+	}
+	objects = append(objects, v.section("meetings.today", today)...)
+	objects = append(objects, v.toReadSection("toread.news", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Updates }, v.toRead)...)
+	objects = append(objects, v.toReadSection("toread.first", func(r agenda.ToReadView) []agenda.ToReadEntry { return r.Priority }, v.toRead)...)
+	objects = append(objects, v.section("meetings.coming", later)...)
+	if v.data.CanCreate && v.OpenSecretaryConsole != nil {
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.Outlined, func() {
+			v.OpenSecretaryConsole("")
+		}).WithIcon(icons.Calendar)}
+		if v.takeoverCount > 0 {
+			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.Outlined, func() {
+				v.Shell.Push(&takeoverPage{Area: v.Area, scroll: pane.NewScroll()})
+			}))
+		}
+		objects = append(objects, widget.Flow(theme.Gap, buttons...))
+	}
+	objects = append(objects, v.pastSection()...)
+	if len(v.data.Running)+len(v.data.Coming)+len(v.data.Past)+len(v.submissions) == 0 {
+		objects = append(objects, v.emptyState())
+	}
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
+}
+
+// drawSearchResults draws the search results with a back button to the full list.
+func (v *Page) drawSearchResults() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.finder.reset, "", v.UserButton())
+	objects := append([]fyne.CanvasObject{v.finder.draw()}, v.finder.filterControls(v.data.Past)...)
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, v.finder.results()...)...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
+}
+
+func (v *Page) emptyState() fyne.CanvasObject {
+	switch {
+	case v.data.Loaded:
+		help := "meetings.none_help"
+		if v.data.CanCreate {
+			help = "meetings.none_prepare"
+		}
+		return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T(help), nil)
+	case v.data.Status.Link == session.Offline:
+		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
+	}
+	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
+}
+
+// runningPanel builds the large panel of a meeting in progress, with its join button.
+func (v *Page) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
+	kind, word := widget.ChipLive, i18n.T(m.PhaseKey)
+	if m.Phase == meeting.Paused {
+		kind = widget.ChipNotice
+	}
+	enter := widget.NewButton(i18n.T("signin.enter"), widget.Filled, func() { v.open(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
+	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
+	for _, chip := range slices.Concat(v.openingChips(m), pendingOpinionChips(m), takenOverChips(m)) {
+		chips = append(chips, chip)
+	}
+	for _, f := range m.Functions {
+		chips = append(chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
+	}
+	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
+	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place); sub != "" {
+		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
+	}
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).Colored(theme.Surface, theme.Accent)
+}
+
+func (v *Page) section(key string, rows []agenda.MeetingRow) []fyne.CanvasObject {
+	if len(rows) == 0 {
+		return nil
+	}
+	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading))}, v.cards(rows, key != "meetings.past")...)
+}
+
+// pastSection lists the past meetings, latest first. A long list is grouped by month.
+func (v *Page) pastSection() []fyne.CanvasObject {
+	if !v.hasManyMeetings() {
+		return v.section("meetings.past", v.data.Past)
+	}
+	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
+	out = append(out, v.finder.filterControls(v.data.Past)...)
+	month, listed := "", 0
+	for i, m := range v.data.Past {
+		if !v.finder.filter.Matches(m.Kind, m.Starts) {
+			continue
+		}
+		if listed == v.finder.limit {
+			return append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
+				v.finder.limit += pastMeetingsPageSize
+				v.Shell.Redraw()
+			})))
+		}
+		listed++
+		if now := monthLabel(m.Starts); now != month {
+			month = now
+			out = append(out, widget.NewText(month, widget.StyleStrong))
+		}
+		out = append(out, v.cards(v.data.Past[i:i+1], false)...)
+	}
+	if listed == 0 {
+		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleSecondary))
+	}
+	return out
+}
+
+// monthLabel returns the month heading for a planned start time.
+func monthLabel(starts time.Time) string {
+	if starts.IsZero() {
+		return i18n.T("finding.undated")
+	}
+	return i18n.T("finding.month", starts.Local().Format("01/2006"))
+}
+
+// cards returns the meeting cards. If answers is true, it adds reply buttons to unanswered invitations.
+func (v *Page) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.CanvasObject) {
+	for _, m := range rows {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place), Chevron: true}
+		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNotice))
+		}
+		if m.New {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
+		}
+		data.Chips = slices.Concat(data.Chips, v.openingChips(m), takenOverChips(m), pendingOpinionChips(m), answerChips(m.Invitation))
+		for _, f := range m.Functions {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
+		}
+		out = append(out, widget.NewCard(data, func() { v.open(m) }))
+		if m.Invitation.NeedsAnswer() && answers {
+			out = append(out, v.AnswerButtons(m.ID, widget.Outlined, nil))
+		}
+	}
+	return out
+}
+
+func (v *Page) open(m agenda.MeetingRow) {
+	if m.IsInCurrentRoom() {
+		v.OpenAgenda(m.ID)
+		return
+	}
+	v.openInOtherRoom(m)
+}
+
+// openingChips returns a "connecting" chip as feedback for a tap, because another room may be slow to respond.
+func (v *Page) openingChips(m agenda.MeetingRow) []*widget.Chip {
+	if v.switchingTo != m.ID {
+		return nil
+	}
+	return []*widget.Chip{widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent)}
+}
+
+// roleKey returns the translation key of a meeting role.
+func roleKey(f meeting.Role) string {
+	switch f {
+	case meeting.Chair:
+		return "role.chair"
+	case meeting.Secretary:
+		return "role.secretary"
+	case meeting.Projector:
+		return "role.projector"
+	case meeting.Guest:
+		return "role.guest"
+	}
+	return "role.delegate"
+}
+
+// pendingOpinionChips returns a chip if the user still has to give an opinion in the meeting.
+func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
+	if m.Asked == 0 {
+		return nil
+	}
+	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice).WithIcon(icons.Vote)}
+}
+
+// answerChips returns the chip that shows the user's reply in the meeting list, or nil if they have not replied.
+func answerChips(i agenda.Invitation) []*widget.Chip {
+	if i.Answer.Reply == "" {
+		return nil
+	}
+	word, icon := display.ReplyLabel(i.Answer.Reply)
+	if i.Answer.Reply == meeting.StandsIn {
+		word = i18n.T("answer.standing_in")
+	}
+	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}
+}

@@ -1,0 +1,25 @@
+package homescreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+)
+
+// A user who can create meetings is told how to start, not to wait for an invitation.
+func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{Link: session.Live}, Me: screentest.Hoa, Loaded: true, CanCreate: true}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	if !s.Shows(i18n.T("meetings.none_prepare")) || s.Shows(i18n.T("meetings.none_help")) {
+		t.Error("a secretary is told to wait for an invitation")
+	}
+	f.MeetingsView.CanCreate = false
+	s.Update()
+	if !s.Shows(i18n.T("meetings.none_help")) {
+		t.Error("a delegate is not told to wait for an invitation")
+	}
+}

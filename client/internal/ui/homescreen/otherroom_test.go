@@ -1,0 +1,74 @@
+package homescreen
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+var wardRoom = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
+
+// fakeWithTwoRooms returns a fake whose user has meetings in two rooms.
+func fakeWithTwoRooms() *screentest.Fake {
+	f := screentest.SignedInFake()
+	f.MeetingsView.Running, f.MeetingsView.Past, f.MeetingsView.CanCreate = nil, nil, false
+	f.MeetingsView.Coming = []agenda.MeetingRow{
+		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.Monday.Add(time.Hour), Ends: screentest.Monday.Add(3 * time.Hour), Today: true},
+		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.Monday.Add(5 * time.Hour), Ends: screentest.Monday.Add(7 * time.Hour), Today: true,
+			Functions: []meeting.Role{meeting.Guest}, Elsewhere: wardRoom},
+		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.Monday.Add(15 * 24 * time.Hour)},
+	}
+	return f
+}
+
+func TestMultiRoomScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	screentest.New(t, fakeWithTwoRooms(), screentest.ViOptions(1), screentest.Tablet).AssertScreenshot("elsewhere-vi")
+	screentest.New(t, fakeWithTwoRooms(), screentest.ViOptions(1), screentest.Phone).AssertScreenshot("elsewhere-vi-phone")
+}
+
+func TestTapOpensMeetingInOtherRoom(t *testing.T) {
+	f := fakeWithTwoRooms()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap("Họp giao ban tuần 48")
+	s.ExpectCommands("go to w in UBND phường Đông Sơn")
+	if !s.Shows(i18n.T("join.connecting")) {
+		t.Error("the tap shows no feedback")
+	}
+	f.Commands = nil
+	s.Tap("Họp giao ban tuần 48")
+	s.ExpectCommands()
+
+	// The other room is unreachable.
+	f.SwitchDone(session.CodeNetwork)
+	s.Drain()
+	if !s.Shows(i18n.Refusal(session.CodeNetwork)) || s.Shows(i18n.T("join.connecting")) {
+		t.Error("the unreachable room is not reported")
+	}
+
+	// Now it responds: its meeting opens, and the first room's meetings stay in the list.
+	s.Tap("Họp giao ban tuần 48")
+	f.MeetingsView.Coming[0].Elsewhere, f.MeetingsView.Coming[1].Elsewhere = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
+	f.SwitchDone("")
+	s.Drain()
+	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
+		t.Fatalf("top view = %+v", s.Top())
+	}
+	s.Pop()
+	s.Update()
+	if _, ok := s.Top().(*Page); !ok {
+		t.Errorf("top view after going back = %+v", s.Top())
+	}
+	f.Commands = nil
+	s.Tap("Phiên họp chuyên đề về chuyển đổi số")
+	s.ExpectCommands("go to n in Tỉnh")
+}

@@ -1,0 +1,121 @@
+package homescreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// maxToReadPreview is how many entries of each reading list the home screen shows. A button opens the full list.
+const maxToReadPreview = 3
+
+// toReadSection returns the first entries of a reading list and a button for the full list, or nil if the list is
+// empty.
+func (a *Area) toReadSection(key string, all func(agenda.ToReadView) []agenda.ToReadEntry, seen agenda.ToReadView) []fyne.CanvasObject {
+	rows := all(seen)
+	if len(rows) == 0 {
+		return nil
+	}
+	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading))}
+	for _, e := range rows[:min(len(rows), maxToReadPreview)] {
+		out = append(out, a.toReadCard(e))
+	}
+	if len(rows) > maxToReadPreview {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.Outlined, func() {
+			a.Shell.Push(&toReadPage{Area: a, scroll: pane.NewScroll(), key: key, all: all})
+		})))
+	}
+	return out
+}
+
+// toReadCard builds the card of a reading list entry; a tap opens it.
+func (a *Area) toReadCard(e agenda.ToReadEntry) fyne.CanvasObject {
+	at := ""
+	if e.Number != "" {
+		at = i18n.T("agenda.item", e.Number)
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: display.JoinWithDots(at, e.Title, display.FormatSchedule(e.Starts, time.Time{})), Chevron: true}
+	switch e.Kind {
+	case agenda.UpdateSchedule:
+		data.Badge.Icon, data.Title = icons.Clock, e.Title
+		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.venueOf(e.Meeting))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.time"), widget.ChipNotice))
+	case agenda.UpdateItem:
+		data.Badge = widget.Badge{Text: e.Number}
+		if data.Title = e.ItemTitle; e.ItemTitle == "" {
+			data.Title = i18n.T("state.restricted")
+		}
+		data.Subtitle = display.JoinWithDots(e.Title, display.FormatSchedule(e.Starts, time.Time{}))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.item"), widget.ChipNotice))
+	case agenda.UpdateDocument:
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.document"), widget.ChipNotice))
+	}
+	if e.Duty != "" {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.Duty)), widget.ChipAccent))
+	}
+	if e.Kind == "" || e.Kind == agenda.UpdateVersion {
+		data.Chips = append(data.Chips, display.ProgressChips(e.Document, true)...)
+	}
+	return widget.NewCard(data, func() { a.OpenToReadEntry(e) })
+}
+
+// venueOf returns the venue of a meeting, or "" if the meeting is unknown.
+func (a *Area) venueOf(id string) string {
+	if m := a.Agenda.Meeting(id); m.Exists {
+		return m.Place
+	}
+	return ""
+}
+
+// toReadPage shows a full reading list: the news, or the documents to read first.
+type toReadPage struct {
+	shell.BaseView
+	*Area
+	scroll *widget.Scroll
+	key    string
+	all    func(agenda.ToReadView) []agenda.ToReadEntry
+	rows   []agenda.ToReadEntry
+}
+
+type toReadModel struct {
+	Rows     []agenda.ToReadEntry
+	Language i18n.Language
+}
+
+func (v *toReadPage) Model() any {
+	v.rows = quantizeToRead(v.all(v.Agenda.ToRead()))
+	return toReadModel{v.rows, i18n.Current()}
+}
+
+// quantizeToRead rounds the download progress of the entries, so that each loaded page does not cause a redraw.
+func quantizeToRead(all []agenda.ToReadEntry) []agenda.ToReadEntry {
+	out := make([]agenda.ToReadEntry, len(all))
+	copy(out, all)
+	for i := range out {
+		out[i].Document = display.QuantizeProgress([]agenda.DocumentRow{out[i].Document})[0]
+	}
+	return out
+}
+
+func (v *toReadPage) Title() string { return i18n.T(v.key) }
+
+func (v *toReadPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T(v.key))
+	var objects []fyne.CanvasObject
+	for _, e := range v.rows {
+		objects = append(objects, v.toReadCard(e))
+	}
+	if len(v.rows) == 0 {
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("toread.none"), "", nil))
+	}
+	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+}

@@ -1,0 +1,46 @@
+package homescreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/readerscreen"
+	"phonghop/client/internal/ui/screentest"
+)
+
+// One tap opens the target of an entry on top of the agenda. Leaving the agenda marks the news as seen.
+func TestToReadEntriesOpenTheirTargets(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ToReadView = screentest.SampleToRead()
+	f.ToReadView.Priority = nil
+	f.MeetingsView.Running, f.MeetingsView.Direct = nil, ""
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap(f.ToReadView.Updates[0].Document.Title)
+	if _, ok := s.Top().(*readerscreen.Page); !ok {
+		t.Fatalf("a document entry opens %T", s.Top())
+	}
+	s.ExpectCommands("open m", "document i2 d1 0 1")
+	if !s.Shows(i18n.T("toread.opened_new", 14)) {
+		t.Error("opening a new version shows no toast")
+	}
+	s.Pop()
+	if _, ok := s.Top().(*agendascreen.Page); !ok {
+		t.Fatalf("the view below the reader is %T", s.Top())
+	}
+	s.Fake.Commands = nil
+	s.Pop()
+	s.ExpectCommands("saw m", "leave m")
+	s.Tap(i18n.N("toread.all", 4))
+	s.Tap("Phiên họp chuyên đề về chuyển đổi số") // the changed time
+	if v, ok := s.Top().(*agendascreen.Page); !ok || v.MeetingID != "n" {
+		t.Fatalf("a schedule change opens %T", s.Top())
+	}
+	s.Pop()
+	f.ToReadView = agenda.ToReadView{}
+	s.Update()
+	if !s.Shows(i18n.T("toread.none")) {
+		t.Error("an empty list shows no message")
+	}
+}

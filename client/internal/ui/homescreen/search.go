@@ -1,0 +1,272 @@
+package homescreen
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/protocol"
+)
+
+const (
+	// maxMeetingsWithoutSearch is the longest meeting list that has no search field.
+	maxMeetingsWithoutSearch = 8
+	// pastMeetingsPageSize is how many past meetings are listed at first and added by each "more".
+	pastMeetingsPageSize = 30
+	// maxFilterChoices limits the years and the meeting kinds offered as filters.
+	maxFilterChoices = 4
+)
+
+// meetingSearch searches all meetings that the user may read, by text, year, kind and unit.
+type meetingSearch struct {
+	*Area
+	field  *input.TextField
+	timer  *time.Timer
+	filter reader.MeetingFilter
+	limit  int // number of past meetings listed
+	data   reader.MeetingSearchView
+	// language is the language in which the field was built.
+	language i18n.Language
+}
+
+func newMeetingSearch(a *Area) *meetingSearch {
+	f := &meetingSearch{Area: a, limit: pastMeetingsPageSize}
+	f.filter = f.snapshot().Filter
+	f.buildField(f.data.Phrase)
+	return f
+}
+
+// buildField creates the search field with an initial text.
+func (f *meetingSearch) buildField(text string) {
+	f.language, f.field = i18n.Current(), input.NewTextField("", i18n.T("finding.hint"))
+	f.field.SetText(text)
+	f.field.OnChanged = func(string) {
+		f.stopTimer()
+		f.timer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.search) })
+	}
+	f.field.OnSubmitted = func(string) { f.search() }
+	f.field.OnCancelled = f.reset
+}
+
+// draw returns the search field, rebuilding it after a language change.
+func (f *meetingSearch) draw() fyne.CanvasObject {
+	if f.language != i18n.Current() {
+		f.buildField(f.field.Text())
+	}
+	return f.field
+}
+
+func (f *meetingSearch) snapshot() reader.MeetingSearchView {
+	f.data = f.Search.MeetingSearchResults()
+	return f.data
+}
+
+// stopTimer cancels the pending debounced search.
+func (f *meetingSearch) stopTimer() {
+	if f.timer != nil {
+		f.timer.Stop()
+	}
+}
+
+// search runs the search unless the query and filter are unchanged and the last search succeeded.
+func (f *meetingSearch) search() {
+	f.stopTimer()
+	if f.snapshot(); f.field.Text() == f.data.Phrase && f.filter == f.data.Filter && f.data.Code == "" {
+		return
+	}
+	if f.Search.FindMeetings(f.filter, f.field.Text()) != "" {
+		f.field.SetError(i18n.T("search.invalid"))
+	}
+	f.Shell.Update()
+}
+
+// reset clears the search and shows all meetings again.
+func (f *meetingSearch) reset() {
+	f.field.SetText("")
+	f.stopTimer()
+	f.filter, f.limit = reader.MeetingFilter{}, pastMeetingsPageSize
+	f.Shell.Window.Canvas().Unfocus()
+	f.Search.FindMeetings(f.filter, "")
+	f.Shell.Redraw()
+}
+
+// setFilter changes the filter and repeats the search.
+func (f *meetingSearch) setFilter(in reader.MeetingFilter) {
+	f.filter, f.limit = in, pastMeetingsPageSize
+	if f.data.IsActive() || in.Unit != "" {
+		f.search()
+	}
+	f.Shell.Redraw()
+}
+
+// filterControls returns the year, kind and unit filters. A filter with fewer than two values is omitted.
+func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.CanvasObject) {
+	years, kinds := map[int]int{}, map[string]int{}
+	for _, m := range past {
+		if !m.Starts.IsZero() {
+			years[m.Starts.Local().Year()]++
+		}
+		if m.Kind != "" {
+			kinds[m.Kind]++
+		}
+	}
+	if len(years) > 1 {
+		all := slices.Sorted(maps.Keys(years))
+		slices.Reverse(all)
+		all = all[:min(len(all), maxFilterChoices)]
+		caption := []string{i18n.T("finding.any_year")}
+		for _, y := range all {
+			caption = append(caption, strconv.Itoa(y))
+		}
+		out = append(out, input.NewChoice(caption, slices.Index(all, f.filter.Year)+1, func(i int) {
+			in := f.filter
+			in.Year = append([]int{0}, all...)[i]
+			f.setFilter(in)
+		}))
+	}
+	if len(kinds) > 1 {
+		all := slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
+		all = all[:min(len(all), maxFilterChoices)]
+		out = append(out, input.NewChoice(append([]string{i18n.T("finding.any_kind")}, all...), slices.Index(all, f.filter.Kind)+1, func(i int) {
+			in := f.filter
+			in.Kind = append([]string{""}, all...)[i]
+			f.setFilter(in)
+		}))
+	}
+	if len(f.Search.Units()) > 1 {
+		out = append(out, f.unitButton())
+	}
+	return out
+}
+
+// results returns the matching meetings, each with its first hits.
+func (f *meetingSearch) results() []fyne.CanvasObject {
+	v := f.data
+	out := f.statusMessages()
+	for _, m := range v.Meetings {
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title,
+			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place), Chevron: true}, func() { f.OpenAgenda(m.Meeting.ID) }))
+		var rows []fyne.CanvasObject
+		pages, caption := 0, ""
+		for _, p := range m.Hits {
+			if p.In == protocol.InMeeting {
+				continue // already shown on the card
+			}
+			if label := hitLabel(p); label != caption {
+				caption = label
+				rows = append(rows, widget.Inset(0, 4, widget.NewText(label, widget.StyleSecondary)))
+			}
+			number := ""
+			if p.In == protocol.InPage {
+				number, pages = strconv.Itoa(p.Page), pages+1
+			}
+			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
+		}
+		if m.Pages > pages {
+			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.Outlined, func() { f.OpenAllHits(m.Meeting.ID, f.data.Phrase) })))
+		}
+		if len(rows) > 0 {
+			out = append(out, widget.Column(0, rows...))
+		}
+	}
+	if v.More && !v.Busy {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, f.Search.FindMoreMeetings)))
+	}
+	return out
+}
+
+// hitLabel returns the label that locates a search hit in its meeting.
+func hitLabel(p protocol.MeetingHit) string {
+	at := i18n.T("agenda.item", p.Number)
+	switch p.In {
+	case protocol.InPage:
+		return display.JoinWithDots(at, p.Title)
+	case protocol.InConclusion:
+		return display.JoinWithDots(at, i18n.T("finding.conclusion"))
+	}
+	return at
+}
+
+// statusMessages returns the progress, empty-result and error messages of the search.
+func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
+	v := f.data
+	switch {
+	case v.Code != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.Code), i18n.T("common.retry"), f.search))
+	case v.Busy && len(v.Meetings) == 0:
+		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
+	case len(v.Meetings) == 0 && v.Phrase == "":
+		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleStrong))
+	case len(v.Meetings) == 0:
+		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleStrong))
+		if v.Exact {
+			out = append(out, widget.NewText(i18n.T("search.none_exact"), widget.StyleSecondary))
+		}
+	}
+	if v.Offline {
+		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("finding.kept"), "", nil))
+	}
+	return out
+}
+
+// unitButton returns the button that shows the unit filter and opens the unit picker.
+func (f *meetingSearch) unitButton() fyne.CanvasObject {
+	caption := f.filter.Unit
+	if caption == "" {
+		caption = i18n.T("finding.any_unit")
+	}
+	return widget.Flow(theme.Gap, widget.NewButton(caption, widget.Outlined, func() {
+		f.Shell.Push(&unitPicker{finder: f, scroll: pane.NewScroll()})
+	}).WithIcon(icons.ChevronDown))
+}
+
+// unitPicker is the screen for choosing the organizational unit by which meetings are filtered.
+type unitPicker struct {
+	shell.BaseView
+	finder *meetingSearch
+	units  []string
+	scroll *widget.Scroll
+}
+
+func (v *unitPicker) Model() any {
+	v.units = v.finder.Search.Units()
+	return v.units
+}
+
+func (v *unitPicker) Title() string { return i18n.T("finding.unit") }
+
+func (v *unitPicker) Draw() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{v.row(i18n.T("finding.any_unit"), "")}
+	for _, unit := range v.units {
+		objects = append(objects, v.row(unit, unit))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("meetings.title"), v.finder.Shell.Pop, i18n.T("finding.unit")), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+func (v *unitPicker) row(caption, unit string) fyne.CanvasObject {
+	mark := widget.Badge{Icon: icons.Users}
+	if v.finder.filter.Unit == unit {
+		mark = widget.Badge{Done: true}
+	}
+	return widget.NewCard(widget.CardData{Badge: mark, Title: caption, Compact: true}, func() {
+		in := v.finder.filter
+		in.Unit = unit
+		v.finder.Shell.Pop()
+		v.finder.setFilter(in)
+	})
+}

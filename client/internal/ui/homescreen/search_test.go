@@ -1,0 +1,73 @@
+package homescreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+)
+
+func TestMeetingSearch(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	if len(screentest.LaidOut[*input.Choice](s))+len(screentest.LaidOut[*input.TextField](s)) > 0 {
+		t.Error("a list of four meetings has search controls")
+	}
+	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.ViOptions(1), screentest.Tablet)
+	home := s.Top().(*Page)
+	if n := len(screentest.LaidOut[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
+		t.Errorf("%d cards at first", n)
+	}
+	screentest.LaidOut[*input.Choice](s)[0].OnSelected(2)
+	if home.finder.filter.Year != 2025 || home.finder.limit != pastMeetingsPageSize {
+		t.Errorf("filter = %+v", home.finder.filter)
+	}
+	screentest.LaidOut[*input.Choice](s)[1].OnSelected(2)
+	for _, c := range screentest.LaidOut[*widget.Card](s)[2:] {
+		if c.Data().Title != "Họp chuyên đề về giải phóng mặt bằng" {
+			t.Errorf("the filtered list shows %s", c.Data().Title)
+		}
+	}
+	s.Window.Canvas().OnTypedRune()('n')
+	if s.Window.Canvas().Focused() != home.finder.field.Focusable() || home.finder.field.Text() != "n" {
+		t.Fatal("typing does not search")
+	}
+	home.finder.field.SetText("ngân sách")
+	home.finder.field.OnSubmitted("ngân sách")
+	if !s.HasCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
+		t.Errorf("commands: %v", s.Fake.Commands)
+	}
+	s.PressKey(fyne.KeyEscape)
+	if !s.HasCommand(`find "" in 0 ""`) || home.finder.field.Text() != "" || home.finder.filter != (reader.MeetingFilter{}) {
+		t.Errorf("the search was not cleared; commands: %v", s.Fake.Commands)
+	}
+}
+
+// Filtering by unit needs no search text.
+func TestMeetingSearchByUnit(t *testing.T) {
+	f := screentest.FakeWithManyMeetings()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap(i18n.T("finding.any_unit"))
+	s.Tap("Sở Xây dựng")
+	if !s.HasCommand(`find "" in 0 "Sở Xây dựng"`) || !s.Shows(i18n.T("finding.none")) || s.Shows(i18n.T("meetings.coming")) {
+		t.Fatalf("commands: %v", f.Commands)
+	}
+	s.Tap("Sở Xây dựng")
+	s.Tap(i18n.T("finding.any_unit"))
+	if !s.HasCommand(`find "" in 0 ""`) || !s.Shows(i18n.T("meetings.coming")) {
+		t.Errorf("the unit filter was not cleared; commands: %v", f.Commands)
+	}
+}
+
+func TestMonthLabel(t *testing.T) {
+	i18n.SetLanguage(i18n.Vietnamese)
+	if got := []string{monthLabel(time.Time{}), monthLabel(screentest.Monday)}; !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
+		t.Error(got)
+	}
+}

@@ -1,0 +1,48 @@
+package homescreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+)
+
+// fakeWithUpload returns a fake whose user has no meetings and one upload in progress.
+func fakeWithUpload() *screentest.Fake {
+	f := screentest.FakeWithSubmissions()
+	f.MeetingsView = agenda.MeetingsView{Status: f.MeetingsView.Status, Me: f.MeetingsView.Me, Loaded: true}
+	f.Submissions[0].Late, f.Submissions[0].Reminded, f.Submissions[0].Submissions = false, time.Time{}, nil
+	f.Submissions[0].Uploads = []admin.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", Sent: 2_000_000, Bytes: 4_000_000, Stage: admin.UploadSending}}
+	f.Submissions = f.Submissions[:1]
+	return f
+}
+
+// fakeWithSubmittedPages is like FakeWithSubmissions, with pages for the submitted document.
+func fakeWithSubmittedPages() *screentest.Fake {
+	f := screentest.FakeWithSubmissions()
+	f.Doc = &screentest.FakeDocument{PageCount: 31}
+	return f
+}
+
+func TestSubmitFilesWithOneTap(t *testing.T) {
+	o := screentest.ViOptions(1)
+	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
+		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
+	}
+	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.Phone)
+	s.Tap(i18n.T("handin.do"))
+	if !s.TapIcon(i18n.T("handin.take_back")) {
+		t.Error("a pending submission cannot be withdrawn")
+	}
+	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "take back h2 of i5 of x"} {
+		if !slices.Contains(s.Fake.Commands, want) {
+			t.Errorf("%q is missing in %q", want, s.Fake.Commands)
+		}
+	}
+}

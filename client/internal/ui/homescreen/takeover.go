@@ -1,0 +1,84 @@
+package homescreen
+
+import (
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// takeoverPage lists the meetings of other secretaries, so that the user can take over one whose secretary is absent.
+type takeoverPage struct {
+	shell.BaseView
+	*Area
+	rows    []admin.TakeoverCandidate
+	pending bool // a request is in flight
+	scroll  *widget.Scroll
+}
+
+type takeoverModel struct {
+	Rows    []admin.TakeoverCandidate
+	Pending bool
+}
+
+func (v *takeoverPage) Model() any {
+	v.rows = v.Admin.TakeoverCandidates()
+	return takeoverModel{v.rows, v.pending}
+}
+
+func (v *takeoverPage) Title() string { return i18n.T("takeover.title") }
+
+func (v *takeoverPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T("takeover.title"))
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
+	for _, m := range v.rows {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
+			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseKey), i18n.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), Chevron: true},
+			func() { v.confirmTakeover(m) }))
+	}
+	if len(v.rows) == 0 {
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("takeover.none"), "", nil))
+	}
+	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+// takenOverChips returns a chip that tells a secretary who took over their meeting.
+func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
+	if m.TakenOver.Name == "" {
+		return nil
+	}
+	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, i18n.ShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
+}
+
+func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
+	if v.pending {
+		return
+	}
+	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), Help: i18n.T("takeover.ask_help"), Yes: i18n.T("takeover.yes"), No: i18n.T("common.cancel")}, func() {
+		v.pending = true
+		v.Admin.TakeOverMeeting(m.ID, func(code string) {
+			mainthread.Do(func() { v.handleResult(m.ID, code) })
+		})
+	})
+}
+
+// handleResult opens the secretary's console after a successful takeover, or shows the refusal.
+func (v *takeoverPage) handleResult(id, code string) {
+	v.pending = false
+	if code != "" || v.Shell.Top() != shell.View(v) {
+		v.Shell.ShowResult(code)
+		return
+	}
+	v.Shell.Pop()
+	v.OpenSecretaryConsole(id)
+}

@@ -1,0 +1,184 @@
+package pane
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Column widths at 100 % scale.
+const (
+	ListWidth    = 760
+	ReadingWidth = 820 // for long running text
+	SidebarWidth = 360
+	MinWideWidth = 960 // from this width, a sidebar is shown beside the list
+)
+
+// ButtonFooter stacks buttons vertically for the bottom edge. It returns nil if there are none.
+func ButtonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
+	if len(buttons) == 0 {
+		return nil
+	}
+	return widget.Inset(16, 12, widget.Column(10, buttons...))
+}
+
+// Labelled places the text of a translation key above o.
+func Labelled(key string, o fyne.CanvasObject) fyne.CanvasObject {
+	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(key), widget.StyleStrong), o))
+}
+
+// Paragraphs lays out each non-empty line of text as a paragraph.
+func Paragraphs(text string, style widget.Style) fyne.CanvasObject {
+	var all []fyne.CanvasObject
+	for p := range strings.SplitSeq(text, "\n") {
+		if p != "" {
+			all = append(all, widget.NewText(p, style))
+		}
+	}
+	return widget.Column(8, all...)
+}
+
+// SetScrollContent replaces the content of a scroll container and keeps its offset.
+func SetScrollContent(s *widget.Scroll, content fyne.CanvasObject) {
+	at := s.Offset
+	s.SetColumn(content)
+	s.Offset = at
+	s.Refresh()
+}
+
+// ScrollBody fills s with a padded column of limited width, the standard body of a screen, and returns s.
+func ScrollBody(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
+	SetScrollContent(s, widget.MaxWidth(width, widget.Inset(16, 20, widget.Column(theme.Gap, objects...))))
+	return s
+}
+
+// NewScroll returns an empty scroll container for ScrollBody.
+func NewScroll() *widget.Scroll { return widget.NewScroll(widget.Column(0)) }
+
+// BannerStack stacks banners for the bottom edge of the scroll area, where they can appear without moving any button.
+// It returns nil if there are none.
+func BannerStack(banners []fyne.CanvasObject) fyne.CanvasObject {
+	if len(banners) == 0 {
+		return nil
+	}
+	return widget.Inset(16, 8, widget.Column(8, banners...))
+}
+
+// responsive is a widget that rebuilds its content when its width crosses the wide/narrow breakpoint.
+type responsive struct {
+	fynewidget.BaseWidget
+	build  func(wide bool) fyne.CanvasObject
+	holder *fyne.Container
+	wide   bool
+}
+
+// NewResponsive returns an object that calls build whenever its width crosses MinWideWidth.
+func NewResponsive(build func(wide bool) fyne.CanvasObject) fyne.CanvasObject {
+	a := &responsive{build: build, holder: container.NewStack()}
+	a.ExtendBaseWidget(a)
+	return a
+}
+
+// Resize implements fyne.CanvasObject.
+func (a *responsive) Resize(size fyne.Size) {
+	wide := size.Width >= theme.Scaled(MinWideWidth)
+	if len(a.holder.Objects) == 0 || wide != a.wide {
+		a.wide = wide
+		a.holder.Objects = []fyne.CanvasObject{a.build(wide)}
+		a.holder.Refresh()
+	}
+	a.BaseWidget.Resize(size)
+}
+
+// MinSize implements fyne.CanvasObject. The minimum is fixed; the widget fills the space it is given.
+func (a *responsive) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
+
+// CreateRenderer implements fyne.Widget.
+func (a *responsive) CreateRenderer() fyne.WidgetRenderer {
+	return fynewidget.NewSimpleRenderer(a.holder)
+}
+
+// HandedRow builds a toolbar row with the page buttons on the side of the user's dominant hand.
+func HandedRow(turn fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
+	if theme.LeftHanded() {
+		return widget.Row(4, 1, append([]fyne.CanvasObject{turn, widget.Column(0)}, tools...)...)
+	}
+	return widget.Row(4, len(tools), append(append([]fyne.CanvasObject{}, tools...), widget.Column(0), turn)...)
+}
+
+// WithSidebar places a fixed-width sidebar to the right of main, or to the left in left-handed mode.
+func WithSidebar(main, side fyne.CanvasObject, width float32) fyne.CanvasObject {
+	return container.New(&sidebarLayout{width}, main, side)
+}
+
+type sidebarLayout struct{ width float32 }
+
+func (l *sidebarLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 120) }
+
+func (l *sidebarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	w := min(theme.Scaled(l.width), size.Width/2)
+	main, side := float32(0), size.Width-w
+	if theme.LeftHanded() {
+		main, side = w, 0
+	}
+	objects[0].Move(fyne.NewPos(main, 0))
+	objects[0].Resize(fyne.NewSize(size.Width-w, size.Height))
+	objects[1].Move(fyne.NewPos(side, 0))
+	objects[1].Resize(fyne.NewSize(w, size.Height))
+}
+
+// NewFirstFit returns a container that shows the first object that fits its width, or else the last. Pass the objects
+// from widest to narrowest. They are measured once, so rebuild the container if their sizes change.
+func NewFirstFit(objects ...fyne.CanvasObject) fyne.CanvasObject {
+	return container.New(&firstFitLayout{}, objects...)
+}
+
+type firstFitLayout struct{ sizes []fyne.Size }
+
+func (l *firstFitLayout) measure(objects []fyne.CanvasObject) []fyne.Size {
+	if len(l.sizes) != len(objects) {
+		l.sizes = l.sizes[:0]
+		for _, o := range objects {
+			l.sizes = append(l.sizes, o.MinSize())
+		}
+	}
+	return l.sizes
+}
+
+func (l *firstFitLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	var m fyne.Size
+	for _, least := range l.measure(objects) {
+		m = fyne.NewSize(least.Width, max(m.Height, least.Height))
+	}
+	return m
+}
+
+func (l *firstFitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	show := FirstFitting(l.measure(objects), size.Width)
+	for i, o := range objects {
+		if i != show {
+			o.Hide()
+		}
+	}
+	objects[show].Show()
+	objects[show].Resize(size)
+}
+
+// MinSizes returns the minimum size of each object.
+func MinSizes(objects []fyne.CanvasObject) []fyne.Size { return (&firstFitLayout{}).measure(objects) }
+
+// FirstFitting returns the index of the first size that fits width, or the last index if none does.
+func FirstFitting(sizes []fyne.Size, width float32) int {
+	for i, least := range sizes {
+		if least.Width <= width {
+			return i
+		}
+	}
+	return len(sizes) - 1
+}

@@ -1,0 +1,169 @@
+package minutesscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// ConclusionCard returns the card for an item's conclusion, or nil. While the item runs, users who may write a
+// conclusion get the card even if none exists yet.
+func (a *Area) ConclusionCard(id string, i agenda.ItemRow) fyne.CanvasObject {
+	conclusion := i.Conclusion
+	if conclusion.Number == 0 && !(i.Current && a.Conclusions.Conclusion(id, i.ID).CanWrite) {
+		return nil
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, Chevron: true}
+	if conclusion.Number > 0 {
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.Approved.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.PreviewText(conclusion.Text), Compact: true, Chevron: true}
+	}
+	return widget.NewCard(data, func() { a.OpenConclusion(id, i.ID) })
+}
+
+// OpenConclusion shows the conclusion of an item. If there is none and the user may write one, it opens the editor.
+func (a *Area) OpenConclusion(id string, item meeting.ItemID) {
+	v := &conclusionPage{Area: a, id: id, item: item, scroll: pane.NewScroll()}
+	a.Shell.Push(v)
+	if v.data.CanWrite && v.data.Item.Conclusion.Number == 0 {
+		v.openEditor()
+	}
+}
+
+// conclusionPage is the screen for reading, projecting and approving the conclusion of an item.
+type conclusionPage struct {
+	shell.BaseView
+	*Area
+	id     string
+	item   meeting.ItemID
+	data   conclusions.View
+	tasks  display.Section
+	scroll *widget.Scroll
+}
+
+func (v *conclusionPage) Title() string { return i18n.T("conclusion.title") }
+
+type conclusionModel struct {
+	View     conclusions.View
+	Tasks    any
+	HasDraft bool
+	Language i18n.Language
+}
+
+func (v *conclusionPage) Model() any {
+	v.data = v.Conclusions.Conclusion(v.id, v.item)
+	m := v.data
+	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
+	v.tasks = v.TaskSection(v.id, v.item, m.Item.Conclusion.Number)
+	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.Current()}
+}
+
+// hasDraft reports whether this device has an unsaved draft of the conclusion.
+func (v *conclusionPage) hasDraft() bool {
+	return v.Shell.Drafts.LoadDraft(conclusionDraftKey(v.id, v.item)) != ""
+}
+
+func conclusionDraftKey(id string, item meeting.ItemID) string {
+	return "conclusion/" + id + "/" + string(item)
+}
+
+func (v *conclusionPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	if !v.data.Visible {
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
+	}
+	conclusion := v.data.Item.Conclusion
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.data.Item.Number), display.ItemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))}
+	if conclusion.Number == 0 {
+		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
+	} else {
+		objects = append(objects, conclusionPanel(conclusion, widget.StyleBody.Scaled(1.15), true))
+	}
+	// On a phone the buttons scroll with the text, because a fixed footer would leave it too little space.
+	buttons, foot := v.buttons(), fyne.CanvasObject(nil)
+	if buttons != nil && v.Shell.IsPhoneWidth() {
+		objects = append(objects, buttons)
+	} else if buttons != nil {
+		foot = widget.Inset(16, 12, buttons)
+	}
+	objects = append(objects, v.tasks.Draw()...)
+	if len(v.data.Earlier) > 0 {
+		objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
+	}
+	for _, was := range v.data.Earlier {
+		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.Secondary), false))
+	}
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), foot)
+}
+
+// conclusionPanel shows one revision of a conclusion with its author and approver. The "not approved" chip appears
+// only if current is true, which marks the current revision.
+func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, current bool) fyne.CanvasObject {
+	var chips, objects []fyne.CanvasObject
+	about := i18n.T("conclusion.by", conclusion.By, display.FormatDateTime(conclusion.At))
+	if !conclusion.Approved.IsZero() {
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipLive).WithIcon(icons.Check))
+		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.Approved)))
+	} else if current {
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNotice))
+	}
+	if conclusion.Correction {
+		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
+	}
+	if len(chips) > 0 {
+		objects = append(objects, widget.Flow(8, chips...))
+	}
+	return widget.NewPanel(widget.Column(10, append(objects, pane.Paragraphs(conclusion.Text, style), widget.NewText(about, widget.StyleSecondary))...))
+}
+
+// buttons returns the buttons for the user's next steps; the first is filled.
+func (v *conclusionPage) buttons() fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	add := func(key string, icon icons.Name, do func()) {
+		kind := widget.Outlined
+		if len(out) == 0 {
+			kind = widget.Filled
+		}
+		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
+	}
+	number := v.data.Item.Conclusion.Number
+	if v.data.CanApprove {
+		add("conclusion.approve", icons.Check, func() { v.Shell.ShowResult(v.Conclusions.ApproveConclusion(v.id, v.item, number)) })
+	}
+	if v.data.CanWrite {
+		key := "conclusion.write"
+		if v.hasDraft() {
+			key = "conclusion.go_on"
+		} else if number > 0 {
+			key = "conclusion.mend"
+		}
+		add(key, icons.Pencil, v.openEditor)
+	}
+	if v.data.CanShow {
+		key := "conclusion.show"
+		if v.data.OnProjector {
+			key = "conclusion.hide"
+		}
+		add(key, icons.Presentation, func() { v.Shell.ShowResult(v.Conclusions.ShowConclusion(v.id, !v.data.OnProjector)) })
+	}
+	if len(out) == 0 {
+		return nil
+	}
+	return widget.Flow(theme.Gap, out...)
+}
+
+func (v *conclusionPage) openEditor() {
+	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), baseRevision: v.data.Item.Conclusion.Number}
+	v.Shell.Push(w)
+	if w.Field != nil {
+		v.Shell.Window.Canvas().Focus(w.Field.Focusable())
+	}
+}

@@ -1,0 +1,130 @@
+package minutesscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// area returns the Area that the harness runs.
+func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+
+// A tap inserts a decision at the cursor. The draft survives a restart and a concurrent edit.
+func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
+	f := screentest.FakeWithConclusion("")
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).OpenConclusion("m", "i2")
+	page, ok := s.Top().(*conclusionEditor)
+	if !ok || s.Window.Canvas().Focused() != page.Field.Focusable() {
+		t.Fatal("the text field is not focused")
+	}
+	s.TypeText("Thống nhất.")
+	s.Tap("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
+	s.TypeText(" Giao ")
+	s.Tap("Trần Thị An")
+	want := "Thống nhất.\n" + i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].Sentence.Render(i18n.T)) +
+		" Giao Trần Thị An, Giám đốc Sở Tài chính"
+	if got := page.Field.Text(); got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Number: 1, Text: "Của người khác", By: "Vũ Thu Hà", At: screentest.Monday}
+	s.Update()
+	if !s.Shows(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.Clock(screentest.Monday.Local()))) || page.Field.Text() != want {
+		t.Error("a concurrent edit shows no banner or replaces the typed text")
+	}
+	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet) // simulate a restart
+	area(s).OpenConclusion("m", "i2")
+	s.Tap(i18n.T("conclusion.go_on"))
+	page = s.Top().(*conclusionEditor)
+	if got := page.Field.Text(); got != want {
+		t.Fatalf("text after a restart = %q", got)
+	}
+	f.Code = "storage_full"
+	s.Tap(i18n.T("conclusion.record"))
+	if s.Top() != shell.View(page) || len(f.Texts) == 0 {
+		t.Error("the text is lost after a refusal")
+	}
+	f.Code, f.Commands = "", nil
+	s.Tap(i18n.T("conclusion.record"))
+	s.ExpectCommands("conclude i2: " + want)
+	if len(f.Texts) != 0 || !s.Shows(i18n.T("conclusion.open")) {
+		t.Errorf("drafts remain after saving: %v", f.Texts)
+	}
+}
+
+func TestTheChairShowsAndApproves(t *testing.T) {
+	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
+	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShow = false, true, true
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).OpenConclusion("m", "i2")
+	s.Tap(i18n.T("conclusion.show"))
+	s.ExpectCommands("show conclusion true")
+	s.Tap(i18n.T("conclusion.approve"))
+	s.ExpectCommands("approve 2 of i2")
+	f.ConclusionView.OnProjector = true
+	s.Update()
+	s.Tap(i18n.T("conclusion.hide"))
+	s.ExpectCommands("show conclusion false")
+}
+
+// Everybody who can see an item can read its conclusion.
+func TestDelegatesReadTheConclusion(t *testing.T) {
+	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
+	f.MeetingView.IsSecretary, f.ConclusionView.CanWrite = false, false
+	f.MeetingView.Items[1] = f.ConclusionView.Item
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("conclusion.title"))
+	if !s.Shows("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.Shows(screentest.SampleConclusion) {
+		t.Error("the conclusion is not shown in full")
+	}
+}
+
+func TestConclusionScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	approved := func(f *screentest.Fake) {
+		is := &f.ConclusionView.Item.Conclusion
+		is.Approved, is.ApprovedBy, is.Correction = screentest.Monday.Add(4*time.Minute), "Nguyễn Văn Minh", true
+		f.ConclusionView.CanWrite = false
+		f.ConclusionView.Earlier = []agenda.Conclusion{{Number: 1, Text: "Thống nhất nội dung Tờ trình 112.", By: "Đỗ Thị Lan", At: screentest.Monday.Add(-time.Hour)}}
+	}
+	chairs := func(f *screentest.Fake) { f.ConclusionView.CanApprove, f.ConclusionView.CanShow = true, true }
+	for name, c := range map[string]struct {
+		size  fyne.Size
+		look  shell.Options
+		write bool
+		is    func(*screentest.Fake)
+	}{
+		"conclusion":             {screentest.Tablet, screentest.ViOptions(1), false, chairs},
+		"conclusion-approved":    {fyne.NewSize(800, 1280), screentest.ViOptions(1), false, approved},
+		"conclusion-dark":        {screentest.Tablet, dark, false, chairs},
+		"conclusion-phone":       {screentest.Phone, screentest.ViOptions(1), false, chairs},
+		"conclusion-200":         {screentest.Phone, screentest.ViOptions(2), false, chairs},
+		"conclusion-write":       {screentest.Tablet, screentest.ViOptions(1), true, nil},
+		"conclusion-write-phone": {screentest.Phone, screentest.ViOptions(1), true, nil},
+		"conclusion-write-200":   {screentest.Phone, screentest.ViOptions(2), true, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
+			if c.is != nil {
+				c.is(f)
+			}
+			s := screentest.New(t, f, c.look, c.size)
+			area(s).OpenConclusion("m", "i2")
+			if c.write {
+				s.Top().(*conclusionPage).openEditor()
+				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
+			}
+			s.AssertScreenshot(name)
+		})
+	}
+}

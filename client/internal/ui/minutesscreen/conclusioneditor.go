@@ -1,0 +1,147 @@
+package minutesscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// conclusionEditor is the screen for writing a conclusion during the discussion. Vote results, speakers and notes are
+// listed below the field, and a tap inserts them. That list is redrawn separately, so the field keeps its cursor.
+type conclusionEditor struct {
+	shell.BaseView
+	shell.DraftField
+	*Area
+	page           *conclusionPage
+	baseRevision   int // revision number when editing began
+	data           conclusions.View
+	scroll         *widget.Scroll
+	conflictBanner *pane.Component
+	snippets       *pane.Component
+}
+
+// conclusionFieldLines is the height of the conclusion field in lines. Tiny screens use fewer.
+const conclusionFieldLines = 9
+
+// maxSnippetNotes is how many of the newest notes are offered for insertion. The latest remarks matter most for a
+// conclusion.
+const maxSnippetNotes = 12
+
+func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
+
+// Model omits everything that changes during typing; those parts update themselves.
+func (v *conclusionEditor) Model() any {
+	v.data = v.Conclusions.Conclusion(v.page.id, v.page.item)
+	if v.snippets != nil && v.Language == i18n.Current() {
+		v.refreshParts()
+	}
+	return []any{i18n.Current(), theme.Scale(), v.data.CanWrite}
+}
+
+func (v *conclusionEditor) refreshParts() {
+	conclusion := v.data.Item.Conclusion
+	changed := v.conflictBanner.Show([]any{conclusion, v.baseRevision}, func() fyne.CanvasObject {
+		if conclusion.Number <= v.baseRevision {
+			return nil
+		}
+		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.By, i18n.Clock(conclusion.At.Local())), "", nil)
+	})
+	notes := v.Minutes.NotesTaken(v.page.id, v.page.item, maxSnippetNotes).Rows
+	if v.snippets.Show([]any{v.data.Item.Votes, v.data.Speakers, notes}, func() fyne.CanvasObject { return v.buildSnippets(notes) }) || changed {
+		v.scroll.Refresh()
+	}
+}
+
+func (v *conclusionEditor) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	if !v.data.CanWrite {
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
+	}
+	before := v.Field
+	v.EnsureField(v.Shell, conclusionDraftKey(v.page.id, v.page.item), func() *input.TextField {
+		lines := conclusionFieldLines
+		if v.Shell.IsTinyWidth() {
+			lines = 4
+		}
+		text := input.NewTextArea("", "", lines)
+		text.SetHelp(i18n.T("conclusion.help"))
+		text.OnSubmitted = func(string) { v.save() }
+		return text
+	})
+	if v.Field != before {
+		v.Draft.Prefill(v.data.Item.Conclusion.Text)
+	}
+	v.conflictBanner, v.snippets = pane.NewComponent(), pane.NewComponent()
+	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.data.Item.Number), display.ItemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))
+	save := widget.NewButton(i18n.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}, []fyne.CanvasObject{save}
+	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
+		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}, nil
+	}
+	b := pane.ScrollBody(v.scroll, pane.ReadingWidth, append(objects, v.snippets.Object())...)
+	v.refreshParts()
+	return widget.Frame(top, b, pane.ButtonFooter(foot))
+}
+
+// buildSnippets lists the vote results, the speakers and the secretary's notes of the item for insertion.
+func (v *conclusionEditor) buildSnippets(notes []minutes.Row) fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	group := func(key string, all []fyne.CanvasObject) {
+		if len(all) > 0 {
+			objects = append(objects, widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleStrong)), widget.Column(4, all...))
+		}
+	}
+	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
+		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insert(sentence) })
+	}
+	var voteCards, speakerButtons, written []fyne.CanvasObject
+	for _, vote := range v.data.Item.Votes {
+		if vote.Announced {
+			result := vote.Sentence.Render(i18n.T)
+			voteCards = append(voteCards, add(icons.Vote, result, display.PreviewText(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
+		}
+	}
+	for _, p := range v.data.Speakers {
+		name := p.Name
+		if p.Position != "" {
+			name += ", " + p.Position
+		}
+		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.Outlined, func() { v.insert(name) }))
+	}
+	for _, n := range notes {
+		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(i18n.Clock(n.At.Local()), n.Speaker), n.Text))
+	}
+	group("conclusion.from_votes", voteCards)
+	if len(speakerButtons) > 0 {
+		group("conclusion.from_speakers", []fyne.CanvasObject{widget.Flow(theme.Gap, speakerButtons...)})
+	}
+	group("conclusion.from_notes", written)
+	if len(objects) == 0 {
+		return nil
+	}
+	return widget.Column(6, objects...)
+}
+
+func (v *conclusionEditor) insert(sentence string) {
+	v.Field.Insert(sentence)
+	v.Shell.Window.Canvas().Focus(v.Field.Focusable())
+}
+
+func (v *conclusionEditor) save() {
+	if !v.SubmitText(meeting.MaxConclusion, func(text string) string { return v.Conclusions.RecordConclusion(v.page.id, v.page.item, text) }) {
+		v.scroll.Refresh()
+		return
+	}
+	v.Draft.Discard()
+	v.Shell.Pop()
+}

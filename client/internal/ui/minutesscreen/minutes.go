@@ -1,0 +1,281 @@
+package minutesscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+)
+
+// notesPageSize is how many notes are listed at first and added by each "more".
+const notesPageSize = 60
+
+// minutesWidth is the column width of the minutes screen, enough for a long line.
+const minutesWidth = 960
+
+// OpenMinutes shows the screen for taking notes in a meeting.
+func (a *Area) OpenMinutes(id string) {
+	v := &minutesPage{Area: a, id: id, scroll: pane.NewScroll(), limit: notesPageSize}
+	a.Shell.Push(v)
+	v.focus()
+}
+
+// minutesPage is the screen on which a secretary takes notes during the discussion, one line per Enter. The notes
+// below the field, newest first, are redrawn separately, so the field keeps its text.
+type minutesPage struct {
+	shell.BaseView
+	*Area
+	id           string
+	selectedItem meeting.ItemID // "" means the running item, and lists all notes
+	limit        int
+	removed      *minutes.Row // the last deleted note, for undo
+	data         minutes.View
+	scroll       *widget.Scroll
+	field        *input.TextField
+	language     i18n.Language // language in which the field was built
+	draft        *pane.Draft
+	head         *pane.Component
+	notes        *pane.Component
+}
+
+func (v *minutesPage) Title() string { return i18n.T("noting.title") }
+
+// Model omits everything that changes during typing; those parts update themselves.
+func (v *minutesPage) Model() any {
+	v.data = v.Minutes.NotesTaken(v.id, v.selectedItem, v.limit)
+	if v.head != nil && v.language == i18n.Current() {
+		v.refreshParts()
+	}
+	return []any{i18n.Current(), theme.Scale(), v.data.CanTake}
+}
+
+func (v *minutesPage) refreshParts() {
+	on := v.data
+	on.Rows, on.Total, on.On.Notes = nil, 0, 0
+	changed := v.head.Show(on, v.buildHeader)
+	if v.notes.Show([]any{v.data.On.ID, v.data.Rows, v.data.Total, v.removed, v.Requests.AssistanceRequests(v.id).Waiting}, v.buildList) || changed {
+		v.scroll.Refresh()
+	}
+}
+
+func (v *minutesPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	if !v.data.CanTake {
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("noting.not_yours"), "", nil)), nil)
+	}
+	if v.field == nil || v.language != i18n.Current() {
+		v.language = i18n.Current()
+		v.field = input.NewTextField("", i18n.T("noting.hint"))
+		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.id, v.field)
+		v.field.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.id, v.selectedItem, text) }
+		v.field.OnSubmitted = func(string) { v.addNote() }
+		v.field.OnCancelled = v.Shell.Pop
+		v.Minutes.UpdateNoteDraft(v.id, v.selectedItem, v.field.Text())
+	}
+	v.head, v.notes = pane.NewComponent(), pane.NewComponent()
+	b := pane.ScrollBody(v.scroll, minutesWidth, v.head.Object(), widget.Row(theme.Gap, 0, v.field,
+		widget.NewButton(i18n.T("noting.take"), widget.Filled, v.addNote)), v.notes.Object())
+	v.data = v.Minutes.NotesTaken(v.id, v.selectedItem, v.limit)
+	v.refreshParts()
+	return widget.Frame(top, b, nil)
+}
+
+func (v *minutesPage) focus() {
+	if v.field != nil {
+		v.Shell.Window.Canvas().Focus(v.field.Focusable())
+	}
+}
+
+// buildHeader shows the item and the speaker that the next note will refer to.
+func (v *minutesPage) buildHeader() fyne.CanvasObject {
+	speaker := i18n.T("noting.nobody")
+	if v.data.Speaker != "" {
+		speaker = i18n.T("noting.speaks", v.data.Speaker)
+	}
+	if !v.data.Begun.IsZero() {
+		speaker = display.JoinWithDots(i18n.Clock(v.data.Begun.Local()), v.data.Speaker)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.data.On), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
+	return widget.Column(6, append(objects, v.Shell.StatusBanners(v.data.Status)...)...)
+}
+
+// noteItemLabel returns the number and title of an item, or the "no item" label.
+func noteItemLabel(p minutes.NoteTarget) string {
+	if p.ID == "" {
+		return i18n.T("noting.no_item")
+	}
+	return display.JoinWithDots(i18n.T("agenda.item", p.Number), p.Title)
+}
+
+func (v *minutesPage) addNote() {
+	text := v.field.Text()
+	switch {
+	case text == "":
+	case len([]rune(text)) > secretariat.MaxNoteText:
+		v.field.SetError(i18n.Refusal("too_long"))
+	default:
+		if code := v.Minutes.TakeNote(v.id, v.selectedItem, text); code != "" {
+			v.field.SetError(i18n.Refusal(code))
+			break
+		}
+		v.field.SetText("")
+		v.draft.MarkSaved()
+	}
+	v.Shell.Update()
+	v.focus()
+}
+
+// buildList builds the list of notes and the button that filters it by item.
+func (v *minutesPage) buildList() fyne.CanvasObject {
+	which := i18n.T("noting.all")
+	if v.selectedItem != "" {
+		which = i18n.T("noting.only", v.data.On.Number)
+	}
+	actions := []fyne.CanvasObject{widget.NewButton(which, widget.Outlined, v.openItemPicker).WithIcon(icons.List)}
+	if on := v.data.On; on.ID != "" {
+		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.id, on.ID) }).WithIcon(icons.FileText))
+	}
+	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
+	if len(v.Requests.AssistanceRequests(v.id).Waiting) > 0 { // the secretary must see pending service calls while typing
+		objects = append(objects, v.CallCard(v.id))
+	}
+	if r := v.removed; r != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", i18n.Clock(r.At.Local())), i18n.T("noting.restore"), func() {
+			v.Shell.ShowResult(v.Minutes.RestoreNote(v.id, *r))
+			v.removed = nil
+			v.Shell.Update()
+		}))
+	}
+	if v.data.Total == 0 {
+		objects = append(objects, widget.NewText(i18n.T("noting.none"), widget.StyleSecondary))
+	}
+	for _, r := range v.data.Rows {
+		objects = append(objects, v.row(r))
+	}
+	if more := v.data.Total - len(v.data.Rows); more > 0 {
+		objects = append(objects, widget.NewButton(i18n.T("noting.more", more), widget.Outlined, func() {
+			v.limit += notesPageSize
+			v.Shell.Update()
+		}))
+	}
+	return widget.Column(4, objects...)
+}
+
+func (v *minutesPage) row(r minutes.Row) fyne.CanvasObject {
+	number, by, edited := "", "", ""
+	if r.Number != "" && v.selectedItem == "" {
+		number = i18n.T("agenda.item", r.Number)
+	}
+	if r.By != "" {
+		by = i18n.T("noting.by", r.By)
+	}
+	if r.Mended {
+		edited = i18n.T("noting.mended")
+	}
+	mark := widget.Badge{Text: display.Initials(r.Speaker)}
+	if r.Speaker == "" {
+		mark = widget.Badge{Icon: icons.Pencil}
+	}
+	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(i18n.Clock(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
+		func() { v.Shell.Push(&noteEditor{Area: v.Area, page: v, row: r, scroll: pane.NewScroll()}) })
+}
+
+// openItemPicker lets the user choose the item whose notes are shown and written.
+func (v *minutesPage) openItemPicker() {
+	v.Shell.Push(&noteItemPicker{Area: v.Area, page: v, scroll: pane.NewScroll()})
+}
+
+// noteItemPicker is the screen for choosing the agenda item to take notes on.
+type noteItemPicker struct {
+	shell.BaseView
+	*Area
+	page   *minutesPage
+	items  []minutes.NoteTarget
+	scroll *widget.Scroll
+}
+
+func (v *noteItemPicker) Title() string { return i18n.T("noting.which") }
+
+func (v *noteItemPicker) Model() any {
+	v.items = v.Minutes.NoteTargets(v.page.id)
+	return []any{v.items, i18n.Current()}
+}
+
+func (v *noteItemPicker) Draw() fyne.CanvasObject {
+	card := func(of meeting.ItemID, data widget.CardData) fyne.CanvasObject {
+		data.Compact, data.Selected = true, v.page.selectedItem == of
+		return widget.NewCard(data, func() {
+			v.page.selectedItem, v.page.limit = of, notesPageSize
+			v.Shell.Pop()
+			v.page.focus()
+		})
+	}
+	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("noting.all"), Subtitle: i18n.T("noting.all_help")})}
+	for _, p := range v.items {
+		data := widget.CardData{Badge: widget.Badge{Text: p.Number, Current: p.Running}, Title: p.Title}
+		if p.Notes > 0 {
+			data.Subtitle = i18n.N("noting.count", p.Notes)
+		}
+		objects = append(objects, card(p.ID, data))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+}
+
+// noteEditor is the screen for editing or deleting a note.
+type noteEditor struct {
+	shell.BaseView
+	shell.DraftField
+	*Area
+	page   *minutesPage
+	row    minutes.Row
+	scroll *widget.Scroll
+}
+
+func (v *noteEditor) Title() string { return i18n.T("noting.mend") }
+
+func (v *noteEditor) Model() any { return i18n.Current() }
+
+func (v *noteEditor) Draw() fyne.CanvasObject {
+	v.EnsureField(v.Shell, "noting/"+v.page.id+"/"+string(v.row.ID), func() *input.TextField {
+		text := input.NewTextArea(i18n.T("noting.mend"), "", 5)
+		text.SetText(v.row.Text)
+		text.OnSubmitted = func(string) { v.save() }
+		return text
+	})
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680,
+		widget.NewText(display.JoinWithDots(i18n.Clock(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge),
+			widget.NewButton(i18n.T("noting.remove"), widget.Outlined, v.remove).WithHeight(widget.HeightLarge).WithIcon(icons.Trash2))), nil)
+}
+
+func (v *noteEditor) save() {
+	if !v.SubmitText(secretariat.MaxNoteText, func(text string) string { return v.Minutes.EditNote(v.page.id, v.row, text) }) {
+		v.scroll.Refresh()
+		return
+	}
+	v.leave()
+}
+
+func (v *noteEditor) remove() {
+	if code := v.Minutes.RemoveNote(v.page.id, v.row); code != "" {
+		v.Shell.ShowResult(code)
+		return
+	}
+	v.page.removed = &v.row
+	v.leave()
+}
+
+func (v *noteEditor) leave() {
+	v.Draft.Discard()
+	v.Shell.Pop()
+	v.page.focus()
+}

@@ -1,0 +1,106 @@
+package minutesscreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// The line being typed survives all updates of the screen.
+func TestMinutesAreWrittenLineByLine(t *testing.T) {
+	f := screentest.FakeTakingMinutes()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("noting.title"))
+	page := s.Top().(*minutesPage)
+	if s.Window.Canvas().Focused() != page.field.Focusable() {
+		t.Fatal("the text field is not focused")
+	}
+	f.Commands = nil
+	for _, r := range "Đồng ý" {
+		s.Window.Canvas().Focused().TypedRune(r)
+		f.MinutesView.Speaker += "." // a new speaker changes the header
+		s.Update()
+	}
+	if s.Window.Canvas().Focused() != page.field.Focusable() || page.field.Text() != "Đồng ý" {
+		t.Errorf("text while typing = %q", page.field.Text())
+	}
+	f.Commands = nil
+	f.Code = "storage_full"
+	page.field.OnSubmitted("")
+	if page.field.Text() != "Đồng ý" {
+		t.Error("the text is lost after a refusal")
+	}
+	f.Code = ""
+	page.field.OnSubmitted("")
+	if !slices.Contains(f.Commands, `take "" Đồng ý`) || page.field.Text() != "" || !s.Shows("Đồng ý") {
+		t.Errorf("%v, in the field %q", f.Commands, page.field.Text())
+	}
+	f.RequestsView = screentest.FakeWithCalls(true).RequestsView // somebody needs something meanwhile
+	s.Update()
+	if !s.Shows(i18n.N("call.waiting", 2)) {
+		t.Error("pending service calls are not shown while taking notes")
+	}
+	s.Tap(i18n.T("noting.all"))
+	s.Tap("Báo cáo tình hình kinh tế - xã hội tháng 11")
+	page.field.SetText("Bổ sung")
+	page.field.OnSubmitted("")
+	if !slices.Contains(f.Commands, `take "i1" Bổ sung`) {
+		t.Errorf("the note was not taken on the selected item; commands: %v", f.Commands)
+	}
+}
+
+func TestEditAndRestoreNote(t *testing.T) {
+	f := screentest.FakeTakingMinutes()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).OpenMinutes("m")
+	f.Commands = nil
+	s.Tap("Thống nhất tổng mức đầu tư")
+	mending := s.Top().(*noteEditor)
+	mending.Field.SetText("Thống nhất tổng mức đầu tư 1.250 tỷ đồng")
+	s.Tap(i18n.T("common.save"))
+	s.Tap("Phát tài liệu bổ sung tại phòng họp")
+	s.Tap(i18n.T("noting.remove"))
+	s.Tap(i18n.T("noting.restore"))
+	did := slices.DeleteFunc(f.Commands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
+	if want := []string{"mend c Thống nhất tổng mức đầu tư 1.250 tỷ đồng", "remove a", "restore a"}; !slices.Equal(did, want) {
+		t.Errorf("%q", did)
+	}
+}
+
+func TestMinutesScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	english := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	for name, c := range map[string]struct {
+		size  fyne.Size
+		look  shell.Options
+		write string
+	}{
+		"noting":         {screentest.Tablet, screentest.ViOptions(1), ""},
+		"noting-writing": {fyne.NewSize(800, 1280), screentest.ViOptions(1), "Đồng ý chủ trương, giao Sở Tài chính"},
+		"noting-dark":    {screentest.Tablet, english, ""},
+		"noting-phone":   {screentest.Phone, screentest.ViOptions(1), ""},
+		"noting-200":     {screentest.Phone, screentest.ViOptions(2), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := screentest.FakeTakingMinutes()
+			s := screentest.New(t, f, c.look, c.size)
+			area(s).OpenMinutes("m")
+			if c.write != "" {
+				f.MinutesView.Begun = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
+				s.Top().(*minutesPage).field.SetTextAndMoveToEnd(c.write)
+				s.Update()
+			}
+			s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
+			s.AssertScreenshot(name)
+		})
+	}
+}

@@ -1,0 +1,224 @@
+package projectorscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen"
+	"phonghop/shared/discovery"
+)
+
+// This file builds the projector screens that have no document page: welcome, agenda, recess and conclusion. Each uses
+// the largest text size that fits.
+
+// cardSizes is the number of text sizes to try for a card. Size 0 is the largest.
+const cardSizes = 5
+
+// headlineStyle returns the style of a card's main text for a size index.
+func headlineStyle(size int) widget.Style {
+	return []widget.Style{widget.StyleFigure, widget.StyleFigure.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(size, cardSizes-1)]
+}
+
+// cardFrame places a card between the meeting title and the clock.
+func (p *Page) cardFrame(title string, build func(size int) fyne.CanvasObject) fyne.CanvasObject {
+	var top fyne.CanvasObject
+	if title != "" {
+		top = widget.Inset(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.Secondary)))
+	}
+	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardSizes, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
+}
+
+// messageCard shows a single centered message.
+func (p *Page) messageCard(title, what, help string) fyne.CanvasObject {
+	return p.cardFrame(title, func(size int) fyne.CanvasObject {
+		// Limit the width, so that a single word is not left alone on the second line.
+		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(what, headlineStyle(size).Centered()))}
+		if help != "" {
+			objects = append(objects, widget.NewText(help, widget.StyleTitle.Centered().Colored(theme.Secondary)))
+		}
+		return widget.Column(20, objects...)
+	})
+}
+
+// recessCard shows a break, with the resume time in the largest type.
+func (p *Page) recessCard() fyne.CanvasObject {
+	v := p.data
+	switch {
+	case v.Resumes.IsZero():
+		return p.messageCard(v.Title, i18n.T("projector.paused"), "")
+	case !v.Now.Before(v.Resumes):
+		return p.messageCard(v.Title, i18n.T("projector.come_in"), "")
+	}
+	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
+		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
+			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
+			widget.NewText(i18n.Clock(v.Resumes.Local()), widget.StyleFigure.Scaled(4-0.7*float32(size)).Centered()))
+	})
+}
+
+// agendaCard shows the remaining agenda, with the running or next item in large type.
+func (p *Page) agendaCard() fyne.CanvasObject {
+	v := p.data
+	if len(v.Items) == 0 {
+		return p.messageCard("", v.Title, "")
+	}
+	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
+		first, rest := v.Items[0], v.Items[1:]
+		key := "projector.next_item"
+		if first.Current {
+			key = "agenda.running"
+		}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.Accent)), widget.NewText(numberedTitle(first), headlineStyle(size))}
+		if first.Unit != "" {
+			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.Secondary)))
+		}
+		if limit := cardSizes - 1 - size; len(rest) > 0 && limit > 0 {
+			shown := rest[:min(limit, len(rest))]
+			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
+			for _, i := range shown {
+				objects = append(objects, widget.NewText(numberedTitle(i), widget.StyleHeading))
+			}
+			if more := len(rest) - len(shown); more > 0 {
+				objects = append(objects, widget.NewText(i18n.T("projector.more_items", more), widget.StyleHeading.Colored(theme.Secondary)))
+			}
+		}
+		return widget.Column(14, objects...)
+	})
+}
+
+// conclusionCard shows the conclusion of the item, so that the room can read it before approval.
+func (p *Page) conclusionCard() fyne.CanvasObject {
+	v := p.data
+	is := v.Item.Conclusion
+	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
+		state := widget.NewText(i18n.T("conclusion.open"), widget.StyleHeading.Colored(theme.Notice))
+		if !is.Approved.IsZero() {
+			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
+		}
+		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}
+		return widget.Column(14, widget.Row(20, 0, widget.NewText(i18n.T("conclusion.title"), widget.StyleTitle), state), pane.Paragraphs(is.Text, styles[min(size, len(styles)-1)]))
+	})
+}
+
+// maxAttendeeNames is how many expected attendees the projector shows at once.
+const maxAttendeeNames = 9
+
+// welcomeCard shows the room, the meeting, the expected attendees and how to join, before the meeting starts.
+func (p *Page) welcomeCard() fyne.CanvasObject {
+	v := p.data
+	return p.cardFrame("", func(size int) fyne.CanvasObject {
+		joinObjects := p.joinInfo()
+		if v.Title == "" {
+			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.Room, headlineStyle(size).Centered())}, joinObjects...)...)
+		}
+		objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, headlineStyle(size+1))}
+		if when := p.startLabel(); when != "" {
+			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.Accent)))
+		}
+		objects = append(objects, expectedAttendees(v, max(maxAttendeeNames-size, 3), p.slideIndex())...)
+		if len(joinObjects) == 0 {
+			return widget.Column(12, objects...)
+		}
+		return widget.Row(40, 0, widget.Column(12, objects...), widget.Column(10, joinObjects...))
+	})
+}
+
+// startLabel returns the start time and venue.
+func (p *Page) startLabel() string {
+	if p.data.Starts.IsZero() {
+		return p.data.Place
+	}
+	return display.JoinWithDots(i18n.Clock(p.data.Starts.Local()), p.data.Place)
+}
+
+// expectedAttendees lists the expected attendees. A long list is shown in rotating parts.
+func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObject {
+	if len(v.Expected) == 0 && v.Guests == 0 {
+		return nil
+	}
+	part, from := votescreen.Paginate(v.Expected, limit, slide)
+	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.Secondary))}
+	var names []fyne.CanvasObject
+	for _, e := range part {
+		name := e.Name
+		if e.For != "" {
+			name = i18n.T("projector.stands_in", e.Name, e.For)
+		}
+		names = append(names, widget.NewText(display.JoinWithDots(name, e.Position), widget.StyleLead))
+	}
+	if v.Guests > 0 {
+		names = append(names, widget.NewText(i18n.T("projector.guests", v.Guests), widget.StyleLead.Colored(theme.Secondary)))
+	}
+	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.Expected))...)...))
+}
+
+// joinInfo returns the QR code, the server address and the key fingerprint to compare.
+func (p *Page) joinInfo() (out []fyne.CanvasObject) {
+	v := p.data
+	if code := p.qrCode(); code != nil {
+		out = append(out, code, widget.NewText(i18n.T("projector.join_help"), widget.StyleLead.Centered()))
+	}
+	if v.JoinURL != "" {
+		out = append(out, widget.NewText(v.JoinURL, widget.StyleLead.Centered()))
+	}
+	if v.KeyCode != "" {
+		out = append(out, widget.NewText(i18n.T("projector.code")+": "+v.KeyCode, widget.StyleLead.Centered().Colored(theme.Secondary)))
+	}
+	return out
+}
+
+// qrSide is the side length of the QR code at 100 % scale.
+const qrSide = 280
+
+func (p *Page) qrCode() fyne.CanvasObject {
+	link := p.data.JoinLink
+	if link == "" {
+		return nil
+	}
+	if link != p.link {
+		img, err := discovery.QRImage(link, 8)
+		if err != nil {
+			return nil
+		}
+		p.link, p.qr = link, img
+	}
+	picture := canvas.NewImageFromImage(p.qr)
+	picture.ScaleMode = canvas.ImageScalePixels
+	picture.FillMode = canvas.ImageFillContain
+	picture.SetMinSize(fyne.NewSquareSize(theme.Scaled(qrSide)))
+	return picture
+}
+
+// stripItemDetails returns a copy of the items without the fields that the projector does not show.
+func stripItemDetails(all []agenda.ItemRow) []agenda.ItemRow {
+	out := slices.Clone(all)
+	for i := range out {
+		out[i].Used, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil
+	}
+	return out
+}
+
+// seatingPlan draws the seating plan for the projector. Guests are not named, because their agenda item may be
+// restricted.
+func (p *Page) seatingPlan() fyne.CanvasObject {
+	v := p.data.Seats
+	seats := make([]chart.Seat, len(v.Seats))
+	for i, s := range v.Seats {
+		seats[i] = chart.Seat{X: float32(s.At.X), Y: float32(s.At.Y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s)}
+		if s.Guest {
+			seats[i].Name = ""
+		}
+	}
+	top := widget.Inset(40, 12, widget.Flow(24, widget.NewText(i18n.T("seats.title"), widget.StyleHeading), widget.Flow(16, p.speakerLabel()...)))
+	return widget.Frame(top, chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight(), p.footer())
+}

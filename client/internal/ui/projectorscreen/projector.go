@@ -1,0 +1,332 @@
+package projectorscreen
+
+import (
+	"image"
+	"time"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/inkview"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/votescreen"
+	"phonghop/shared/domain/meeting"
+)
+
+// projectorBaseSize is the length of the window's shorter side at which the projector view has 100 % scale; larger
+// windows scale up. A line of body text is then 1/30 of the screen height, readable from eight metres.
+const projectorBaseSize = 560
+
+// Page is the view for the room's shared screen. It has no controls and shows only what the whole room may
+// see.
+type Page struct {
+	*Area
+	data        chair.ProjectorView
+	page        *pageview.PageView
+	ink         *inkview.View
+	doc         display.Document
+	shown       display.Document
+	hash        string
+	lastFailure time.Time
+	link        string
+	qr          image.Image
+	viewport    session.Viewport
+	// resultVote is the vote whose result was shown last. resultSpot is the position presented at that time;
+	// presenting another page hides the result.
+	resultVote agenda.VoteRef
+	resultSpot agenda.Position
+}
+
+// NewPage returns the projector view.
+func (a *Area) NewPage() *Page {
+	p := &Page{Area: a, page: pageview.NewPageView()}
+	p.ink = inkview.New(p.page, inkview.Callbacks{})
+	p.page.SetMargin(4)
+	p.page.SetFit(pageview.FitText)
+	return p
+}
+
+type projectorModel struct {
+	View  chair.ProjectorView
+	Hash  string
+	Scale float32
+	Slide int
+}
+
+// slideInterval is how long each part is shown when the content does not fit on the projector.
+const slideInterval = 8 * time.Second
+
+// slideIndex returns a counter that advances every slideInterval, or 0 while a document page is shown.
+func (p *Page) slideIndex() int {
+	if p.data.Now.IsZero() || p.data.Vote == nil && p.showsCurrentItem() && p.data.Page > 0 {
+		return 0
+	}
+	return int(p.data.Now.Unix() / int64(slideInterval/time.Second))
+}
+
+// showsCurrentItem reports whether the projector shows the vote or the page of the running item.
+func (p *Page) showsCurrentItem() bool {
+	v := p.data
+	return v.Phase == meeting.Open && !v.RestrictedNow && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.showsConclusion() && len(v.Seats.Seats) == 0
+}
+
+// showsConclusion reports whether the projector shows the conclusion of the running item.
+func (p *Page) showsConclusion() bool {
+	return p.data.Mode == meeting.ProjectorConclusion && p.data.Item.Conclusion.Number > 0
+}
+
+// Model implements shell.View.
+func (p *Page) Model() any {
+	p.data = p.Chair.Projector()
+	p.hideStaleResult()
+	size := p.Shell.Window.Canvas().Size()
+	scale := max(min(size.Height, size.Width)/projectorBaseSize, theme.MinScale)
+	p.Shell.ApplyTheme(scale)
+	p.loadDocument()
+	p.followViewport()
+	p.showInk()
+	m := p.data
+	m.Now = m.Now.Truncate(time.Minute)
+	m.Viewport = nil
+	if v := m.Vote; v != nil {
+		shown := *v
+		shown.Remaining = shown.Remaining.Truncate(time.Second)
+		m.Vote = &shown
+	}
+	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
+	m.Items = stripItemDetails(m.Items)
+	m.Document.Progress = session.DownloadProgress{}
+	m.Status = agenda.Status{Link: m.Status.Link}
+	return projectorModel{m, p.hash, scale, p.slideIndex()}
+}
+
+// loadDocument loads the presented document and retries a few seconds after a failure. The old page stays until the
+// new one is ready.
+func (p *Page) loadDocument() {
+	const again = 3 * time.Second
+	want := p.data.Hash
+	if want == "" {
+		p.doc, p.hash = nil, ""
+		return
+	}
+	if want == p.hash || p.data.Now.Sub(p.lastFailure) < again && p.data.Now.After(p.lastFailure) {
+		return
+	}
+	doc, code := p.LoadDocument(p.data.Meeting, p.data.Position.Item, want)
+	if doc != nil {
+		p.doc, p.hash = doc, want
+	} else if code != "" {
+		p.lastFailure = p.data.Now
+	}
+}
+
+// followViewport fits the page to its text width and scrolls to the presenter's position, or fits the whole page if
+// the presenter shows all of it.
+func (p *Page) followViewport() {
+	part := session.Viewport{}
+	if p.data.Viewport != nil {
+		part = *p.data.Viewport
+	}
+	if part == p.viewport || p.doc == nil {
+		return
+	}
+	p.viewport = part
+	if part.Height > 0.97 {
+		p.page.SetFit(pageview.FitPage)
+		return
+	}
+	_, h := p.doc.PageSize(p.data.Page)
+	p.page.SetFit(pageview.FitText)
+	p.page.ScrollTo(float32(part.Top) * h)
+}
+
+// showInk shows the shared annotation layer of the page and the presenter's laser pointer.
+func (p *Page) showInk() {
+	v := annotations.InkView{}
+	if p.doc != nil && p.hash == p.data.Hash {
+		v = p.Chair.ProjectorInk()
+	}
+	if at := v.Laser; at != nil { // keep the pointer in view
+		p.page.Reveal(pageview.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
+	}
+	p.ink.Show(v)
+}
+
+// Title implements shell.View.
+func (p *Page) Title() string { return i18n.T("role.projector") }
+
+// Close implements shell.View.
+func (p *Page) Close() {
+	p.ink.Close()
+	p.page.Close()
+	p.Shell.ApplyTheme(0)
+}
+
+// TypedRune implements shell.View.
+func (p *Page) TypedRune(rune) {}
+
+// TypedKey toggles full-screen mode on F11 or F.
+func (p *Page) TypedKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyF11 || e.Name == fyne.KeyF {
+		p.Shell.Window.SetFullScreen(!p.Shell.Window.FullScreen())
+	}
+}
+
+// Back leaves full-screen mode. There is no screen to go back to.
+func (p *Page) Back() bool {
+	p.Shell.Window.SetFullScreen(false)
+	return true
+}
+
+// Draw implements shell.View.
+func (p *Page) Draw() fyne.CanvasObject {
+	v := p.data
+	if !p.showsCurrentItem() || p.doc == nil || v.Page == 0 {
+		p.shown = nil
+		p.page.SetSource(nil, 1)
+	}
+	switch {
+	case v.Meeting == "" || v.AwaitingSitting || v.Phase == meeting.Published || v.Phase == meeting.Draft:
+		return p.welcomeCard()
+	case v.Phase == meeting.Paused:
+		return p.recessCard()
+	case v.Phase == meeting.Closed:
+		return p.messageCard(v.Title, i18n.T("projector.closed"), i18n.T("projector.thanks"))
+	case v.Phase == meeting.Adjourned:
+		return p.messageCard(v.Title, i18n.T("chair.adjourned"), i18n.T("projector.thanks"))
+	case v.RestrictedNow:
+		return p.messageCard(v.Title, i18n.T("state.restricted_now"), "")
+	case v.Mode == meeting.ProjectorTitle:
+		return p.messageCard("", v.Title, "")
+	case len(v.Seats.Seats) > 0:
+		return p.seatingPlan()
+	case p.showsConclusion():
+		return p.conclusionCard()
+	case !p.showsCurrentItem():
+		return p.agendaCard()
+	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
+		top := widget.Inset(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.Secondary)))
+		return widget.Frame(top, votescreen.ProjectorView(*v.Vote, p.slideIndex()), p.footer())
+	case v.Page == 0:
+		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
+	case p.doc == nil:
+		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
+	}
+	p.showPage()
+	return widget.Frame(p.header(), p.page, nil)
+}
+
+// hideStaleResult hides an announced vote result once another page is presented.
+func (p *Page) hideStaleResult() {
+	v := p.data.Vote
+	if v == nil || v.Result == nil {
+		return
+	}
+	if v.VoteRef != p.resultVote {
+		p.resultVote, p.resultSpot = v.VoteRef, p.data.Position
+	}
+	if p.resultSpot != p.data.Position {
+		p.data.Vote = nil
+	}
+}
+
+func (p *Page) showPage() {
+	if p.shown != p.doc {
+		p.shown = p.doc
+		p.page.SetSource(p.doc, p.data.Page)
+	} else if p.page.Page() != p.data.Page {
+		p.page.SetPage(p.data.Page)
+	} else {
+		return
+	}
+	p.viewport = session.Viewport{} // a new page starts at the top, so apply the presenter's position again
+	p.followViewport()
+}
+
+// numberedTitle returns the number and title of an item.
+func numberedTitle(i agenda.ItemRow) string { return i.Number + ". " + display.ItemTitle(i) }
+
+// maxOneLineTitleRunes is the combined length of the meeting and item titles that fits on one line above the page.
+const maxOneLineTitleRunes = 60
+
+// maxLargeTitleRunes is the longest title shown in large type. The projector never truncates, so longer titles use a
+// smaller font.
+const maxLargeTitleRunes = 160
+
+// projectorTitleStyle returns the style of a meeting title shown next to larger content.
+func projectorTitleStyle(title string) widget.Style {
+	if utf8.RuneCountInString(title) > maxLargeTitleRunes {
+		return widget.StyleBody
+	}
+	return widget.StyleHeading
+}
+
+// header builds the single line above the page: item, presenter, page number and time.
+func (p *Page) header() fyne.CanvasObject {
+	v := p.data
+	item := numberedTitle(v.Item)
+	titles := []fyne.CanvasObject{}
+	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= maxOneLineTitleRunes {
+		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary.Colored(theme.Secondary)))
+	}
+	style := widget.StyleLead
+	switch n := utf8.RuneCountInString(item); {
+	case n > maxLargeTitleRunes:
+		style = widget.StyleSecondary.Colored(theme.Foreground)
+	case n > maxOneLineTitleRunes:
+		style = widget.StyleStrong
+	}
+	objects := append(titles, widget.NewText(item, style))
+	stretch := len(objects) - 1
+	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.Speaker != "" { // a long title displaces the name of someone who only turns pages
+		objects = append(objects, p.speakerLabel()...)
+	}
+	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.Pages), widget.StyleStrong.Colored(theme.Secondary)))
+	// While offline, the last page stays visible with a small indicator.
+	if mark := display.ConnectionChip(v.Status); mark != nil {
+		objects = append(objects, mark)
+	}
+	return widget.Inset(24, 4, widget.Row(16, stretch, append(objects, p.clock())...))
+}
+
+// speakerLabel names the person who has the floor, or else the presenter.
+func (p *Page) speakerLabel() []fyne.CanvasObject {
+	v := p.data
+	if v.Speaker != "" {
+		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.Speaker), widget.StyleStrong))}
+	}
+	if v.Presenter == "" {
+		return nil
+	}
+	// The person who turns the pages is not always the reporter; only the agenda names the reporter.
+	who := "projector.turns"
+	if v.PresenterIsReporter {
+		who = "presenter.is"
+	}
+	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(i18n.T(who, v.Presenter), widget.StyleStrong))}
+}
+
+// footer shows the time and the connection state on screens without a page.
+func (p *Page) footer() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.Column(0)}
+	if mark := display.ConnectionChip(p.data.Status); mark != nil {
+		objects = append(objects, mark)
+	}
+	return widget.Inset(28, 8, widget.Row(20, 0, append(objects, p.clock())...))
+}
+
+func (p *Page) clock() fyne.CanvasObject {
+	if p.data.Now.IsZero() {
+		return widget.Column(0)
+	}
+	return widget.NewText(i18n.Clock(p.data.Now.Local()), widget.StyleLead)
+}

@@ -1,0 +1,284 @@
+package projectorscreen
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+func TestProjectorShowsFullConclusion(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ProjectorView.Mode, f.ProjectorView.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: screentest.SampleConclusion}
+	see := func(change func(*chair.ProjectorView)) string {
+		change(&f.ProjectorView)
+		s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, projectorSizes[0])
+		var out []string
+		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
+			out = append(out, x.Text)
+		}
+		return strings.Join(out, " ")
+	}
+	if got := see(func(*chair.ProjectorView) {}); !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
+		t.Errorf("%s", got)
+	}
+	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.Approved = screentest.Monday }); !strings.Contains(got, i18n.T("conclusion.approved")) {
+		t.Errorf("approved: %s", got)
+	}
+	if got := see(func(v *chair.ProjectorView) { v.RestrictedNow = true }); strings.Contains(got, "10/12/2026") {
+		t.Errorf("restricted: %s", got)
+	}
+}
+
+// The projector cannot scroll, so content must fit completely or be omitted.
+func TestExtremeDataFitsProjector(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 1280, Height: 720}, {Width: 1920, Height: 1080}, {Width: 3840, Height: 2160}, {Width: 720, Height: 1280}} {
+		for name, change := range map[string]func(*chair.ProjectorView){
+			"page":    func(*chair.ProjectorView) {},
+			"welcome": func(v *chair.ProjectorView) { v.Phase = meeting.Published },
+			"item":    func(v *chair.ProjectorView) { v.Page = 0 },
+		} {
+			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
+				f := screentest.FakeWithExtremeData()
+				f.ProjectorView = screentest.SampleProjector()
+				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.Room = screentest.LongWords, f.MeetingView.Items[0], screentest.LongWords, screentest.LongName, screentest.LongName
+				change(&f.ProjectorView)
+				s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, size)
+				s.Update()
+				for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
+					t.Error(what)
+				}
+			})
+		}
+	}
+}
+
+// projectorStates returns the states of the projector view in the order of a meeting.
+func projectorStates() []struct {
+	name   string
+	change func(*chair.ProjectorView)
+} {
+	comes := []chair.ExpectedAttendee{
+		{Name: "Trần Minh Khôi", Position: "Chủ tịch Ủy ban nhân dân"}, {Name: "Nguyễn Thị Hòa", Position: "Phó Chủ tịch Ủy ban nhân dân"},
+		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", For: "Vũ Đình Nam"}, {Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
+		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"}, {Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
+		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
+	}
+	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	vote := func(v *chair.ProjectorView) *votes.ProjectedVote {
+		out := &votes.ProjectedVote{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
+			Mode: poll.NamedLive, State: meeting.Polling, Turnout: 14, Voters: 19}
+		for _, o := range p.Options {
+			out.Choices = append(out.Choices, votes.Choice{Label: o.Phrase(), Side: o.Side})
+		}
+		v.Vote = out
+		return out
+	}
+	return []struct {
+		name   string
+		change func(*chair.ProjectorView)
+	}{
+		{"room", func(v *chair.ProjectorView) { v.Meeting, v.Title, v.Phase = "", "", "" }},
+		{"welcome", func(v *chair.ProjectorView) {
+			v.Phase, v.AwaitingSitting, v.Starts, v.Place, v.Expected, v.Guests = meeting.Published, true, screentest.Monday.Add(30*time.Minute), "Phòng họp A", comes, 12
+		}},
+		{"agenda", func(v *chair.ProjectorView) {
+			v.Item, v.Page, v.Items = agenda.ItemRow{}, 0, screentest.SampleMeeting().Items[1:]
+			v.Items[0].Current = false
+		}},
+		{"page", func(*chair.ProjectorView) {}},
+		{"speaker", func(v *chair.ProjectorView) { v.Speaker = "Nguyễn Hoàng Phương Thảo" }},
+		{"vote", func(v *chair.ProjectorView) { vote(v) }},
+		{"result", func(v *chair.ProjectorView) {
+			shown := vote(v)
+			shown.State = meeting.Announced
+			roll, voteCards := poll.Roll{}, poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
+			for i := range 19 {
+				id := poll.PersonID(fmt.Sprintf("p%02d", i))
+				roll.Members, roll.Voters = append(roll.Members, id), append(roll.Voters, id)
+				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
+			}
+			t := poll.Tally(p, roll, voteCards)
+			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.Headline(p), Sentence: t.Sentence(p), Source: t.Rule.Phrase(),
+				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
+			for i, o := range t.Options {
+				shown.Result.Outcomes = append(shown.Result.Outcomes, votes.Outcome{Choice: shown.Choices[i], Count: o.Count})
+			}
+		}},
+		{"conclusion", func(v *chair.ProjectorView) {
+			v.Mode, v.Item.Conclusion = meeting.ProjectorConclusion, agenda.Conclusion{Number: 1, Text: screentest.SampleConclusion}
+		}},
+		{"restricted", func(v *chair.ProjectorView) {
+			v.RestrictedNow, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
+		}},
+		{"break", func(v *chair.ProjectorView) {
+			v.Phase, v.Resumes = meeting.Paused, screentest.Monday.Add(15*time.Minute)
+		}},
+		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.Resumes = meeting.Paused, screentest.Monday }},
+		{"thanks", func(v *chair.ProjectorView) { v.Phase = meeting.Closed }},
+	}
+}
+
+var projectorSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 2160}}
+
+// Each state is compared with a golden image at both resolutions.
+func TestProjectorScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, size := range projectorSizes {
+		for _, w := range projectorStates() {
+			name := fmt.Sprintf("wall-%s-%.0f", w.name, size.Height)
+			t.Run(name, func(t *testing.T) {
+				f := screentest.SignedInFake()
+				w.change(&f.ProjectorView)
+				s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, size)
+				s.AssertScreenshot(name)
+			})
+		}
+	}
+}
+
+// minLineHeightFraction is the minimum line height, as a fraction of the screen height, that is readable from eight
+// metres.
+const minLineHeightFraction = 1.0 / 27
+
+// All text except that of the document page must be readable from the back of the room.
+func TestProjectorTextIsLargeEnough(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, size := range projectorSizes {
+		for _, w := range projectorStates() {
+			for _, l := range []i18n.Language{i18n.Vietnamese, i18n.English} {
+				t.Run(fmt.Sprintf("%s %.0f %s", w.name, size.Height, l), func(t *testing.T) {
+					f := screentest.SignedInFake()
+					w.change(&f.ProjectorView)
+					s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, Projector: true}, size)
+					for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
+						if x.Kind == "line" && float32(x.H) < minLineHeightFraction*size.Height {
+							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
+						}
+					}
+					for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
+						t.Error(what)
+					}
+				})
+			}
+		}
+	}
+}
+
+// The chair's selection overrides the automatic content; a restricted item overrides both.
+func TestProjectorShowsChairSelection(t *testing.T) {
+	f := screentest.SignedInFake()
+	for _, w := range projectorStates() {
+		if w.name == "vote" {
+			w.change(&f.ProjectorView)
+		}
+	}
+	f.ProjectorView.Items = screentest.SampleMeeting().Items[1:]
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
+	question := f.ProjectorView.Vote.Question[:20]
+	see := func(w meeting.ProjectorView) string {
+		f.ProjectorView.Mode = w
+		s.Update()
+		var out []string
+		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
+			out = append(out, x.Text)
+		}
+		return strings.Join(out, " ")
+	}
+	if !strings.Contains(see(meeting.ProjectorAuto), question) {
+		t.Error("the vote is not shown automatically")
+	}
+	if got := see(meeting.ProjectorPage); strings.Contains(got, question) || !strings.Contains(got, i18n.T("projector.page", 6, 27)) {
+		t.Errorf("the page: %s", got)
+	}
+	if got := see(meeting.ProjectorAgenda); strings.Contains(got, question) || !strings.Contains(got, i18n.T("agenda.running")) {
+		t.Errorf("the agenda: %s", got)
+	}
+	if got := see(meeting.ProjectorTitle); strings.Contains(got, "Dự toán") || !strings.Contains(got, "Phiên họp thường kỳ") {
+		t.Errorf("the title: %s", got)
+	}
+	f.ProjectorView.RestrictedNow = true
+	for _, w := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda, meeting.ProjectorPage, meeting.ProjectorTitle} {
+		if got := see(w); strings.Contains(got, "Dự toán") || !strings.Contains(got, i18n.T("state.restricted_now")) {
+			t.Errorf("restricted, chosen %q: %s", w, got)
+		}
+	}
+}
+
+// The projector fits a portrait page to its text width at the presenter's position, also after a page turn. It shows
+// the whole page if the presenter asks for that.
+func TestProjectorFollowsPresenterViewport(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, shell.Options{Projector: true}, fyne.NewSize(1280, 720))
+	p, ok := s.Top().(*Page)
+	if !ok {
+		t.Fatal("the projector view is not shown")
+	}
+	place := func(page int, top, height float64) pageview.PageRect {
+		f.ProjectorView.Page, f.ProjectorView.Position.Place.Page = page, page
+		f.ProjectorView.Viewport = &session.Viewport{Place: meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page}, Top: top, Height: height}
+		s.Update()
+		return p.page.VisibleRect()
+	}
+	_, h := f.Doc.PageSize(1)
+	if v := p.page.VisibleRect(); p.page.Fit() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
+		t.Errorf("initial region = %+v, page height %v", v, h)
+	}
+	if v := place(5, 0.5, reader.ProjectorViewportHeight); v.Y < 0.49*h || v.Y > 0.51*h {
+		t.Errorf("page 5 is shown from %v of %v", v.Y, h)
+	}
+	if v := place(5, 0, 1); v.H < 0.99*h {
+		t.Errorf("the whole page was requested, but the region is %+v", v)
+	}
+	place(5, 0, reader.ProjectorViewportHeight)
+	f.InkView.Laser = &session.Laser{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
+	s.Update()
+	if v := p.page.VisibleRect(); v.Y > 700 || v.Y+v.H < 700 {
+		t.Errorf("the laser is at 700, outside the region %+v", v)
+	}
+}
+
+func TestProjectorHidesRestrictedItem(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, shell.Options{Preferences: screentest.ViOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
+	if !s.Shows("2. Dự toán ngân sách nhà nước năm 2027") {
+		t.Fatal("the running item is not named")
+	}
+	f.ProjectorView.RestrictedNow = true
+	s.Update()
+	if s.Shows("Dự toán") || s.Shows("Lê Thu Hà") || !s.Shows(i18n.T("state.restricted_now")) {
+		t.Error("a restricted item must be shown only by a neutral message")
+	}
+	s.PressKey(fyne.KeyEscape)
+	if len(s.Views()) != 1 {
+		t.Error("Escape leaves the projector view")
+	}
+}
+
+func TestProjectorAccountOpensProjectorView(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.MeetingsView.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", Screen: true}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.ProjectorSize)
+	if _, ok := s.Top().(*Page); !ok {
+		t.Errorf("a projector account sees %T", s.Top())
+	}
+}

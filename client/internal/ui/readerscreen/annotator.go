@@ -1,0 +1,291 @@
+package readerscreen
+
+import (
+	"context"
+	"image/color"
+	"net/url"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/dialog"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/inkview"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/protocol"
+)
+
+// annotator handles annotation in the reader: the ink layer over the page, the palette and the text note dialog.
+type annotator struct {
+	reader           *Page
+	view             *inkview.View
+	data             annotations.InkView
+	draftCheckedHash string // hash of the document last checked for a note draft
+
+	textCache   map[pageKey]protocol.PageText
+	textLoading map[pageKey]bool
+	scroll      *widget.Scroll
+	export      *annotations.DownloadProgress // progress of the running export, or nil
+	cancel      context.CancelFunc
+	ctx         context.Context
+}
+
+// pageKey identifies a page by document hash and page number.
+type pageKey struct {
+	hash string
+	page int
+}
+
+// maxCachedPageTexts limits the page texts cached for text highlighting.
+const maxCachedPageTexts = 20
+
+func newAnnotator(r *Page) *annotator {
+	p := &annotator{reader: r, textCache: map[pageKey]protocol.PageText{}, textLoading: map[pageKey]bool{}, scroll: pane.NewScroll()}
+	p.ctx, p.cancel = context.WithCancel(context.Background())
+	a, id := r.Area, r.id
+	p.view = inkview.New(r.page, inkview.Callbacks{
+		OnStroke: func(to annotations.InkTarget, s ink.Stroke) { p.handleResult(a.Ink.AddStroke(id, to, s)) },
+		OnErase: func(to annotations.InkTarget, all []annotations.EraseResult) {
+			p.handleResult(a.Ink.EraseStrokes(id, to, all))
+		},
+		OnLiveStroke: func(to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+			a.Ink.SendLiveStroke(id, to, s, from, points)
+		},
+		OnLaser:            func(x, y float64, off bool) { a.Ink.MoveLaser(id, x, y, off) },
+		OnNote:             p.startNote,
+		PageText:           p.pageText,
+		OnSelectionChanged: func() { r.Shell.Refresh() },
+	})
+	return p
+}
+
+func (p *annotator) close() {
+	p.cancel()
+	p.view.Close()
+}
+
+// handleResult updates the screen after a command and shows a refusal, if any.
+func (p *annotator) handleResult(code string) { p.reader.Shell.ShowResult(code) }
+
+// annotatorState is the visible annotation state, apart from the strokes themselves.
+type annotatorState struct {
+	Drawing                                  bool
+	Pen                                      annotations.PenSettings
+	Shared, MayShare                         bool
+	ShareDeniedKey                           string
+	CanUndo, CanRedo, CanPoint               bool
+	OpenToAll, Locked, Hidden                bool
+	CanOpenToAll, CanLock, CanHide, CanClear bool
+	OldVersion, Selected                     int
+	AnnotatedPages                           string
+	Authors                                  string
+	Stylus                                   bool
+	Orphaned                                 agenda.Position // where the strokes are that could not be moved to this version
+}
+
+// model loads and shows the current annotations, and returns the visible state.
+func (p *annotator) model() annotatorState {
+	r := p.reader
+	p.data = annotations.InkView{}
+	if r.doc != nil && r.hash == r.data.Hash {
+		p.data = r.Ink.Ink(r.id)
+	}
+	p.view.Show(p.data)
+	p.restoreNoteDraft()
+	r.showAdjacentInk()
+	v := p.data
+	var pages, people []string
+	for _, n := range v.AnnotatedPages {
+		pages = append(pages, i18n.Number(n))
+	}
+	for _, w := range v.Authors {
+		people = append(people, i18n.T("ink.writer", w.Name, w.Strokes))
+	}
+	return annotatorState{p.view.Drawing(), v.Pen, v.Target.Shared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanPoint, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedSpot()}
+}
+
+// toggle switches between reading and annotating.
+func (p *annotator) toggle() {
+	p.setEnabled(!p.view.Drawing())
+}
+
+func (p *annotator) setEnabled(on bool) {
+	r := p.reader
+	p.view.SetDrawing(on)
+	r.barsHidden = false
+	if on {
+		r.reflow.on = false
+		r.panel = noPanel
+		r.Shell.Window.Canvas().Unfocus()
+	} else if p.data.Target.Shared {
+		r.Ink.ShareInk(r.id, false)
+	}
+	r.Shell.Redraw()
+}
+
+// setShared selects the shared or the private layer.
+func (p *annotator) setShared(on bool) {
+	r := p.reader
+	if on && !p.data.MayShare {
+		r.Shell.Toast(i18n.T(p.data.ShareDeniedKey))
+		r.Shell.Redraw()
+		return
+	}
+	p.handleResult(r.Ink.ShareInk(r.id, on))
+	r.Shell.Redraw()
+}
+
+func (p *annotator) applySettings(h annotations.PenSettings) {
+	p.reader.Ink.SetPenSettings(h)
+	if p.reader.panel == inkPanel && p.reader.isNarrowReader() {
+		p.reader.panel = noPanel
+	}
+	p.reader.Shell.Redraw()
+}
+
+// pageText returns the text of the current page. On a cache miss it starts a background fetch and returns false.
+func (p *annotator) pageText() (protocol.PageText, bool) {
+	r := p.reader
+	key := pageKey{r.hash, r.data.Page}
+	if t, ok := p.textCache[key]; ok {
+		return t, len(t.Lines) > 0
+	}
+	doc := r.doc
+	if doc == nil || p.textLoading[key] {
+		return protocol.PageText{}, false
+	}
+	p.textLoading[key] = true
+	go func() {
+		t, err := doc.Text(p.ctx, key.page)
+		mainthread.Do(func() {
+			delete(p.textLoading, key)
+			if err != nil {
+				return
+			}
+			if len(p.textCache) >= maxCachedPageTexts {
+				clear(p.textCache)
+			}
+			p.textCache[key] = t
+		})
+	}()
+	return protocol.PageText{}, false
+}
+
+// noteRunesPerLine estimates how many runes of a text note fit in a width given in points.
+func noteRunesPerLine(h annotations.PenSettings, points float64) int {
+	size := ink.Stroke{Tool: ink.Note, Width: h.Width}.Thickness()
+	return max(int(points/(size*0.58)), 8)
+}
+
+// wrapText wraps text at word boundaries to lines of the given number of runes.
+func wrapText(text string, letters int) string {
+	var lines []string
+	for written := range strings.Lines(text) {
+		line := ""
+		for _, word := range strings.Fields(written) {
+			if line != "" && len([]rune(line))+1+len([]rune(word)) > letters {
+				lines, line = append(lines, line), ""
+			}
+			if line != "" {
+				line += " "
+			}
+			line += word
+		}
+		lines = append(lines, line)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// withLayerBorder draws a border around the page while the user annotates the shared layer.
+func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
+	if !p.view.Drawing() || !p.data.Target.Shared {
+		return page
+	}
+	edge := canvas.NewRectangle(color.Transparent)
+	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.Shared), theme.Scaled(5)
+	return container.NewStack(page, edge)
+}
+
+// layerChip names the active layer, or returns nil if the user is not annotating.
+func (p *annotator) layerChip() fyne.CanvasObject {
+	switch {
+	case !p.view.Drawing():
+		return nil
+	case p.data.Target.Shared:
+		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)
+	}
+	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral)
+}
+
+// exportPDF saves the current document as a PDF. An annotated copy is named as a copy, because signatures apply only
+// to the original.
+func (p *annotator) exportPDF(which session.DownloadVariant) {
+	r := p.reader
+	if fyne.CurrentDevice().IsBrowser() {
+		if u, err := url.Parse(r.Ink.DownloadURL(r.id, which)); err == nil {
+			_ = fyne.CurrentApp().OpenURL(u) // the browser reports the outcome
+		}
+		return
+	}
+	save := dialog.NewFileSave(func(to fyne.URIWriteCloser, err error) {
+		if err != nil {
+			r.Shell.ShowResult(device.ErrorCode(err))
+			return
+		}
+		if to == nil {
+			return // cancelled
+		}
+		r.Ink.Download(r.id, which, to, func(code string) {
+			mainthread.Do(func() {
+				if code != "" {
+					r.Shell.ShowResult(code)
+					return
+				}
+				r.Shell.Toast(i18n.T("ink.taken_home"))
+			})
+		})
+	}, r.Shell.Window)
+	save.SetFileName(exportFileName(r.data.Document.Title, which))
+	save.Show()
+}
+
+func exportFileName(title string, which session.DownloadVariant) string {
+	name := annotations.SanitizeFileName(title)
+	if which != session.Original {
+		name = i18n.T("ink.copy_name", name)
+	}
+	return name + ".pdf"
+}
+
+// orphanedSpot returns the matching page of an earlier version that has annotations which could not be moved to this
+// version, or the zero value.
+func (p *annotator) orphanedSpot() agenda.Position {
+	if len(p.data.Unanchored) == 0 {
+		return agenda.Position{}
+	}
+	return p.data.Unanchored[0].Position
+}
+
+// orphanedNotesButton returns the button that opens annotations left on an earlier version, or nil if there are none.
+func (p *annotator) orphanedNotesButton() fyne.CanvasObject {
+	at, r := p.orphanedSpot(), p.reader
+	if at.IsZero() {
+		return nil
+	}
+	return widget.NewIconButton(icons.Pencil, i18n.T("ink.left_on", at.Place.Version), func() {
+		r.Shell.ShowResult(r.Reader.OpenDocument(r.id, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
+		r.Shell.Redraw()
+	}).WithLabelBeside()
+}

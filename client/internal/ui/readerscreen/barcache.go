@@ -1,0 +1,75 @@
+package readerscreen
+
+import (
+	"reflect"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// barCache caches the top and bottom bars with the model they were built from. A page turn changes only the page
+// number. Rebuilding the bars would take longer than drawing the page, and Fyne retains discarded objects for a
+// minute.
+type barCache struct {
+	model       readerModel
+	digits      int // length of the page number text, which affects the row width
+	top, bottom fyne.CanvasObject
+	pagers      []pager
+}
+
+// pager holds the page buttons of one toolbar variant. number is nil if it does not fit.
+type pager struct {
+	previous, next *widget.IconButton
+	number         *widget.Button
+}
+
+func (t pager) update(r *Page) {
+	t.previous.SetEnabled(r.data.CanPrevious)
+	t.next.SetEnabled(r.data.CanNext)
+	if t.number != nil {
+		t.number.SetLabel(r.pageNumberLabel())
+	}
+}
+
+// drawBars returns the top and bottom bars, either of which may be nil. It reuses the cached bars if only the page has
+// changed.
+func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
+	m, digits := barModel(r.lastModel), len(r.pageNumberLabel())
+	if r.panel == noPanel && digits == r.bars.digits && len(r.bars.pagers) > 0 && reflect.DeepEqual(m, r.bars.model) {
+		for _, t := range r.bars.pagers {
+			t.update(r)
+		}
+		return r.bars.top, r.bars.bottom
+	}
+	r.bars = barCache{model: m, digits: digits}
+	if !r.barsHidden {
+		r.bars.top = r.topBar()
+		if strip := r.tabs.strip(); strip != nil && r.hasInlineTabs() {
+			r.bars.top = r.topBarWithTabs(strip)
+		} else if strip != nil {
+			r.bars.top = widget.Column(0, r.bars.top, strip, widget.Divider())
+		}
+	}
+	r.bars.bottom = r.footer()
+	return r.bars.top, r.bars.bottom
+}
+
+// barModel reduces m to the state that the bars show, excluding the page number and arrows.
+func barModel(m readerModel) readerModel {
+	v := &m.View
+	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)
+	v.CanPrevious, v.CanNext, v.Bookmarked, v.CanGoBack, v.CanGoForward = false, false, false, false, false
+	if !v.OffPresentedPage { // the back-to-presenter button is hidden
+		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
+	}
+	m.TextLayer = textLayerState{}
+	m.Tabs = slices.Clone(m.Tabs)
+	for i := range m.Tabs {
+		if m.Tabs[i].Current {
+			m.Tabs[i].Spot.Place.Page = 1
+		}
+	}
+	return m
+}

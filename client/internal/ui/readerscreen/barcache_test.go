@@ -1,0 +1,99 @@
+package readerscreen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// A page turn updates only the page number; any other change rebuilds the bars.
+func TestBarsAreReusedOnPageTurn(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView = screentest.FollowingView()
+	f.ReaderView.Hash, f.ReaderView.Pages = "", 27 // the page content is irrelevant
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	leaf := func(page int) {
+		f.ReaderView.Page, f.ReaderView.Position.Place.Page = page, page
+		f.ReaderView.CanPrevious, f.ReaderView.CanNext = page > 1, page < 27
+		if !f.ReaderView.OffPresentedPage {
+			f.ReaderView.Presenting.Position.Place.Page = page
+		}
+		s.Update()
+	}
+	says := func(word string) bool {
+		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, word) })
+	}
+	leaf(6)
+	foot := r.bars.bottom
+	for _, page := range []int{7, 1, 9} {
+		leaf(page)
+		if r.bars.bottom != foot {
+			t.Errorf("page %d: the toolbar was rebuilt", page)
+		}
+		if want := i18n.T("reader.page_short", page, 27); !says(want) {
+			t.Errorf("page %d: the toolbar does not show %q", page, want)
+		}
+		for _, w := range r.bars.pagers {
+			if w.previous.Enabled() != (page > 1) {
+				t.Errorf("page %d: previous button enabled = %t", page, w.previous.Enabled())
+			}
+		}
+	}
+	changes := map[string]func(){
+		"a longer number": func() { leaf(10) },
+		"apart":           func() { f.ReaderView.Following, f.ReaderView.OffPresentedPage = false, true },
+		"presenter's page while apart": func() {
+			f.ReaderView.Presenting.Position.Place.Page = 3
+		},
+		"another title": func() { f.ReaderView.Document.Title = "Tên khác" },
+		"the network":   func() { f.ReaderView.Status = agenda.Status{} },
+		"a size":        func() { s.Redraw() },
+		"a language":    func() { i18n.SetLanguage(i18n.English); s.Redraw() },
+	}
+	for _, name := range []string{"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size", "a language"} {
+		top, bottom := r.bars.top, r.bars.bottom
+		changes[name]()
+		s.Update()
+		if r.bars.top == top || r.bars.bottom == bottom {
+			t.Errorf("%s: the bars were not rebuilt", name)
+		}
+	}
+	if !says("Tên khác") {
+		t.Error("the bar does not show the document's title")
+	}
+	if want := i18n.T("reader.back_to_presenter", 3); !says(want) {
+		t.Errorf("the back button does not show %q", want)
+	}
+}
+
+// Rotating a phone changes how much of the title is shown.
+func TestTitleAdaptsToWidth(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView = screentest.FollowingView()
+	f.ReaderView.Hash = ""
+	s := screentest.New(t, f, screentest.ViOptions(1), fyne.NewSize(360, 740))
+	r := newPage(area(s), "m")
+	s.Push(r)
+	whole := func() bool {
+		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.barTitle()) })
+	}
+	for _, x := range []struct {
+		size  fyne.Size
+		whole bool
+	}{{fyne.NewSize(360, 740), false}, {fyne.NewSize(900, 600), true}, {fyne.NewSize(360, 740), false}} {
+		s.Window.Resize(x.size)
+		s.Update()
+		if got := whole(); got != x.whole {
+			t.Errorf("%v: the whole title is shown: %t", x.size, got)
+		}
+	}
+}

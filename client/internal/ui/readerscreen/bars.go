@@ -1,0 +1,431 @@
+package readerscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// minWideReaderWidth is the width from which the reader also shows document tabs and the side palette.
+const minWideReaderWidth = 760
+
+// backButtonHeight is between the normal and the tall button height, because the button takes space from the page.
+const backButtonHeight = 56
+
+// maxPhoneTitleRunes limits the title on a phone to one line, to leave space for the page. The tools panel shows the
+// full title.
+const maxPhoneTitleRunes = 34
+
+// barTitle returns the item number and the document title.
+func (r *Page) barTitle() string {
+	title := r.data.Document.Title
+	if n := r.data.ItemRow.Number; n != "" && title != "" {
+		return display.JoinWithDots(i18n.T("agenda.item", n), title)
+	}
+	return title
+}
+
+func (r *Page) topBar() fyne.CanvasObject {
+	title := r.barTitle()
+	if r.annotator.usesCompactToolbar() {
+		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "", r.annotator.layerChip())
+	}
+	if r.low && r.tiny {
+		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "")
+	}
+	switch {
+	case r.Shell.IsPhoneWidth():
+		title = display.Truncate(title, maxPhoneTitleRunes)
+	case r.panelCoversPage():
+		title = display.Truncate(title, maxBarTitleRunes)
+	}
+	return widget.NewTopBar(i18n.T("agenda.title"), r.leave, title, r.statusChips()...)
+}
+
+// panelCoversPage reports whether an open panel replaces the page.
+func (r *Page) panelCoversPage() bool {
+	return r.panel != noPanel && r.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
+}
+
+// lowPanelThreshold is the height at 100 % scale below which a panel that replaces the page also hides the
+// back-to-presenter button.
+const lowPanelThreshold = 600
+
+// maxBarTitleRunes limits the title in the bar above a panel and on the back-to-presenter button.
+const maxBarTitleRunes = 80
+
+func (r *Page) leave() {
+	r.panel = noPanel
+	r.Shell.Pop()
+}
+
+// statusChips returns the top bar indicators, such as whether the user is presenting, following or reading alone.
+func (r *Page) statusChips() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	v := r.data
+	switch {
+	case v.CanTurnForAll:
+		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
+	case v.Presenting.Position.IsZero():
+	case v.Following:
+		out = append(out, widget.NewChip(i18n.T("state.following_short"), widget.ChipAccent).WithIcon(icons.Eye))
+	default:
+		out = append(out, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral).WithIcon(icons.BookOpen))
+	}
+	if offer := r.presenterViewportButton(); offer != nil {
+		out = append(out, offer)
+	}
+	if v.KnowsFollowers && !r.annotator.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
+		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
+	}
+	if chip := r.annotator.layerChip(); chip != nil {
+		out = append(out, chip)
+	}
+	if b := r.reflow.topBarButton(); b != nil {
+		out = append(out, b)
+	}
+	if r.panelCoversPage() {
+		return out
+	}
+	if v.CanWithdrawRequest {
+		out = append(out, widget.NewChip(i18n.T("presenter.ask_waits"), widget.ChipAccent).WithIcon(icons.Hand))
+	}
+	if chip := display.ConnectionChip(v.Status); chip != nil {
+		out = append(out, chip)
+	}
+	if left := r.annotator.orphanedNotesButton(); left != nil {
+		out = append(out, left)
+	}
+	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
+		out = append(out, requestsButton)
+	}
+	return out
+}
+
+// presentingChip shows that the user is presenting, or that the page turn has not been sent yet.
+func (r *Page) presentingChip() *widget.Chip {
+	if r.data.Presenting.Unsent {
+		return widget.NewChip(i18n.T("presenter.unsent_short"), widget.ChipOffline)
+	}
+	return widget.NewChip(i18n.T("state.presenting"), widget.ChipShared)
+}
+
+// newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
+func (r *Page) newVersionBanner() fyne.CanvasObject {
+	if r.data.CanTurnForAll {
+		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowResult(r.Reader.PresentNewest(r.id)) })
+	}
+	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
+}
+
+// footer builds the toolbar and at most one line above it, to leave space for the page. That line stays visible when
+// the bars are hidden.
+func (r *Page) footer() fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	if line := r.footerLine(); line != nil {
+		rows = append(rows, line)
+	}
+	switch {
+	case r.barsHidden:
+	case r.annotator.usesCompactToolbar():
+		rows = append(rows, widget.Divider(), r.annotator.compactToolbar())
+	default:
+		rows = append(rows, widget.Divider(), r.toolbar())
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	return widget.Column(0, rows...)
+}
+
+// footerLine returns the most important line for the footer, or nil. The order is: speaking turn, announcement, search
+// hits, meeting ended, back to presenter, newer version, everybody locked to one page, signatures.
+func (r *Page) footerLine() fyne.CanvasObject {
+	window := r.Shell.Window.Canvas().Size()
+	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
+	low := r.tiny || window.Height < theme.Scaled(lowPanelThreshold)
+	notice := func(key, action string, do func()) fyne.CanvasObject {
+		return widget.Inset(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
+	}
+	if mine := r.floorControls.Banner(); mine != nil {
+		return widget.Inset(12, 4, mine)
+	}
+	if n := r.AnnouncementBanner(r.id); n != nil && !r.annotator.view.Drawing() { // the layout must not shift while the user annotates
+		return widget.Inset(12, 4, n)
+	}
+	if bar := r.finder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
+		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.MaxWidth(760, bar)))
+	}
+	switch {
+	case r.tracker.ended(r.data.Phase) && !r.barsHidden && !r.data.Position.IsZero():
+		return notice(endedLabel(r.data.Phase), i18n.T("agenda.title"), r.leave)
+	case r.backFitsInToolbar():
+	case r.data.OffPresentedPage && !(over && low):
+		return r.backButton()
+	case over:
+	case r.data.HasNewerVersion && !r.barsHidden:
+		return widget.Inset(12, 4, r.newVersionBanner())
+	case r.data.FollowersHeld && r.data.MaxPage > 0 && r.canShowLockBanner():
+		return notice(i18n.T("presenter.together"), "", nil)
+	}
+	return r.signatureFooter(low || over)
+}
+
+func (r *Page) backButton() fyne.CanvasObject {
+	back := widget.NewButton(r.backButtonLabel(), widget.Filled, r.backToPresenter).WithHeight(backButtonHeight)
+	if !r.tiny {
+		back.SetIcon(icons.CornerUpLeft)
+	}
+	return widget.Inset(12, 6, widget.MaxWidth(560, back))
+}
+
+func (r *Page) backButtonLabel() string {
+	at := r.data.Presenting
+	if r.tiny {
+		return i18n.T("reader.back_short", at.Position.Place.Page)
+	}
+	if r.data.SameDocument {
+		return i18n.T("reader.back_to_presenter", at.Position.Place.Page)
+	}
+	return i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
+}
+
+// presentedTitle returns the title of the presented document, marked as old if a newer version exists.
+func presentedTitle(at agenda.PresentingView) string {
+	title := display.Truncate(at.Document, maxBarTitleRunes)
+	if at.Outdated {
+		return i18n.T("presenter.old_version", title)
+	}
+	return title
+}
+
+// presenterStatusText tells the presenter what the audience currently sees.
+func presenterStatusText(v reader.ReaderView) string {
+	at := v.Presenting
+	switch {
+	case at.Position.IsZero():
+		return i18n.T("projector.no_page")
+	case at.Unsent:
+		return i18n.T("presenter.unsent")
+	case v.CanTurnForAll:
+		return i18n.T("presenter.you")
+	}
+	return i18n.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
+}
+
+func (r *Page) openNewestVersion() {
+	r.Shell.ShowResult(r.Reader.OpenNewest(r.id))
+}
+
+// toolbar builds the bottom toolbar with as many tools as fit.
+func (r *Page) toolbar() fyne.CanvasObject {
+	if r.tiny { // only three buttons fit; the pen is in the tools panel
+		row := func() fyne.CanvasObject {
+			return pane.HandedRow(r.buildPager(false, false), r.moreTool().WithoutLabel())
+		}
+		return pane.NewFirstFit(withWideMargins(row()), withNarrowMargins(row()))
+	}
+	if r.backFitsInToolbar() {
+		return pane.NewFirstFit(r.toolbarVariantsWithBack()...)
+	}
+	return pane.NewFirstFit(r.toolbarVariants()...)
+}
+
+// withWideMargins pads a toolbar row with the normal side margins.
+func withWideMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(12, 4, row) }
+
+func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(2, 4, row) }
+
+// fullToolbarVariants is how many of the leading toolbarVariants contain all tools.
+const fullToolbarVariants = 2
+
+// toolbarVariants returns the toolbar variants from widest to narrowest. They drop, in order: the arrow labels, the
+// tools that are also in the panel, the icon labels, the page number.
+func (r *Page) toolbarVariants() []fyne.CanvasObject {
+	whole := func() fyne.CanvasObject { return widget.Row(8, -1, append(r.wideTools(), r.moreTool())...) }
+	few := func() fyne.CanvasObject {
+		return pane.HandedRow(r.buildPager(false, true), r.annotator.modeButton(), r.moreTool())
+	}
+	speak := func() fyne.CanvasObject {
+		return pane.HandedRow(r.buildPager(false, true), r.annotator.modeButton(), r.floorControls.ToolbarButton(), r.moreTool())
+	}
+	plain := func(withNumber bool) fyne.CanvasObject {
+		return pane.HandedRow(r.buildPager(false, withNumber), r.annotator.modeButton().WithoutLabel(), r.moreTool().WithoutLabel())
+	}
+	rows := []fyne.CanvasObject{withWideMargins(pane.HandedRow(r.buildPager(true, true), whole())), withWideMargins(pane.HandedRow(r.buildPager(false, true), whole()))}
+	if r.floorControls.HasButton() {
+		rows = append(rows, withWideMargins(speak()), withNarrowMargins(speak()))
+	}
+	return append(rows,
+		withWideMargins(few()),
+		withNarrowMargins(few()),
+		withWideMargins(plain(true)),
+		withWideMargins(plain(false)),
+	)
+}
+
+// hasToolOverflow reports whether some tools do not fit in the toolbar and must go in the panel.
+func (r *Page) hasToolOverflow() bool {
+	return pane.FirstFitting(pane.MinSizes(r.toolbarVariants()), r.Shell.Window.Canvas().Size().Width) >= fullToolbarVariants
+}
+
+func (r *Page) moreTool() *widget.IconButton {
+	return r.tool(icons.Ellipsis, "reader.tools", morePanel)
+}
+
+func (r *Page) wideTools() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{r.annotator.modeButton(), r.tool(icons.LayoutGrid, "reader.pages", pagesPanel), r.findTool(), r.fitTool(), r.tool(icons.Presentation, "reader.presenting", presentPanel)}
+	if speak := r.floorControls.ToolbarButton(); speak != nil {
+		out = append(out, speak)
+	}
+	return out
+}
+
+func (r *Page) tool(icon icons.Name, key string, p panel) *widget.IconButton {
+	b := widget.NewIconButton(icon, i18n.T(key), func() { r.togglePanel(p) })
+	b.SetSelected(r.panel == p)
+	return b
+}
+
+func (r *Page) findTool() *widget.IconButton {
+	b := widget.NewIconButton(icons.Search, i18n.T("reader.find"), func() {
+		if r.panel == searchPanel {
+			r.togglePanel(noPanel)
+			return
+		}
+		r.StartSearch()
+	})
+	b.SetSelected(r.panel == searchPanel)
+	return b
+}
+
+func (r *Page) fitTool() *widget.IconButton {
+	if r.page.Fit() == pageview.FitWidth {
+		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.fit(pageview.FitPage) })
+	}
+	return widget.NewIconButton(icons.MoveHorizontal, i18n.T("reader.fit_width"), func() { r.fit(pageview.FitWidth) })
+}
+
+func (r *Page) fit(mode pageview.FitMode) {
+	r.page.SetFit(mode)
+	r.sendViewport()
+	r.Shell.Redraw()
+}
+
+// buildPager builds the previous and next buttons, optionally with labels and the page number between them.
+func (r *Page) buildPager(withLabels, withNumber bool) fyne.CanvasObject {
+	previous, next := "", ""
+	if withLabels {
+		previous, next = i18n.T("reader.previous"), i18n.T("reader.next")
+	}
+	t := pager{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turn(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turn(1) })}
+	row := []fyne.CanvasObject{t.previous, t.next}
+	if withNumber && r.data.Pages > 0 {
+		t.number = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
+		row = []fyne.CanvasObject{t.previous, t.number, t.next}
+	}
+	t.update(r)
+	r.bars.pagers = append(r.bars.pagers, t)
+	return widget.Row(4, -1, row...)
+}
+
+// withPanel shows the open panel beside the page, or instead of it in a narrow window.
+func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
+	side := widget.Frame(r.panelHeader(), r.panelBody(), nil)
+	return pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+		if wide {
+			return pane.WithSidebar(page, side, pane.SidebarWidth)
+		}
+		return side
+	})
+}
+
+func (r *Page) panelHeader() fyne.CanvasObject {
+	key := map[panel]string{pagesPanel: "reader.pages", presentPanel: "reader.presenting", morePanel: "reader.tools", searchPanel: "reader.search", inkPanel: "ink.write", notesPanel: "ink.my_notes", signaturesPanel: "signed.title"}[r.panel]
+	if r.tiny {
+		return widget.Inset(12, 6, widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { r.togglePanel(noPanel) }))
+	}
+	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
+	return widget.Inset(12, 6, widget.Row(8, 0, widget.NewText(i18n.T(key), widget.StyleHeading), closeButton))
+}
+
+func (r *Page) panelBody() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	switch r.panel {
+	case pagesPanel:
+		return r.pages.draw()
+	case searchPanel:
+		objects = r.finder.Draw()
+	case inkPanel:
+		objects = r.annotator.panelContent()
+	case notesPanel:
+		objects = r.annotator.annotatedPages()
+	case presentPanel:
+		objects = r.presenterPanelContent()
+	case morePanel:
+		objects = r.toolsPanelContent()
+	case signaturesPanel:
+		objects = r.signaturePanelContent()
+	}
+	pane.SetScrollContent(r.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	return r.scroll
+}
+
+// presenterPanelContent shows who is presenting and the presenter actions available to the user.
+func (r *Page) presenterPanelContent() []fyne.CanvasObject {
+	v, a, id := r.data, r.Area, r.id
+	var out []fyne.CanvasObject
+	switch {
+	case v.Presenting.IsMe:
+		out = append(out, widget.NewBanner(widget.BannerNotice, presenterStatusText(v), "", nil))
+	case v.Presenting.Presenter != "":
+		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.Presenter), widget.StyleStrong))
+	default:
+		out = append(out, widget.NewText(i18n.T("presenter.nobody"), widget.StyleStrong))
+	}
+	if v.KnowsFollowers {
+		out = append(out, widget.NewText(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
+	}
+	if v.CanTurnForAll {
+		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
+	}
+	take := "presenter.take"
+	if v.HasPresented {
+		take = "presenter.take_back"
+	}
+	for _, w := range []struct {
+		live bool
+		key  string
+		icon icons.Name
+		do   func(string) string
+	}{
+		{v.CanPresentThis && !v.CanTurnForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentThis},
+		{v.CanTakePresenter && !v.Presenting.IsMe, take, icons.UserCheck, a.Chair.TakePresenter},
+		{v.CanRecall, "presenter.bring_back", icons.CornerUpLeft, a.Chair.Recall},
+		{v.CanHoldFollowers && !v.FollowersHeld, "presenter.hold", icons.Users, func(id string) string { return a.Chair.HoldFollowers(id, true) }},
+		{v.CanHoldFollowers && v.FollowersHeld, "presenter.let_go", icons.Users, func(id string) string { return a.Chair.HoldFollowers(id, false) }},
+		{v.CanRequestPresenter, "presenter.ask", icons.Hand, a.Chair.RequestPresenter},
+		{v.CanWithdrawRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
+	} {
+		if w.live {
+			out = append(out, widget.NewButton(i18n.T(w.key), widget.Outlined, func() {
+				r.panel = noPanel
+				code := w.do(id)
+				r.Shell.ShowResult(code)
+				if code == "" && w.key == "presenter.ask" {
+					r.Shell.Toast(i18n.T(v.Status.ConfirmationKey("presenter.asked")))
+				}
+				r.Shell.Redraw()
+			}).WithIcon(w.icon))
+		}
+	}
+	return out
+}

@@ -1,0 +1,122 @@
+package readerscreen
+
+import (
+	"fmt"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/dialog"
+	"fyne.io/fyne/v2/storage"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// exportAllButton returns the button that exports all documents with the user's annotations and shows the progress. It
+// is nil on platforms without a folder picker.
+func (p *annotator) exportAllButton() fyne.CanvasObject {
+	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
+		return nil
+	}
+	label := i18n.T("ink.take_all")
+	if t := p.export; t != nil {
+		label = i18n.T("ink.taking_all", min(t.Done+1, max(t.Total, 1)), max(t.Total, 1))
+	}
+	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
+	b.SetEnabled(p.export == nil)
+	return b
+}
+
+func (p *annotator) chooseFolder() {
+	window := p.reader.Shell.Window
+	open := dialog.NewFolderOpen(func(dir fyne.ListableURI, err error) {
+		if err == nil && dir != nil { // otherwise cancelled
+			p.exportAll(exportFolder{dir})
+		}
+	}, window)
+	open.Resize(window.Canvas().Size())
+	open.Show()
+}
+
+// exportAll exports the annotated documents to a folder. It continues after the reader closes and reports the result
+// in a toast.
+func (p *annotator) exportAll(to annotations.Folder) {
+	if p.export != nil {
+		return
+	}
+	a := p.reader.Area
+	p.export = &annotations.DownloadProgress{}
+	a.Shell.Redraw()
+	a.Ink.DownloadAll(p.reader.id, to, func(t annotations.DownloadProgress) {
+		mainthread.Do(func() {
+			p.export = &t
+			if t.Finished {
+				p.export = nil
+				a.Shell.Toast(exportSummary(t))
+			}
+			a.Shell.Redraw()
+		})
+	})
+}
+
+// exportSummary returns the message for a finished export.
+func exportSummary(t annotations.DownloadProgress) string {
+	switch {
+	case t.Code == "":
+		return i18n.T("ink.taken_all", t.Done)
+	case t.Total == 0:
+		return i18n.Refusal(t.Code)
+	}
+	const limit = 3
+	failed := t.Failed
+	if len(failed) > limit {
+		failed = append(failed[:limit:limit], "…")
+	}
+	return i18n.T("ink.taken_some", t.Saved(), t.Total, strings.Join(failed, "; "), i18n.Refusal(t.Code))
+}
+
+// exportFolder is a local folder that receives exported files.
+type exportFolder struct{ fyne.ListableURI }
+
+// maxNameAttempts limits the numbered names tried when a file name is taken.
+const maxNameAttempts = 1000
+
+// Create implements annotations.Folder. It appends a number if the name is taken.
+func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
+	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
+	for n := 1; n <= maxNameAttempts; n++ {
+		if n > 1 {
+			name = fmt.Sprintf("%s (%d)%s", stem, n, extension)
+		}
+		at, err := storage.Child(d.ListableURI, name)
+		if err != nil {
+			return nil, err
+		}
+		if exists, err := storage.Exists(at); err != nil {
+			return nil, err
+		} else if exists {
+			continue
+		}
+		w, err := storage.Writer(at)
+		if err != nil {
+			return nil, err
+		}
+		return exportFile{w, at}, nil
+	}
+	return nil, fmt.Errorf("%d files already exist with a name like %s", maxNameAttempts, name)
+}
+
+// exportFile is an exported file that is being written.
+type exportFile struct {
+	fyne.URIWriteCloser
+	uri fyne.URI
+}
+
+// Discard implements annotations.OutputFile.
+func (f exportFile) Discard() {
+	_ = f.Close()             // the file is discarded anyway
+	_ = storage.Delete(f.uri) // best effort; the user is told that the export failed
+}

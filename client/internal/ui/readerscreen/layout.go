@@ -1,0 +1,215 @@
+package readerscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/inkview"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// minTwoPageWidth is the width at 100 % scale from which two pages side by side are readable.
+const minTwoPageWidth = 900
+
+// adjacentInkViews holds the read-only annotation layers of the pages next to the current one.
+type adjacentInkViews map[*pageview.PageView]*inkview.View
+
+// applyLayout applies the user's page layout, falling back to one page if the window is too small.
+func (r *Page) applyLayout() {
+	l := r.Shell.Preferences().Layout
+	if l == pageview.TwoPages && r.Shell.Preferences().Cover {
+		l = pageview.TwoPagesCover
+	}
+	if l != pageview.Continuous && !r.fitsTwoPages() {
+		l = pageview.OnePage
+	}
+	r.page.SetLastPage(r.data.MaxPage)
+	r.page.SetRotation(r.Reader.DocumentRotation(r.hash))
+	r.page.SetLayout(l)
+}
+
+// fitsTwoPages reports whether the window is large enough for two readable pages side by side.
+func (r *Page) fitsTwoPages() bool {
+	size := r.Shell.Window.Canvas().Size()
+	return size.Width >= theme.Scaled(minTwoPageWidth) && size.Width > size.Height
+}
+
+// initAdjacentPages sets up annotations and highlights for the pages next to the current one.
+func (r *Page) initAdjacentPages() {
+	r.adjacentInk = adjacentInkViews{}
+	r.page.OnNewSubview = func(l *pageview.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
+	r.page.OnSubviewsChanged = func() {
+		r.updateHighlights()
+		r.showAdjacentInk()
+	}
+}
+
+// showAdjacentInk shows the annotations of the pages next to the current one.
+func (r *Page) showAdjacentInk() {
+	for _, l := range r.page.Subviews() {
+		m := r.annotator.data
+		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
+		r.adjacentInk[l].Show(m)
+	}
+}
+
+func (r *Page) closeAdjacentPages() {
+	for _, v := range r.adjacentInk {
+		v.Close()
+	}
+}
+
+// layoutSelector builds the page layout choice.
+func (r *Page) layoutSelector() fyne.CanvasObject {
+	all := []pageview.PageLayout{pageview.OnePage, pageview.Continuous}
+	names := []string{i18n.T("reader.layout_one"), i18n.T("reader.layout_rolling")}
+	if r.fitsTwoPages() {
+		all, names = append(all, pageview.TwoPages), append(names, i18n.T("reader.layout_two"))
+	}
+	at := 0
+	for i, l := range all {
+		if l == r.Shell.Preferences().Layout {
+			at = i
+		}
+	}
+	choice := input.NewChoice(names, at, func(i int) {
+		p := r.Shell.Preferences()
+		p.Layout = all[i]
+		r.Shell.SetPreferences(p)
+		r.applyLayout()
+		if p.Layout == pageview.TwoPages {
+			r.page.SetFit(pageview.FitPage)
+		}
+		r.Shell.Redraw()
+	})
+	parts := []fyne.CanvasObject{pane.Labelled("reader.layout", choice)}
+	if r.Shell.Preferences().Layout == pageview.TwoPages && r.fitsTwoPages() {
+		key, icon := "reader.cover_alone", icons.BookOpen
+		if r.Shell.Preferences().Cover {
+			key = "reader.cover_paired"
+		}
+		parts = append(parts, widget.NewButton(i18n.T(key), widget.Outlined, func() {
+			p := r.Shell.Preferences()
+			p.Cover = !p.Cover
+			r.Shell.SetPreferences(p)
+			r.applyLayout()
+			r.Shell.Redraw()
+		}).WithIcon(icon))
+	}
+	return widget.Column(theme.Gap, parts...)
+}
+
+// pageNumberLabel returns the current page or page range, with the page count.
+func (r *Page) pageNumberLabel() string {
+	first, last := r.page.Spread()
+	if first < last && r.doc != nil {
+		return i18n.T("reader.pages_short", first, last, r.data.Pages)
+	}
+	return i18n.T("reader.page_short", r.data.Page, r.data.Pages)
+}
+
+// turn moves by delta pages. Pages shown side by side turn together.
+func (r *Page) turn(delta int) {
+	if first, last := r.page.Spread(); r.doc != nil && first < last {
+		r.Shell.ShowResult(r.Reader.ShowPage(r.id, r.page.PageAfter(delta)))
+		return
+	}
+	r.Shell.ShowResult(r.Reader.TurnPage(r.id, delta))
+}
+
+// rotateButton returns the button that rotates the document by 90 degrees on this device only.
+func (r *Page) rotateButton() fyne.CanvasObject {
+	b := widget.NewButton(i18n.T("reader.rotate"), widget.Outlined, func() {
+		r.Reader.RotateDocument(r.hash)
+		r.Shell.Redraw()
+	}).WithIcon(icons.RotateCw)
+	b.SetEnabled(r.doc != nil)
+	return b
+}
+
+// isPresenterViewportVisible reports whether enough of the presenter's viewport is in view.
+func (r *Page) isPresenterViewportVisible() bool {
+	p := r.data.Viewport
+	if p == nil || r.doc == nil {
+		return true
+	}
+	_, h := r.doc.PageSize(r.data.Page)
+	seen := r.page.VisibleRect()
+	top := float32(p.Top) * h
+	return top >= seen.Y-0.05*h && top+min(float32(p.Height), 0.2)*h <= seen.Y+seen.H+0.05*h
+}
+
+// onUserMoved handles a manual scroll or zoom. From then on the reader offers the presenter's viewport instead of
+// following it.
+func (r *Page) onUserMoved() {
+	r.sendViewport()
+	if r.data.Presenting.IsMe || !r.data.Following {
+		return
+	}
+	was := r.viewportOffered
+	r.movedByUser, r.viewportOffered = true, !r.isPresenterViewportVisible()
+	if was != r.viewportOffered {
+		r.Shell.Refresh()
+	}
+}
+
+// jumpToPresenterViewport scrolls to the presenter's viewport at the current zoom and resumes following it.
+func (r *Page) jumpToPresenterViewport() {
+	r.movedByUser, r.viewportOffered = false, false
+	r.viewport = session.Viewport{}
+	if p := r.data.Viewport; p != nil && r.doc != nil {
+		_, h := r.doc.PageSize(r.data.Page)
+		r.page.ScrollTo(float32(p.Top) * h)
+		r.viewport = *p
+	}
+	r.Shell.Refresh()
+}
+
+// presenterViewportButton returns the button that jumps to the presenter's viewport, or nil if it is visible or
+// followed automatically.
+func (r *Page) presenterViewportButton() fyne.CanvasObject {
+	if !r.viewportOffered || r.data.Viewport == nil || !r.data.Following {
+		return nil
+	}
+	return widget.NewIconButton(icons.Eye, i18n.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
+}
+
+// shareViewportButton returns the button with which the presenter shares or hides their viewport.
+func (r *Page) shareViewportButton() fyne.CanvasObject {
+	key := "presenter.hide_part"
+	if r.viewportPrivate {
+		key = "presenter.show_part"
+	}
+	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
+		if !r.viewportPrivate {
+			r.Reader.ShareViewport(r.id, 0, 1) // the whole page
+		}
+		r.viewportPrivate = !r.viewportPrivate
+		r.sendViewport()
+		r.Shell.Redraw()
+	}).WithIcon(icons.Eye)
+}
+
+// followViewport scrolls to the presenter's viewport in fit-width mode. If the user has moved or zoomed the page, it
+// offers the jump instead.
+func (r *Page) followViewport() {
+	p := r.data.Viewport
+	if p == nil || *p == r.viewport || r.doc == nil || r.data.Presenting.IsMe {
+		return
+	}
+	r.viewport = *p
+	if r.movedByUser || r.page.Fit() == pageview.FitFree {
+		r.viewportOffered = !r.isPresenterViewportVisible()
+		return
+	}
+	if r.page.Fit() == pageview.FitWidth {
+		_, h := r.doc.PageSize(r.data.Page)
+		r.page.ScrollTo(float32(p.Top) * h)
+	}
+}

@@ -1,0 +1,58 @@
+package readerscreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+)
+
+// withPanel returns a setup that opens the reader with a panel, unless that is noPanel.
+func withPanel(p panel) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		r := newPage(area(s), "m")
+		s.Push(r)
+		if p != noPanel {
+			r.togglePanel(p)
+		}
+	}
+}
+
+func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
+	var cases []screentest.Case
+	for name, p := range map[string]panel{"pages": pagesPanel, "presenting": presentPanel, "tools": morePanel, "search": searchPanel, "ink": inkPanel} {
+		cases = append(cases, screentest.Case{Name: name, Fake: screentest.FakeWithExtremeData, Options: screentest.ViOptions(1), Setup: withPanel(p)})
+	}
+	screentest.AssertNotClipped(t, cases)
+}
+
+func TestReaderFitsSmallPhone(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	following, alone, presenter := screentest.FollowingView(), screentest.ReadingAloneView(), presenterView()
+	asked := following
+	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
+	for name, c := range map[string]struct {
+		view  reader.ReaderView
+		panel panel
+	}{
+		"following": {following, noPanel}, "alone": {alone, noPanel}, "presenting": {presenter, noPanel},
+		"asked": {asked, noPanel}, "ended": {reader.ReaderView{Phase: meeting.Closed}, noPanel},
+		"pages": {alone, pagesPanel}, "present": {presenter, presentPanel}, "more": {alone, morePanel},
+		"find": {alone, searchPanel}, "ink": {alone, inkPanel}, "notes": {alone, notesPanel},
+	} {
+		screentest.AssertFitsSmallPhone(t, name, screentest.SignedInFake, func(s *screentest.Harness) {
+			s.Fake.ReaderView = c.view
+			withPanel(c.panel)(s)
+		})
+	}
+}
+
+func presenterView() reader.ReaderView {
+	v := screentest.FollowingView()
+	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecall = true, true, false, true
+	v.KnowsFollowers, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
+	return v
+}

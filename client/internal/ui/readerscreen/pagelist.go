@@ -1,0 +1,277 @@
+package readerscreen
+
+import (
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/thumbgrid"
+	"phonghop/shared/domain/meeting"
+)
+
+// outlinePageSize is how many outline entries are listed at first and added by each "more".
+const outlinePageSize = 200
+
+// pageTab identifies a tab of the page navigation panel.
+type pageTab int
+
+const (
+	thumbsTab pageTab = iota
+	outlineTab
+	bookmarksTab
+	documentsTab
+)
+
+// pageList is the reader's navigation panel. It offers a page number field, thumbnails, the outline, bookmarks and the
+// item's other documents.
+type pageList struct {
+	reader       *Page
+	shown        display.Document // current source of the page view
+	tab          pageTab
+	outlineLimit int // number of outline entries listed
+	grid         *thumbgrid.Grid
+}
+
+func newPageList(r *Page) *pageList { return &pageList{reader: r, outlineLimit: outlinePageSize} }
+
+// close stops loading thumbnails.
+func (l *pageList) close() {
+	if l.grid != nil {
+		l.grid.Close()
+		l.grid = nil
+	}
+}
+
+// draw builds the body of the panel.
+func (l *pageList) draw() fyne.CanvasObject {
+	if l.reader.doc == nil {
+		l.close()
+		return l.inScroll(l.documents())
+	}
+	if l.tab == documentsTab && len(l.reader.data.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
+		l.tab = thumbsTab
+	}
+	top := []fyne.CanvasObject{widget.Flow(4, l.tabButtons()...)}
+	switch l.tab {
+	case thumbsTab:
+		top = append(top, widget.Row(8, 0, l.pageNumberField(), l.bookmarkToggle()))
+	case outlineTab:
+		top = append(top, l.reader.bookmarkButton())
+	}
+	// On tiny screens the whole panel scrolls and has no thumbnails.
+	if l.reader.tiny {
+		l.close()
+		return l.inScroll(append(top, l.tabContent()...))
+	}
+	head := widget.Inset(16, 8, widget.Column(theme.Gap, top...))
+	if l.tab == thumbsTab {
+		return widget.Frame(head, widget.Inset(16, 0, l.thumbs()), nil)
+	}
+	return widget.Frame(head, l.inScroll(l.tabContent()), nil)
+}
+
+// tabContent returns the list of the selected tab.
+func (l *pageList) tabContent() []fyne.CanvasObject {
+	switch l.tab {
+	case outlineTab:
+		return l.outline()
+	case bookmarksTab:
+		return l.bookmarks()
+	case documentsTab:
+		return l.documents()
+	}
+	return nil
+}
+
+func (l *pageList) inScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
+	pane.SetScrollContent(l.reader.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	return l.reader.scroll
+}
+
+// tabButtons returns the buttons of the available tabs.
+func (l *pageList) tabButtons() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, t := range []struct {
+		tab  pageTab
+		icon icons.Name
+		key  string
+		live bool
+	}{
+		{thumbsTab, icons.LayoutGrid, "reader.tab_pages", true},
+		{outlineTab, icons.List, "reader.tab_outline", len(l.reader.doc.Outline()) > 0},
+		{bookmarksTab, icons.Bookmark, "reader.bookmarks", true},
+		{documentsTab, icons.FileText, "reader.tab_documents", len(l.reader.data.ItemRow.Documents) > 1},
+	} {
+		if !t.live {
+			continue
+		}
+		b := widget.NewIconButton(t.icon, i18n.T(t.key), func() {
+			l.tab = t.tab
+			l.reader.scroll.Offset = fyne.NewPos(0, 0)
+			l.reader.Shell.Redraw()
+		})
+		b.SetSelected(t.tab == l.tab)
+		out = append(out, b)
+	}
+	return out
+}
+
+// coversPage reports whether the window is so narrow that the panel replaces the page.
+func (l *pageList) coversPage() bool {
+	return l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
+}
+
+func (l *pageList) goTo(page int) {
+	r := l.reader
+	if l.coversPage() {
+		r.panel = noPanel
+		l.close()
+	}
+	r.Shell.ShowResult(r.Reader.ShowPage(r.id, page))
+	r.Shell.Redraw()
+}
+
+func (l *pageList) pageNumberField() fyne.CanvasObject {
+	pages := l.reader.data.Pages
+	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.Number(pages)))
+	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
+	f.OnSubmitted = func(text string) {
+		n, err := strconv.Atoi(strings.TrimSpace(text))
+		if err != nil || n < 1 || n > pages {
+			f.SetError(i18n.T("reader.go_to_hint", i18n.Number(pages)))
+			return
+		}
+		l.goTo(n)
+	}
+	return f
+}
+
+// bookmarkToggle returns the icon button that toggles the bookmark of the current page.
+func (l *pageList) bookmarkToggle() fyne.CanvasObject {
+	b := widget.NewIconButton(icons.Bookmark, "", l.reader.toggleBookmark)
+	b.SetSelected(l.reader.data.Bookmarked)
+	return b
+}
+
+// thumbs returns the thumbnail grid. It keeps its scroll position unless the current page has changed.
+func (l *pageList) thumbs() fyne.CanvasObject {
+	r := l.reader
+	if l.grid == nil || l.grid.Document != r.doc {
+		l.close()
+		l.grid = thumbgrid.New(r.doc, r.data.Page, l.goTo)
+		l.grid.SetBadges(r.annotator.data.AnnotatedPages, r.data.BookmarkedPages)
+		return l.grid.GridWrap
+	}
+	l.grid.SetBadges(r.annotator.data.AnnotatedPages, r.data.BookmarkedPages)
+	l.grid.SetCurrent(r.data.Page)
+	return l.grid.GridWrap
+}
+
+func (l *pageList) outline() []fyne.CanvasObject {
+	entries := l.reader.doc.Outline()
+	var out []fyne.CanvasObject
+	at := -1 // the entry that contains the current page
+	for i, e := range entries {
+		if e.Page > 0 && e.Page <= l.reader.data.Page {
+			at = i
+		}
+	}
+	for i, e := range entries[:min(len(entries), l.outlineLimit)] {
+		data := widget.CardData{Title: e.Title, Compact: true, Selected: i == at}
+		var tap func()
+		if e.Page > 0 {
+			data.Badge, tap = widget.Badge{Text: strconv.Itoa(e.Page)}, func() { l.goTo(e.Page) }
+		}
+		out = append(out, indented(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
+	}
+	if left := len(entries) - l.outlineLimit; left > 0 {
+		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.Outlined, func() {
+			l.outlineLimit += outlinePageSize
+			l.reader.Shell.Redraw()
+		}))
+	}
+	return out
+}
+
+// indented indents an object by the given width.
+func indented(by float32, o fyne.CanvasObject) fyne.CanvasObject {
+	if by == 0 {
+		return o
+	}
+	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, by), o)
+}
+
+// bookmarks lists the user's bookmarks in the meeting.
+func (l *pageList) bookmarks() []fyne.CanvasObject {
+	r := l.reader
+	out := []fyne.CanvasObject{r.bookmarkButton()}
+	all := r.Reader.Bookmarks(r.id)
+	if len(all) == 0 {
+		return append(out, widget.NewText(i18n.T("reader.no_bookmarks"), widget.StyleSecondary))
+	}
+	for _, b := range all {
+		at := b.Position.Place
+		data := widget.CardData{Badge: widget.Badge{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: bookmarkSubtitle(b), Compact: true,
+			Selected: b.Position == r.data.Position}
+		out = append(out, widget.NewCard(data, func() {
+			if l.coversPage() {
+				r.panel = noPanel
+			}
+			r.Shell.ShowResult(r.Reader.OpenDocument(r.id, b.Position.Item, at.Document, at.Version, at.Page))
+			r.Shell.Redraw()
+		}))
+	}
+	return out
+}
+
+// bookmarkSubtitle names the item of a bookmark, and its version if that is not the newest.
+func bookmarkSubtitle(b reader.Bookmark) string {
+	if b.OnOldVersion {
+		return display.JoinWithDots(i18n.T("agenda.item", b.Number), i18n.T("reader.marked_old", b.Position.Place.Version))
+	}
+	return i18n.T("agenda.item", b.Number)
+}
+
+// documents lists the documents of the item, if it has several.
+func (l *pageList) documents() []fyne.CanvasObject {
+	r := l.reader
+	docs := r.data.ItemRow.Documents
+	if len(docs) < 2 {
+		return nil
+	}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("reader.documents_of", r.data.ItemRow.Number), widget.StyleHeading)}
+	for _, d := range docs {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages)),
+			Compact: true, Selected: d.ID == r.data.Document.ID}
+		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
+	}
+	return out
+}
+
+func (l *pageList) openDocument(id meeting.DocumentID) {
+	r := l.reader
+	if id == r.data.Document.ID {
+		return
+	}
+	for _, d := range r.data.ItemRow.Documents {
+		if d.ID != id {
+			continue
+		}
+		r.panel = noPanel
+		if d.PresentedPage > 0 {
+			r.Reader.BackToPresenter(r.id)
+			r.Shell.Update()
+			return
+		}
+		r.Shell.ShowResult(r.Reader.OpenDocument(r.id, d.Item, d.ID, 0, r.Reader.LastPage(r.id, d.Item, d.ID)))
+	}
+}

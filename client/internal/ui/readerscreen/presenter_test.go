@@ -1,0 +1,157 @@
+package readerscreen
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestChairSeesPresenterRequestsInReader(t *testing.T) {
+	opened := ""
+	o := screentest.ViOptions(1)
+	o.Consoles.Chair = func(id string, _ fyne.Window, _ shell.Navigation) shell.Console {
+		opened = id
+		return screentest.FakeConsole{widget.Column(0)}
+	}
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, o, screentest.Tablet)
+	s.OpenReader("m")
+	if s.TapIcon(i18n.T("presenter.wishes", 2)) {
+		t.Fatal("the button is shown without any request")
+	}
+	f.ReaderView.PresenterRequests = 2
+	s.Update()
+	if !s.TapIcon(i18n.T("presenter.wishes", 2)) || opened != "m" {
+		t.Error("one tap does not open the chair's console")
+	}
+}
+
+func TestPendingPresenterRequestIsShown(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	r.togglePanel(presentPanel)
+	s.Tap(i18n.T("presenter.ask"))
+	if !s.Shows(i18n.T("presenter.asked")) {
+		t.Error("the request is not confirmed")
+	}
+	f.ReaderView.CanRequestPresenter, f.ReaderView.CanWithdrawRequest = false, true
+	s.Update()
+	if !s.Shows(i18n.T("presenter.ask_waits")) {
+		t.Error("the pending request is not shown")
+	}
+}
+
+func TestRecallToastNamesPage(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView.Recalls = 3
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenReader("m")
+	reported := i18n.T("presenter.recalled", 6)
+	if s.Shows(reported) {
+		t.Fatal("an old recall is announced again")
+	}
+	f.ReaderView.Recalls = 4
+	s.Update()
+	if !s.Shows(reported) {
+		t.Error("a recall is not announced")
+	}
+	s.Toast("another message")
+	f.ReaderView.CanRecall, f.ReaderView.Recalls = true, 5
+	s.Update()
+	if s.Shows(reported) {
+		t.Error("the recall is announced to the user who made it")
+	}
+}
+
+func TestReaderShowsMeetingEnd(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView.Phase = meeting.Open
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenReader("m")
+	f.ReaderView.Phase, f.ReaderView.Presenting = meeting.Closed, agenda.PresentingView{}
+	s.Update()
+	if !s.Shows(i18n.T("projector.closed")) {
+		t.Error("the end of the meeting is not shown over a page")
+	}
+	f.ReaderView = reader.ReaderView{Phase: meeting.Closed}
+	s.Update()
+	if !s.Shows(i18n.T("projector.closed")) || s.Shows(i18n.T("projector.no_page")) || s.Shows("0/0") {
+		t.Error("the end of the meeting is not shown without a page")
+	}
+	s.Tap(i18n.T("agenda.title"))
+	if _, ok := s.Top().(*Page); ok {
+		t.Error("the agenda button does not leave the reader")
+	}
+}
+
+// The text describes what the audience sees, not what the presenter sees.
+func TestPresenterStatusText(t *testing.T) {
+	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
+	for _, c := range []struct {
+		name string
+		view reader.ReaderView
+		want string
+	}{
+		{"with them", reader.ReaderView{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
+		{"apart", reader.ReaderView{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
+		{"in the new version", reader.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
+		{"without the server", reader.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
+		{"nothing yet", reader.ReaderView{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
+	} {
+		if got := presenterStatusText(c.view); got != c.want {
+			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func modified(p agenda.PresentingView, change func(*agenda.PresentingView)) agenda.PresentingView {
+	change(&p)
+	return p
+}
+
+// A presenter who sees the whole page also sees the projected region, and a tap elsewhere moves it.
+func TestPresenterTapMovesProjectorViewport(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView = presenterView()
+	s := screentest.New(t, f, screentest.ViOptions(1), fyne.NewSize(800, 1280))
+	r := newPage(area(s), "m")
+	s.Push(r)
+	s.Update()
+	_, h := f.Doc.PageSize(1)
+	mark := func() float32 {
+		all := r.projectorMarker(r.data.Page)
+		if len(all) != 1 {
+			t.Fatalf("%d projector markers", len(all))
+		}
+		return all[0].Rect.Y / h
+	}
+	if at := mark(); at != 0 {
+		t.Errorf("the marker starts at %v", at)
+	}
+	f.Commands = nil
+	if r.tappedAt(300, 0.1*h) {
+		t.Error("a tap inside the projected region does not toggle the bars")
+	}
+	if !r.tappedAt(300, 0.8*h) || len(f.Commands) != 1 || !strings.HasPrefix(f.Commands[0], "part 0.65 0.35") {
+		t.Errorf("commands: %q", f.Commands)
+	}
+	if at := mark(); at < 0.64 || !s.Shows(i18n.T("presenter.wall_help")) {
+		t.Errorf("marker at %v, hint shown = %t", at, s.Shows(i18n.T("presenter.wall_help")))
+	}
+	f.ReaderView = screentest.FollowingView()
+	s.Update()
+	if r.tappedAt(300, 0.1*h) || len(r.projectorMarker(r.data.Page)) != 0 {
+		t.Error("a follower can move the projected region")
+	}
+}

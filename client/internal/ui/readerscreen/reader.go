@@ -1,0 +1,442 @@
+package readerscreen
+
+import (
+	"unicode"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/docsearch"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// OpenDocument opens a document at the presented page if it is being presented, otherwise at the last page read.
+func (a *Area) OpenDocument(id string, d agenda.DocumentRow) {
+	if d.PresentedPage > 0 {
+		a.Reader.BackToPresenter(id)
+	} else if code := a.Reader.OpenDocument(id, d.Item, d.ID, 0, a.Reader.LastPage(id, d.Item, d.ID)); code != "" {
+		a.Shell.ShowResult(code)
+		return
+	}
+	a.Shell.Push(newPage(a, id))
+	if d.HasUnreadVersion() {
+		a.Shell.Toast(i18n.T("toread.opened_new", d.ReadPage))
+	}
+}
+
+// OpenPresentedPage opens the reader at the page being presented.
+func (a *Area) OpenPresentedPage(id string) {
+	a.Reader.BackToPresenter(id)
+	a.Shell.Push(newPage(a, id))
+}
+
+// panel identifies the side panel of the reader. On narrow screens the panel replaces the page.
+type panel int
+
+const (
+	noPanel panel = iota
+	pagesPanel
+	presentPanel
+	morePanel
+	searchPanel
+	inkPanel
+	notesPanel
+	signaturesPanel
+)
+
+// lowHeightThreshold is the height at 100 % scale below which the bars omit optional content.
+const lowHeightThreshold = 480
+
+// Page is the document reader. A tap on the page hides or shows the toolbars.
+type Page struct {
+	*Area
+	id        string
+	data      reader.ReaderView
+	page      *pageview.PageView
+	annotator *annotator
+	reflow    *reflowView
+	textLayer *textLayer
+	tabs      *tabStrip
+
+	doc         display.Document
+	hash        string // hash of doc
+	failureCode string // refusal code if the document failed to load
+	failedHash  string // hash of the document that failed to load
+	viewport    session.Viewport
+	sharedSpot  agenda.Position // the presented position for which the viewport was last sent
+	tracker     meetingTracker
+
+	barsHidden  bool
+	low         bool // the window is short, so the bars are compact
+	tiny        bool // the window is very narrow, as on a phone at 200 % scale
+	panel       panel
+	pages       *pageList
+	finder      *docsearch.Finder
+	fitChosen   bool // the initial fit mode has been chosen
+	adjacentInk adjacentInkViews
+	// State of following the presenter's viewport: whether the user has scrolled the page, whether a jump to that
+	// viewport is offered, and whether the user, as presenter, keeps their viewport private.
+	movedByUser, viewportOffered, viewportPrivate bool
+	readingOffset                                 float64 // presenter's position as a fraction of the page height; the projector starts there
+	projectorHintShown                            bool    // the hint on moving the projector view has been shown
+	scroll                                        *widget.Scroll
+	floorControls                                 display.FloorControls
+	lastModel                                     readerModel // the model from which the bars are built
+	bars                                          barCache
+}
+
+func newPage(a *Area, id string) *Page {
+	r := &Page{Area: a, id: id, page: pageview.NewPageView(), scroll: pane.NewScroll(), floorControls: a.NewFloorControls(id)}
+	r.pages = newPageList(r)
+	r.finder = docsearch.New(a.Shell, a.Search, id, func() string { return r.data.Hash }, r.openHit)
+	r.annotator = newAnnotator(r)
+	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
+	r.tabs = newTabStrip(r)
+	r.page.OnTappedAt = r.tappedAt
+	r.page.SetColorMode(a.Shell.Preferences().Paper)
+	r.initAdjacentPages()
+	r.page.OnTurn = func(page int) { a.Shell.ShowResult(a.Reader.ShowPage(id, page)) }
+	r.page.OnTapped = func() {
+		a.Shell.Window.Canvas().Unfocus()
+		r.barsHidden = !r.barsHidden
+		a.Shell.Refresh()
+	}
+	r.page.OnMoved = func(pageview.PageRect) { r.onUserMoved() }
+	return r
+}
+
+// readerModel is the visible state of the reader.
+type readerModel struct {
+	View            reader.ReaderView
+	Documents       int
+	FailureCode     string
+	Hash            string
+	BarsHidden      bool
+	Panel           panel
+	Fit             pageview.FitMode
+	ViewportOffered bool
+	Bookmarks       []reader.Bookmark
+	Low, Tiny       bool
+	Narrow          bool // see isNarrowReader
+	Phone           bool
+	Covered         bool
+	Search          reader.SearchView
+	Hit, HitLimit   int
+	Pen             annotatorState
+	Reflow          reflowState
+	TextLayer       textLayerState
+	Tabs            []tabState
+	Speaking        any
+	Announcements   []requests.Announcement
+	ToolsOverflow   bool // the tools panel is open and some tools do not fit in the toolbar
+	Signed          bool // the signature line is shown below the page
+}
+
+// Model implements shell.View.
+func (r *Page) Model() any {
+	if r.Shell.IsFullRedraw() {
+		r.bars = barCache{} // the language, scale or theme may have changed
+	}
+	r.data = r.Reader.Reader(r.id)
+	r.low, r.tiny = r.Shell.Window.Canvas().Size().Height < theme.Scaled(lowHeightThreshold), r.Shell.IsTinyWidth()
+	r.tracker.observe(r)
+	r.loadDocument()
+	m := r.data
+	m.Status = agenda.Status{Link: m.Status.Link, Pending: m.Status.Pending}
+	m.ItemRow.Used, m.ItemRow.Overtime = 0, false
+	m.Viewport = nil
+	if r.panel != pagesPanel {
+		m.ItemRow.Documents = nil
+	}
+	m.ItemRow.Documents = display.QuantizeProgress(m.ItemRow.Documents)
+	m.Document.Progress = session.DownloadProgress{}
+	r.followViewport()
+	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), r.failureCode, r.hash, r.barsHidden, r.panel, r.page.Fit(), r.viewportOffered, r.bookmarks(), r.low, r.tiny, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.Current, r.finder.Limit, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.id), false, r.showsSignatureLine()}
+	r.lastModel.ToolsOverflow = r.panel == morePanel && r.hasToolOverflow()
+	return r.lastModel
+}
+
+// loadDocument loads the document of the page to show.
+func (r *Page) loadDocument() {
+	want := r.data.Hash
+	switch {
+	case want == "":
+		r.doc, r.hash, r.failureCode, r.failedHash = nil, "", "", ""
+		return
+	case want == r.hash, want == r.failedHash && r.failureCode != "":
+		return
+	}
+	r.doc, r.failureCode = nil, ""
+	doc, code := r.LoadDocument(r.id, r.data.Position.Item, want)
+	switch {
+	case doc != nil:
+		r.doc, r.hash, r.failedHash = doc, want, ""
+	case code != "":
+		r.hash, r.failureCode, r.failedHash = "", code, want
+	default:
+		r.hash = ""
+	}
+}
+
+func (r *Page) retry() {
+	r.failureCode, r.failedHash = "", ""
+	r.Shell.Redraw()
+}
+
+// Title implements shell.View.
+func (r *Page) Title() string { return r.data.Document.Title }
+
+// Close implements shell.View.
+func (r *Page) Close() {
+	r.Reader.LeaveReader(r.id)
+	r.pages.close()
+	r.finder.Close()
+	r.tabs.saveViewState()
+	r.reflow.close()
+	r.textLayer.close()
+	r.annotator.close()
+	r.closeAdjacentPages()
+	r.page.Close()
+}
+
+// TypedKey implements shell.View.
+func (r *Page) TypedKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyF3 {
+		r.finder.Step(1)
+		return
+	}
+	if !r.reflow.typedKey(e) {
+		r.page.TypedKey(e)
+	}
+}
+
+// bookmarks returns the bookmarks of the meeting while the pages panel is open, otherwise nil.
+func (r *Page) bookmarks() []reader.Bookmark {
+	if r.panel != pagesPanel {
+		return nil
+	}
+	return r.Reader.Bookmarks(r.id)
+}
+
+// TypedRune implements shell.View.
+func (r *Page) TypedRune(k rune) {
+	switch unicode.ToLower(k) {
+	case '/':
+		r.StartSearch()
+	case 'p':
+		r.annotator.toggle()
+	case 't':
+		r.reflow.toggle()
+	case 'b':
+		r.toggleBookmark()
+	case 'g':
+		r.togglePanel(pagesPanel)
+	case 'w':
+		if r.page.Fit() == pageview.FitWidth {
+			r.fit(pageview.FitPage)
+		} else {
+			r.fit(pageview.FitWidth)
+		}
+	default:
+		r.page.TypedRune(k)
+	}
+}
+
+// Back undoes one of these, in order: text selection, open panel, hidden bars, annotation mode, reflow mode. It
+// returns false if none applies.
+func (r *Page) Back() bool {
+	switch _, _, chosen := r.page.Selection(); {
+	case chosen:
+		r.page.ClearSelection()
+	case r.panel != noPanel:
+		r.togglePanel(noPanel)
+	case r.barsHidden:
+		r.barsHidden = false
+		r.Shell.Refresh()
+	case r.annotator.view.Drawing():
+		r.annotator.setEnabled(false)
+	case r.reflow.on:
+		r.reflow.leave()
+	default:
+		return false
+	}
+	return true
+}
+
+// togglePanel opens panel p, or closes it if it is already open.
+func (r *Page) togglePanel(p panel) {
+	if r.panel == p {
+		p = noPanel
+	}
+	r.Shell.Window.Canvas().Unfocus() // a removed field must not keep the focus
+	r.panel = p
+	r.scroll.Offset = fyne.NewPos(0, 0)
+	if p != pagesPanel {
+		r.pages.close()
+	}
+	r.Shell.Redraw()
+}
+
+// Draw implements shell.View.
+func (r *Page) Draw() fyne.CanvasObject {
+	r.showPage()
+	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.page))
+	switch {
+	case r.data.Position.IsZero():
+		middle = r.emptyState()
+	case r.failureCode != "":
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
+		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(r.failureCode), again))
+	case r.doc == nil:
+		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
+	case r.reflow.on:
+		middle = r.reflow.draw(middle)
+	}
+	if r.panel != noPanel {
+		middle = r.withPanel(middle)
+	} else if r.annotator.view.Drawing() && !r.isNarrowReader() {
+		middle = pane.WithSidebar(middle, r.annotator.palette(), paletteWidth)
+	} else if r.barsHidden {
+		middle = container.NewStack(middle, container.New(cornerLayout{}, r.cornerIndicators()...))
+	}
+	top, bottom := r.drawBars()
+	return widget.Frame(top, middle, bottom)
+}
+
+// showPage updates the page view to the current document and page.
+func (r *Page) showPage() {
+	if r.doc == nil {
+		r.page.SetSource(nil, 1)
+		r.pages.shown = nil
+		return
+	}
+	r.applyLayout()
+	switch {
+	case r.pages.shown != r.doc:
+		r.tabs.saveViewState()
+		r.pages.shown = r.doc
+		r.chooseFit()
+		r.page.SetSource(r.doc, r.data.Page)
+		r.tabs.restoreViewState()
+		if hits := r.finder.View.Hits(); r.finder.Current >= 0 && r.finder.Current < len(hits) {
+			r.scrollToHit(hits[r.finder.Current])
+		}
+	case r.page.Page() != r.data.Page:
+		r.page.SetPage(r.data.Page)
+		r.movedByUser, r.viewportOffered, r.readingOffset = false, false, 0
+	}
+	r.sendViewportIfMoved()
+	r.updateHighlights()
+	r.textLayer.show()
+}
+
+// chooseFit fits a portrait page to the width of a landscape window, because the whole page would be too small to
+// read. It runs once per reader.
+func (r *Page) chooseFit() {
+	if r.fitChosen {
+		return
+	}
+	r.fitChosen = true
+	w, h := r.doc.PageSize(r.data.Page)
+	if window := r.Shell.Window.Canvas().Size(); window.Width > window.Height && h > w {
+		r.page.SetFit(pageview.FitWidth)
+	}
+}
+
+func (r *Page) emptyState() fyne.CanvasObject {
+	if ended := endedLabel(r.data.Phase); ended != "" {
+		agenda := widget.NewButton(i18n.T("agenda.title"), widget.Filled, r.leave).WithIcon(icons.List)
+		return pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
+	}
+	title, help := i18n.T("reader.no_document"), ""
+	if r.data.Presenting.Position.IsZero() {
+		title = i18n.T("projector.no_page")
+	}
+	return pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
+}
+
+// cornerIndicators returns the indicators that stay visible while the bars are hidden.
+func (r *Page) cornerIndicators() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	if chip := display.ConnectionChip(r.data.Status); chip != nil {
+		out = append(out, chip)
+	}
+	if r.data.CanTurnForAll {
+		out = append(out, r.presentingChip())
+	}
+	if r.tracker.ended(r.data.Phase) {
+		out = append(out, widget.NewChip(endedLabel(r.data.Phase), widget.ChipNeutral))
+	}
+	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
+		out = append(out, requestsButton)
+	}
+	return out
+}
+
+// cornerLayout stacks objects in the top right corner.
+type cornerLayout struct{}
+
+func (cornerLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }
+
+func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	gap := theme.Scaled(8)
+	y := gap
+	for _, o := range objects {
+		m := o.MinSize()
+		if c, ok := o.(*widget.Chip); ok {
+			m.Width = c.NaturalWidth()
+		}
+		o.Resize(m)
+		o.Move(fyne.NewPos(size.Width-m.Width-gap, y))
+		y += m.Height + gap
+	}
+}
+
+// sendViewportIfMoved sends the viewport when the user starts presenting or presents another page or version.
+func (r *Page) sendViewportIfMoved() {
+	at := agenda.Position{}
+	if r.data.CanTurnForAll {
+		at = r.data.Position
+	}
+	if r.sharedSpot != at {
+		r.sharedSpot = at
+		r.sendViewport()
+	}
+}
+
+// MeetingID returns the meeting whose documents the reader shows.
+func (r *Page) MeetingID() string { return r.id }
+
+// OwnPosition returns the page that the user reads alone. It is zero while they follow the presenter.
+func (r *Page) OwnPosition() agenda.Position {
+	if r.data.Following {
+		return agenda.Position{}
+	}
+	return r.data.Position
+}
+
+// CopySelection implements shell.Copier.
+func (r *Page) CopySelection() { r.textLayer.copy() }
+
+// StepHistory implements shell.HistoryStepper with the reading history.
+func (r *Page) StepHistory(forward bool) bool {
+	switch {
+	case !r.data.CanGoBack && !r.data.CanGoForward:
+		return false
+	case forward:
+		r.goForward()
+	default:
+		r.goBack()
+	}
+	return true
+}

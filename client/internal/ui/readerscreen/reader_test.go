@@ -1,0 +1,217 @@
+package readerscreen
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+func TestReaderCommands(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView = screentest.ReadingAloneView()
+	f.ReaderView.CanTakePresenter, f.ReaderView.CanRecall, f.ReaderView.CanPresentThis, f.ReaderView.HasNewerVersion = true, true, true, true
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	s.Tap(i18n.T("reader.back_to_presenter", 6))
+	s.Fake.ReaderView.OffPresentedPage = false // only one line is shown, and the back button has priority
+	s.Redraw()
+	s.Tap(i18n.T("reader.open_new"))
+	s.ExpectCommands("back to presenter", "newest")
+	s.PressKey(fyne.KeyRight)
+	s.PressKey(fyne.KeyHome)
+	r.turn(-1)
+	s.ExpectCommands("page 5", "page 1", "turn -1")
+	for key, did := range map[string]string{"presenter.present_page": "present this", "presenter.take": "take", "presenter.bring_back": "recall", "presenter.ask": "ask"} {
+		r.togglePanel(presentPanel)
+		s.Tap(i18n.T(key))
+		s.ExpectCommands(did)
+	}
+	f.Code = "not_allowed"
+	r.turn(1)
+	if !s.Shows(i18n.Refusal("not_allowed")) {
+		t.Error("a refusal is not shown")
+	}
+}
+
+func TestTapTogglesBars(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView = screentest.ReadingAloneView()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	r.page.OnTapped()
+	if s.Shows(i18n.T("reader.page_short", 4, 27)) || !s.Shows(i18n.T("reader.back_to_presenter", 6)) {
+		t.Error("a tap must hide the bars but keep the back-to-presenter button")
+	}
+	s.PressKey(fyne.KeyEscape)
+	if !s.Shows(i18n.T("reader.page_short", 4, 27)) {
+		t.Error("Escape does not bring the bars back")
+	}
+	s.PressKey(fyne.KeyEscape)
+	if len(s.Views()) != 1 {
+		t.Error("Escape does not leave the reader")
+	}
+}
+
+func TestUnavailableDocument(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.Doc, f.DocCode = nil, "network"
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenReader("m")
+	if !s.Shows(i18n.Refusal("network")) {
+		t.Fatal("the load error is not shown")
+	}
+	f.Doc = &screentest.FakeDocument{PageCount: 27}
+	s.Update()
+	s.Tap(i18n.T("common.retry"))
+	if s.Shows(i18n.Refusal("network")) {
+		t.Error("retrying does not show the page")
+	}
+}
+
+func TestPresenterSendsViewport(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView = presenterView()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	r.fit(pageview.FitWidth)
+	if len(f.Commands) == 0 || !strings.HasPrefix(f.Commands[len(f.Commands)-1], "part 0.00 0.") {
+		t.Errorf("commands: %q", f.Commands)
+	}
+	f.Commands = nil
+	f.ReaderView = screentest.FollowingView()
+	s.Update()
+	r.fit(pageview.FitPage)
+	s.ExpectCommands()
+}
+
+func TestFollowersScrollWithPresenter(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	r.fit(pageview.FitWidth)
+	f.ReaderView.Viewport = &session.Viewport{Place: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
+	s.Update()
+	if y := r.page.VisibleRect().Y; y < 300 || y > 370 {
+		t.Errorf("the page begins at %.0f of 842 points, want about 337", y)
+	}
+}
+
+// After a manual scroll the reader stops following the presenter's viewport and offers a button instead. A page turn
+// resumes following.
+func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), shell.Options{}, fyne.NewSize(1280, 800))
+	r := newPage(area(s), "m")
+	s.Push(r)
+	for s.RunPending(100 * time.Millisecond) {
+	}
+	part := func(top float64) {
+		s.Fake.ReaderView.Viewport = &session.Viewport{Place: s.Fake.ReaderView.Position.Place, Top: top, Height: 0.2}
+		s.Update()
+	}
+	part(0.3)
+	if y := r.page.VisibleRect().Y; y < 200 {
+		t.Fatalf("the reader does not follow the presenter's viewport: y = %v", y)
+	}
+	r.page.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
+	was := r.page.VisibleRect()
+	part(0.7)
+	if now := r.page.VisibleRect(); now != was || r.presenterViewportButton() == nil {
+		t.Errorf("moved from %v to %v, offered %t", was, now, r.presenterViewportButton() != nil)
+	}
+	r.page.ZoomBy(1.5)
+	zoom := r.page.Zoom()
+	r.jumpToPresenterViewport()
+	if r.page.Zoom() != zoom || r.page.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
+		t.Errorf("at %v, zoom %v", r.page.VisibleRect(), r.page.Zoom())
+	}
+	r.movedByUser, r.viewportOffered = true, true
+	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page, s.Fake.ReaderView.Viewport = 7, 7, nil
+	s.Update()
+	if r.movedByUser || r.viewportOffered {
+		t.Error("a page turn does not resume following")
+	}
+}
+
+func TestReaderBookmarksAndHistory(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = true, true
+	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, Number: "1", Title: "Báo cáo"}}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	f.LastPageRead = 12
+	area(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
+	if !s.HasCommand("document i2 d2 0 12") {
+		t.Errorf("the document did not open at the last page read; commands: %v", f.Commands)
+	}
+	r, ok := s.Top().(*Page)
+	if !ok {
+		t.Fatalf("top view = %T", s.Top())
+	}
+	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
+	s.PressShortcut(fyne.KeyRight, fyne.KeyModifierAlt)
+	r.TypedRune('B')
+	for _, did := range []string{"go back", "go forward", "bookmark"} {
+		if !s.HasCommand(did) {
+			t.Errorf("missing command %q in %v", did, f.Commands)
+		}
+	}
+	r.TypedRune('g')
+	r.pages.tab = bookmarksTab
+	s.Redraw()
+	s.Tap("Báo cáo")
+	if !s.HasCommand("document i1 d7 2 9") {
+		t.Errorf("the bookmark does not open its page; commands: %v", f.Commands)
+	}
+	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = false, false
+	s.Update()
+	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
+	if r.panel != noPanel {
+		t.Error("with an empty history, Alt+Left does not go back")
+	}
+	before := r.page.Fit()
+	r.TypedRune('w')
+	if r.page.Fit() == before {
+		t.Error("the key does not change the fit")
+	}
+}
+
+func TestOneVersionIsNotCompared(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s.Fake.VersionRows = screentest.SampleVersions()[:1]
+	r := newPage(area(s), "m")
+	s.Push(r)
+	if r.compareButton() != nil {
+		t.Error("a document with one version has a compare button")
+	}
+	s.Fake.VersionRows = screentest.SampleVersions()
+	if r.compareButton() == nil {
+		t.Error("a document with three versions has no compare button")
+	}
+}
+
+func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	if r.togglePanel(pagesPanel); r.pages.grid == nil {
+		t.Fatal("the pages panel has no thumbnails")
+	}
+	if r.togglePanel(noPanel); r.pages.grid != nil {
+		t.Error("the thumbnails remain after their panel is closed")
+	}
+}

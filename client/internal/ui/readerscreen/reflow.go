@@ -1,0 +1,340 @@
+package readerscreen
+
+import (
+	"context"
+	"image"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/reflow"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// textSizes lists the font scales of the reflow view, relative to the UI font.
+var textSizes = []float32{1, 1.2, 1.45, 1.75, 2.1}
+
+const defaultTextSize = 1
+
+// reflowView shows the text of a page reflowed in large type, for screens on which the page is too small to read.
+// Tables and figures are shown as image clips, and one tap returns to the page.
+type reflowView struct {
+	reader *Page
+	on     bool
+	size   int // index into textSizes
+	scroll *widget.Scroll
+
+	at        pageKey            // the page that is loaded or loading
+	colorMode pageview.ColorMode // colour mode of the image clips
+	page      *reflowedPage      // nil while loading
+	stop      func()             // cancels loading
+	shown     pageKey            // the page whose text is in scroll
+	content   []fyne.CanvasObject
+}
+
+// reflowedPage is the reflowed content of a page.
+type reflowedPage struct {
+	blocks []reflow.Block
+	clips  []*pageview.CroppedImage // one per block; nil for text blocks
+	code   string                   // refusal code if loading failed
+}
+
+// isBlank reports whether the page has no text to reflow.
+func (p *reflowedPage) isBlank() bool {
+	for _, b := range p.blocks {
+		if b.Kind != reflow.ImageRegion && b.Kind != reflow.Margin {
+			return false
+		}
+	}
+	return true
+}
+
+func newReflowView(r *Page) *reflowView {
+	return &reflowView{reader: r, size: defaultTextSize, scroll: pane.NewScroll(), stop: func() {}}
+}
+
+func (v *reflowView) close() { v.stop() }
+
+// reflowState is the visible state of the reflow view.
+type reflowState struct {
+	On, Loaded bool
+	Size       int
+	Code       string
+}
+
+func (v *reflowView) snapshot() reflowState {
+	if !v.on {
+		v.reset()
+		return reflowState{Size: v.size}
+	}
+	l := reflowState{On: true, Size: v.size}
+	v.load()
+	if v.page != nil {
+		l.Loaded, l.Code = true, v.page.code
+	}
+	return l
+}
+
+// reset cancels loading and releases the content of the page.
+func (v *reflowView) reset() {
+	v.stop()
+	v.at, v.page, v.content, v.shown = pageKey{}, nil, nil, pageKey{}
+}
+
+// isShowing reports whether the reflowed text is shown instead of the page.
+func (v *reflowView) isShowing() bool {
+	return v.on && v.reader.doc != nil && v.reader.failureCode == "" && (v.page == nil || v.page.code == "" && !v.page.isBlank())
+}
+
+// toggle switches between the page and its reflowed text. Reflow mode ends annotation mode.
+func (v *reflowView) toggle() {
+	r := v.reader
+	v.on = !v.on
+	r.barsHidden = false
+	if v.on && r.annotator.view.Drawing() {
+		r.annotator.setEnabled(false)
+	}
+	if r.panel != noPanel {
+		r.togglePanel(noPanel)
+		return
+	}
+	r.Shell.Redraw()
+}
+
+// leave switches back to the page.
+func (v *reflowView) leave() {
+	if v.on {
+		v.toggle()
+	}
+}
+
+func (v *reflowView) changeSize(by int) {
+	v.size = min(max(v.size+by, 0), len(textSizes)-1)
+	v.content = nil
+	v.reader.Shell.Redraw()
+}
+
+// load starts loading the current page unless it is already loading or loaded.
+func (v *reflowView) load() {
+	r := v.reader
+	want := pageKey{r.hash, r.data.Page}
+	if r.doc == nil || want == v.at && v.colorMode == r.Shell.Preferences().Paper {
+		return
+	}
+	v.stop()
+	ctx, cancel := context.WithCancel(r.annotator.ctx)
+	v.at, v.colorMode, v.page, v.stop, v.content = want, r.Shell.Preferences().Paper, nil, cancel, nil
+	doc, colorMode := r.doc, v.colorMode
+	go func() {
+		defer cancel()
+		got := loadReflowedPage(ctx, doc, want.page, colorMode)
+		mainthread.Do(func() {
+			if got != nil && v.at == want && v.colorMode == colorMode {
+				v.page = got
+				r.Shell.Refresh()
+			}
+		})
+	}()
+}
+
+// loadReflowedPage fetches the text and image of a page and reflows them. It returns nil if ctx is cancelled.
+func loadReflowedPage(ctx context.Context, doc display.Document, page int, colorMode pageview.ColorMode) *reflowedPage {
+	t, err := doc.Text(ctx, page)
+	var img *image.RGBA
+	if err == nil && reflow.CanReflow(t) {
+		img, err = doc.PageImage(ctx, page, pageview.ImageWidthLarge)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return nil
+	case err != nil:
+		return &reflowedPage{code: device.ErrorCode(err)}
+	case img == nil:
+		return &reflowedPage{}
+	}
+	w, h := doc.PageSize(page)
+	return reflowPage(t, img, w, h, colorMode)
+}
+
+func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pageview.ColorMode) *reflowedPage {
+	b := img.Bounds()
+	figures := reflow.FindFigures(reflow.Image{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
+	out := &reflowedPage{blocks: reflow.Page(t, float64(w), float64(h), figures)}
+	out.clips = make([]*pageview.CroppedImage, len(out.blocks))
+	if out.isBlank() {
+		return out // the page is shown instead
+	}
+	for i, k := range out.blocks {
+		if k.Kind == reflow.ImageRegion {
+			out.clips[i] = pageview.NewCroppedImage(img, boxToRect(k.Box), w, h, colorMode)
+		}
+	}
+	return out
+}
+
+// draw builds the reflowed text under a header line, or the original page under a message if reflow is not possible.
+func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
+	switch {
+	case v.page == nil:
+		return pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
+	case v.page.code != "":
+		return widget.Frame(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
+	case v.page.isBlank():
+		return widget.Frame(v.header(i18n.T("reader.text_none")), page, nil)
+	}
+	if v.content == nil {
+		v.content = v.blocks()
+	}
+	column := widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
+	strip := v.header(i18n.T("reader.text_notice"), v.sizeButtons()...)
+	if v.reader.tiny { // scroll the header with the text to save space
+		column, strip = widget.Column(0, strip, column), nil
+	}
+	if v.shown != v.at {
+		v.shown = v.at
+		v.scroll.SetColumn(column)
+	} else {
+		pane.SetScrollContent(v.scroll, column)
+	}
+	return widget.Frame(strip, v.scroll, nil)
+}
+
+// header builds the line above the text, with the button that returns to the page.
+func (v *reflowView) header(caption string, more ...fyne.CanvasObject) fyne.CanvasObject {
+	text := widget.NewText(caption, widget.StyleSecondary)
+	var line fyne.CanvasObject
+	if v.reader.tiny {
+		line = widget.Row(4, 0, text, widget.NewIconButton(icons.FileText, "", v.leave))
+	} else {
+		page := widget.NewIconButton(icons.FileText, i18n.T("reader.original_page"), v.leave).WithLabelBeside()
+		line = widget.Flow(4, append([]fyne.CanvasObject{text, page}, more...)...)
+	}
+	return widget.Column(0, widget.Inset(16, 4, line), widget.Divider())
+}
+
+func (v *reflowView) retryButton() fyne.CanvasObject {
+	return widget.NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() {
+		v.reset()
+		v.reader.Shell.Redraw()
+	}).WithLabelBeside()
+}
+
+// sizeButtons returns the buttons that decrease and increase the font size.
+func (v *reflowView) sizeButtons() []fyne.CanvasObject {
+	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.changeSize(-1) })
+	smaller.SetEnabled(v.size > 0)
+	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.changeSize(1) })
+	larger.SetEnabled(v.size < len(textSizes)-1)
+	return []fyne.CanvasObject{smaller, larger}
+}
+
+// blocks builds the widgets for the blocks of the page.
+func (v *reflowView) blocks() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	by := textSizes[v.size]
+	for i, b := range v.page.blocks {
+		if o := v.block(i, b, by); o != nil {
+			out = append(out, o)
+		}
+	}
+	r := v.reader
+	if r.tiny {
+		out = append(out, widget.Flow(4, v.sizeButtons()...))
+	}
+	if r.data.Page < r.data.Pages {
+		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turn(1) }).WithIcon(icons.ChevronRight)))
+	}
+	return out
+}
+
+func (v *reflowView) block(i int, b reflow.Block, by float32) fyne.CanvasObject {
+	switch b.Kind {
+	case reflow.Heading:
+		style := widget.StyleLead
+		if b.Level == 1 {
+			style = widget.StyleHeading
+		}
+		return widget.Inset(0, 4, widget.NewText(b.Text, style.Scaled(by)))
+	case reflow.ListItem:
+		return indented(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.Marker, by), widget.NewText(b.Text, widget.StyleBody.Scaled(by))))
+	case reflow.Margin:
+		return widget.NewText(b.Text, widget.StyleSecondary)
+	case reflow.ImageRegion:
+		const zoom = 1.2 // scales 11-point table text to about the size of small UI text
+		if p := v.page.clips[i]; p != nil {
+			return pageview.NewCropView(p, zoom*max(by/textSizes[defaultTextSize], 1), v.scroll, v.leave)
+		}
+		return nil
+	}
+	return widget.NewText(b.Text, widget.StyleBody.Scaled(by))
+}
+
+// listMarker builds the bullet or number of a list item.
+func listMarker(mark string, by float32) fyne.CanvasObject {
+	for _, r := range mark {
+		if r >= 0xE000 && r <= 0xF8FF {
+			mark = "•" // symbol fonts put their bullets in the Private Use Area
+		}
+	}
+	return widget.NewText(mark, widget.StyleStrong.Scaled(by))
+}
+
+// typedKey handles navigation keys while the text is shown and reports whether it consumed the key.
+func (v *reflowView) typedKey(e *fyne.KeyEvent) bool {
+	if !v.isShowing() {
+		return false
+	}
+	step := v.scroll.Size().Height
+	switch e.Name {
+	case fyne.KeyRight:
+		v.reader.turn(1)
+	case fyne.KeyLeft:
+		v.reader.turn(-1)
+	case fyne.KeyDown:
+		v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -step*0.2)})
+	case fyne.KeyUp:
+		v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step*0.2)})
+	case fyne.KeyPageDown, fyne.KeySpace:
+		v.scrollOrTurn(-step*0.85, 1)
+	case fyne.KeyPageUp:
+		v.scrollOrTurn(step*0.85, -1)
+	default:
+		return false
+	}
+	return true
+}
+
+// scrollOrTurn scrolls the text, or turns the page if it cannot scroll further.
+func (v *reflowView) scrollOrTurn(by float32, turn int) {
+	before := v.scroll.Offset
+	v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
+	if v.scroll.Offset == before {
+		v.reader.turn(turn)
+	}
+}
+
+// toggleButton returns the button that switches between the page and its text.
+func (v *reflowView) toggleButton() fyne.CanvasObject {
+	if v.on {
+		return widget.NewButton(i18n.T("reader.original_page"), widget.Outlined, v.toggle).WithIcon(icons.FileText)
+	}
+	b := widget.NewButton(i18n.T("reader.text"), widget.Outlined, v.toggle).WithIcon(icons.ScanText)
+	b.SetEnabled(v.reader.doc != nil)
+	return b
+}
+
+// topBarButton returns the reflow button for the top bar of narrow screens, where it is needed most, or nil.
+func (v *reflowView) topBarButton() fyne.CanvasObject {
+	if v.on || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.tiny || !v.reader.isNarrowReader() || v.reader.annotator.view.Drawing() {
+		return nil
+	}
+	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()
+}

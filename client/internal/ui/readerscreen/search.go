@@ -1,0 +1,122 @@
+package readerscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/docsearch"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// searchScreen searches all documents of a meeting.
+type searchScreen struct {
+	*Area
+	shell.BaseView
+	finder *docsearch.Finder
+	scroll *widget.Scroll
+}
+
+func newSearchScreen(a *Area, id string) *searchScreen {
+	v := &searchScreen{Area: a, scroll: pane.NewScroll()}
+	v.finder = docsearch.New(a.Shell, a.Search, id, func() string { return "" }, func(index int, h reader.SearchHit) {
+		at := h.Position.Place
+		if code := a.Reader.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); code != "" {
+			a.Shell.ShowResult(code)
+			return
+		}
+		r := newPage(a, id)
+		r.finder.Current = index
+		a.Shell.Push(r)
+	})
+	v.finder.AllDocuments = true
+	return v
+}
+
+type searchModel struct {
+	View           reader.SearchView
+	Current, Limit int
+}
+
+func (v *searchScreen) Model() any {
+	return searchModel{v.finder.Model(), v.finder.Current, v.finder.Limit}
+}
+
+func (v *searchScreen) Title() string { return i18n.T("search.title") }
+
+func (v *searchScreen) Close() { v.finder.Close() }
+
+func (v *searchScreen) TypedRune(r rune) {
+	v.finder.Focus()
+	v.finder.Field.Focusable().TypedRune(r)
+}
+
+func (v *searchScreen) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("agenda.title"), v.Shell.Pop, i18n.T("search.title"))
+	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.finder.Draw()...), nil)
+}
+
+// StartSearch opens the search panel and focuses its field.
+func (r *Page) StartSearch() {
+	if r.panel != searchPanel {
+		r.togglePanel(searchPanel)
+	}
+	r.finder.Focus()
+}
+
+// openHit navigates to a search hit. In a narrow window it closes the panel to show the page.
+func (r *Page) openHit(_ int, h reader.SearchHit) {
+	a := r.Area
+	if r.panel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth) {
+		r.panel = noPanel
+	}
+	r.reflow.on = false // hits are highlighted only on the page image
+	at := h.Position.Place
+	var code string
+	switch {
+	case h.Hash != r.data.Hash:
+		code = a.Reader.OpenDocument(r.id, h.Position.Item, at.Document, at.Version, at.Page)
+	case at.Page != r.data.Page:
+		code = a.Reader.ShowPage(r.id, at.Page)
+	}
+	a.Shell.ShowResult(code)
+	a.Shell.Redraw()
+	r.scrollToHit(h)
+}
+
+// updateHighlights highlights the search hits on the visible pages.
+func (r *Page) updateHighlights() {
+	r.page.SetHighlights(r.data.Page, r.highlightsOn(r.data.Page))
+	for _, l := range r.page.Subviews() {
+		l.SetHighlights(l.Page(), r.highlightsOn(l.Page()))
+	}
+}
+
+// highlightsOn returns the search highlights and the projector marker of a page.
+func (r *Page) highlightsOn(page int) []pageview.Highlight {
+	marks := r.projectorMarker(page)
+	for i, h := range r.finder.View.Hits() {
+		if h.Hash != r.hash || h.Position.Place.Page != page {
+			continue
+		}
+		for _, b := range h.Boxes {
+			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), Current: i == r.finder.Current})
+		}
+	}
+	return marks
+}
+
+// scrollToHit scrolls a hit into view if its page is shown.
+func (r *Page) scrollToHit(h reader.SearchHit) {
+	if h.Hash == r.hash && h.Position.Place.Page == r.page.Page() && len(h.Boxes) > 0 {
+		r.page.Reveal(boxToRect(h.Boxes[0]))
+	}
+}
+
+func boxToRect(box [4]float64) pageview.PageRect {
+	return pageview.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
+}

@@ -1,0 +1,144 @@
+package readerscreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+)
+
+func offlineSearchResults() reader.SearchView {
+	v := screentest.SampleSearchResults()
+	v.Phrase, v.Exact, v.Offline, v.UncachedPages = "dau tu", false, true, 31
+	return v
+}
+
+func TestSearchInTheReader(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	s.Window.Canvas().OnTypedRune()('/')
+	if r.panel != searchPanel || s.Window.Canvas().Focused() != r.finder.Field.Focusable() {
+		t.Fatal("the key does not open the search")
+	}
+	r.finder.AllDocuments = false
+	r.finder.Field.SetText("đầu tư")
+	r.finder.Field.OnSubmitted("đầu tư")
+	if !s.HasCommand(`search "đầu tư" in "h1"`) {
+		t.Fatalf("commands: %v", s.Fake.Commands)
+	}
+	s.Fake.SearchView = screentest.SampleSearchResults()
+	s.Fake.SearchView.Scope.Hash = "h1"
+	s.Update()
+	r.finder.Step(1)
+	if s.Window.Canvas().Focused() != nil {
+		t.Error("keys still go to the search after a hit was opened")
+	}
+	if r.finder.Current != 0 || s.HasCommand("page 6") {
+		t.Errorf("the first hit is on the current page, but got hit %d and commands %v", r.finder.Current, s.Fake.Commands)
+	}
+	r.finder.Step(1)
+	r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
+	if r.finder.Current != 2 || !s.HasCommand("page 11") {
+		t.Errorf("hit %d, commands: %v", r.finder.Current, s.Fake.Commands)
+	}
+	r.finder.Step(1)
+	if !s.HasCommand("document i2 d2 1 3") {
+		t.Errorf("commands for a hit in another document: %v", s.Fake.Commands)
+	}
+	r.finder.Step(1)
+	if r.finder.Current != 0 {
+		t.Errorf("the hit after the last is %d", r.finder.Current)
+	}
+	r.finder.Step(-1)
+	if r.finder.Current != 3 {
+		t.Errorf("the hit before the first is %d", r.finder.Current)
+	}
+	r.finder.Reset()
+	if !s.HasCommand(`search "" in ""`) || r.finder.Field.Text() != "" {
+		t.Errorf("the search was not cleared; commands: %v", s.Fake.Commands)
+	}
+}
+
+// Text typed after Escape must not start a search.
+func TestEscapeLeavesTheSearch(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	r.StartSearch()
+	r.finder.Field.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	if r.panel != noPanel || s.Window.Canvas().Focused() != nil || s.Top() != shell.View(r) {
+		t.Errorf("panel %d, focus %v", r.panel, s.Window.Canvas().Focused())
+	}
+	r.StartSearch()
+	r.togglePanel(morePanel)
+	if s.Window.Canvas().Focused() != nil {
+		t.Error("a removed field keeps the focus")
+	}
+}
+
+func TestSearchOfTheMeeting(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.SearchView = screentest.SampleSearchResults()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+	s.OpenAgenda("m")
+	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
+	v, ok := s.Top().(*searchScreen)
+	if !ok {
+		t.Fatalf("top view = %T", s.Top())
+	}
+	if v.finder.Field.Text() != "đầu tư" || !v.finder.AllDocuments {
+		t.Errorf("the running search is not restored: %q", v.finder.Field.Text())
+	}
+	var rows []*widget.Excerpt
+	for _, o := range v.finder.Results() {
+		c, ok := o.(*fyne.Container)
+		if !ok {
+			continue
+		}
+		for _, inner := range c.Objects {
+			if e, ok := inner.(*widget.Excerpt); ok {
+				rows = append(rows, e)
+			}
+		}
+	}
+	if len(rows) != 4 || rows[3].Text() != "I. Chi đầu tư phát triển" {
+		t.Fatalf("%d rows", len(rows))
+	}
+	rows[2].Tapped(nil)
+	r, ok := s.Top().(*Page)
+	if !ok || !s.HasCommand("document i2 d1 1 11") || r.finder.Current != 2 {
+		t.Errorf("top view = %T, commands: %v", s.Top(), s.Fake.Commands)
+	}
+	f.Code = "not_found"
+	s.Pop()
+	rows[0].Tapped(nil)
+	if s.Top() != shell.View(v) {
+		t.Errorf("a hit that no longer exists opens %T", s.Top())
+	}
+}
+
+func TestSearchShowsErrors(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.Code = "invalid"
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	v := newSearchScreen(area(s), "m")
+	s.Push(v)
+	v.finder.Field.SetText("…")
+	v.finder.Search()
+	f.Code = ""
+	f.SearchView = reader.SearchView{Phrase: "x", Code: session.CodeNetwork}
+	s.Update()
+	if n := len(v.finder.Results()); n == 0 {
+		t.Error("a failed search shows no message")
+	}
+	v.finder.Search()
+	if !s.HasCommand(`search "…" in ""`) {
+		t.Errorf("commands: %v", f.Commands)
+	}
+}

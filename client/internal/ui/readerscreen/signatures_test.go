@@ -1,0 +1,78 @@
+package readerscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
+)
+
+func fakeWithSignedDocument() *screentest.Fake {
+	f := screentest.SignedInFake()
+	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.CanPrevious = 1, 1, false
+	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
+	f.Doc.Signed = []protocol.Signature{
+		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},
+		{State: protocol.SignatureIntact, Name: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at.Add(25 * time.Minute), Trusted: true},
+	}
+	return f
+}
+
+func TestSignatureScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, p := range []struct {
+		name    string
+		options shell.Options
+		size    fyne.Size
+		open    bool
+	}{
+		{"signed-vi", screentest.ViOptions(1), screentest.Tablet, false},
+		{"signed-phone-vi-200", screentest.ViOptions(2), screentest.Phone, true},
+		{"signed-told-en", screentest.EnOptions(theme.Dark), screentest.Tablet, true},
+	} {
+		t.Run(p.name, func(t *testing.T) {
+			f := fakeWithSignedDocument()
+			if p.open {
+				f.Doc.Signed[0].State, f.Doc.Signed[0].Trusted, f.Doc.Signed[0].Expired = protocol.SignatureChanged, false, true
+			}
+			s := screentest.New(t, f, p.options, p.size)
+			r := newPage(area(s), "m")
+			s.Push(r)
+			if p.open {
+				r.togglePanel(signaturesPanel)
+			}
+			s.AssertScreenshot(p.name)
+		})
+	}
+}
+
+func TestSignersShownOnFirstPageOnly(t *testing.T) {
+	f := fakeWithSignedDocument()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	const line = "Đã ký số: Nguyễn Văn Minh, Ủy ban nhân dân tỉnh · 20/11/2026 09:55 · còn nguyên vẹn"
+	if !s.Shows(line) {
+		t.Errorf("the screen does not show %q", line)
+	}
+	f.ReaderView.Page, f.ReaderView.Position.Place.Page = 2, 2
+	s.Update()
+	if s.Shows(line) {
+		t.Error("the signers are also shown on page 2")
+	}
+	r.togglePanel(morePanel)
+	if !s.Shows(line) {
+		t.Error("the signers are missing from the tools panel")
+	}
+	s.Tap(line)
+	if r.panel != signaturesPanel || !s.Shows(i18n.T("signed.offline")) || !s.Shows(i18n.T("ink.take_original")) {
+		t.Error("a tap does not show the signature details")
+	}
+}

@@ -1,0 +1,163 @@
+package readerscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// area returns the Area that the harness runs.
+func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+
+func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases(t)) }
+
+func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases(t)) }
+
+// screenCases returns the states that have golden files.
+func screenCases(t *testing.T) []screentest.Case {
+	with := func(v reader.ReaderView) func() *screentest.Fake {
+		return func() *screentest.Fake {
+			f := screentest.SignedInFake()
+			f.ReaderView = v
+			return f
+		}
+	}
+	toReader := func(s *screentest.Harness) { s.OpenReader("m") }
+	looked := func(v reader.SearchView) func() *screentest.Fake {
+		return func() *screentest.Fake {
+			f := screentest.SignedInFake()
+			f.SearchView = v
+			return f
+		}
+	}
+	onTab := func(tab pageTab) func(*screentest.Harness) {
+		return func(s *screentest.Harness) {
+			r := newPage(area(s), "m")
+			s.Push(r)
+			r.pages.tab = tab
+			r.togglePanel(pagesPanel)
+		}
+	}
+	marked := func() *screentest.Fake {
+		f := screentest.SignedInFake()
+		f.ReaderView.Bookmarked = true
+		for i, page := range []int{6, 14} {
+			f.BookmarkRows = append(f.BookmarkRows, reader.Bookmark{Position: f.ReaderView.Position, Number: "2", Title: f.MeetingView.Items[1].Documents[0].Title})
+			f.BookmarkRows[i].Position.Place.Page, f.BookmarkRows[i].OnOldVersion = page, page > 10
+		}
+		return f
+	}
+	paper := func(p pageview.ColorMode) shell.Options {
+		o := screentest.ViOptions(1)
+		o.Preferences.Paper = p
+		return o
+	}
+	layout := func(l pageview.PageLayout) shell.Options {
+		o := screentest.ViOptions(1)
+		o.Preferences.Layout = l
+		return o
+	}
+	wandered := func() reader.ReaderView {
+		v := screentest.FollowingView()
+		v.CanGoBack = true
+		return v
+	}
+	return []screentest.Case{
+		{"reader-left-hand-vi", with(screentest.ReadingAloneView()), screentest.LeftHandOptions(), screentest.Tablet, withPanel(pagesPanel)},
+		{"reader-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet, toReader},
+		{"reader-apart-en", with(screentest.ReadingAloneView()), screentest.EnOptions(theme.Light), screentest.Tablet, toReader},
+		{"reader-pages-vi", with(screentest.ReadingAloneView()), screentest.ViOptions(1), screentest.Tablet, withPanel(pagesPanel)},
+		{"reader-presenting-en", with(presenterView()), screentest.EnOptions(theme.Dark), screentest.Tablet, withPanel(presentPanel)},
+		{"search-vi", looked(screentest.SampleSearchResults()), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(area(s), "m")) }},
+		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { s.Push(newSearchScreen(area(s), "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", Exact: true}), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(area(s), "m")) }},
+		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) {
+			r := newPage(area(s), "m")
+			s.Push(r)
+			r.togglePanel(searchPanel)
+			r.finder.Step(1)
+		}},
+		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) {
+			r := newPage(area(s), "m")
+			s.Push(r)
+			r.finder.Step(1)
+		}},
+		{"reader-outline-en", screentest.SignedInFake, screentest.EnOptions(theme.Light), screentest.Tablet, onTab(outlineTab)},
+		{"reader-marks-vi", marked, screentest.ViOptions(1), screentest.Tablet, onTab(bookmarksTab)},
+		{"reader-tools-cream-vi", with(wandered()), paper(pageview.ColorModeSepia), screentest.Tablet, withPanel(morePanel)},
+		{"reader-night-vi", with(screentest.ReadingAloneView()), paper(pageview.ColorModeNight), screentest.Tablet, toReader},
+		{"reader-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Tablet, toReader},
+		{"reader-phone-vi", with(screentest.ReadingAloneView()), screentest.ViOptions(1), screentest.Phone, toReader},
+		{"reader-phone-tools-en", with(screentest.ReadingAloneView()), screentest.EnOptions(theme.Light), screentest.Phone, withPanel(morePanel)},
+		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) {
+			toReader(s)
+			s.Top().(*Page).page.OnTapped()
+		}},
+		{"reader-phone-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Phone, toReader},
+		{"pages-phone-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Phone, withPanel(pagesPanel)},
+		{"reader-ended-vi", with(reader.ReaderView{Phase: meeting.Closed}), screentest.ViOptions(1), screentest.Tablet, toReader},
+		{"reader-wishes-vi-phone", func() *screentest.Fake {
+			f := screentest.SignedInFake()
+			f.ReaderView.PresenterRequests, f.ReaderView.CanWithdrawRequest = 2, true
+			return f
+		}, screentest.ViOptions(1), screentest.Phone, toReader},
+		{"reader-two-vi", func() *screentest.Fake {
+			f := fakeWithAnnotations(t) // on page 6, which is not the current page
+			f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.InkView.Target.Page = 5, 5, 5
+			return f
+		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
+			r := newPage(area(s), "m")
+			r.projectorHintShown = true // the toast would disappear after a while
+			s.Push(r)
+			r.fit(pageview.FitPage)
+		}},
+		{"reader-turned-vi", func() *screentest.Fake {
+			f := fakeWithAnnotations(t)
+			f.Rotation = 1
+			return f
+		}, screentest.ViOptions(1), fyne.NewSize(1280, 800), withPanel(presentPanel)},
+		{"reader-part-vi", with(screentest.FollowingView()), screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) {
+			r := newPage(area(s), "m")
+			s.Push(r)
+			for s.RunPending(100 * time.Millisecond) {
+			}
+			s.Fake.ReaderView.Viewport = &session.Viewport{Place: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
+			r.movedByUser = true
+			s.Refresh()
+		}},
+		{"reader-rolling-vi", with(screentest.FollowingView()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
+			r := newPage(area(s), "m")
+			s.Push(r)
+			for s.RunPending(100 * time.Millisecond) {
+			}
+			r.page.ScrollTo(700)
+		}},
+		{"reader-tools-two-vi", with(screentest.FollowingView()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
+		{"reader-together-vi", func() *screentest.Fake {
+			f := screentest.SignedInFake()
+			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
+			return f
+		}, screentest.ViOptions(1), screentest.Tablet, toReader},
+		{"reader-together-en-phone", func() *screentest.Fake {
+			f := screentest.SignedInFake()
+			f.ReaderView = screentest.ReadingAloneView()
+			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
+			return f
+		}, screentest.EnOptions(theme.Dark), screentest.Phone, toReader},
+		{"reader-hold-vi", func() *screentest.Fake {
+			f := screentest.SignedInFake()
+			f.ReaderView = presenterView()
+			f.ReaderView.CanHoldFollowers = true
+			return f
+		}, screentest.ViOptions(1), screentest.Tablet, withPanel(presentPanel)},
+	}
+}

@@ -1,0 +1,126 @@
+package readerscreen
+
+import (
+	"fmt"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+)
+
+// secondDocumentView returns the view of a user who reads the item's second document alone.
+func secondDocumentView() reader.ReaderView {
+	v := screentest.FollowingView()
+	v.Position.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
+	v.Following, v.OffPresentedPage, v.SameDocument = false, true, false
+	return v
+}
+
+func TestTabsStayAndAreClosed(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s.Fake.UseSeparateDocuments()
+	r := newPage(area(s), "m")
+	s.Push(r)
+	if r.tabs.strip() != nil {
+		t.Error("a single document has a tab strip")
+	}
+	s.Fake.ReaderView = secondDocumentView()
+	s.Update()
+	r.page.ZoomBy(2)
+	zoom := r.page.Zoom()
+	if len(r.tabs.shown) != 2 || !r.tabs.shown[1].Current || !r.tabs.shown[0].Presented || r.tabs.strip() == nil {
+		t.Fatalf("tabs %+v", r.tabs.shown)
+	}
+	r.tabs.selectTab(r.tabs.shown[0])
+	if !s.HasCommand("back to presenter") {
+		t.Errorf("commands after selecting the presented tab: %v", s.Fake.Commands)
+	}
+	s.Fake.ReaderView = screentest.FollowingView()
+	s.Update()
+	s.Pop()
+	r = newPage(area(s), "m")
+	s.Push(r)
+	if len(r.tabs.shown) != 2 {
+		t.Fatalf("after leaving the reader: %+v", r.tabs.shown)
+	}
+	r.tabs.selectTab(r.tabs.shown[1])
+	if !s.HasCommand("document i2 d2 1 3") {
+		t.Errorf("commands: %v", s.Fake.Commands)
+	}
+	s.Fake.ReaderView = secondDocumentView()
+	s.Update()
+	if got := r.page.Zoom(); got < zoom*0.99 || got > zoom*1.01 {
+		t.Errorf("restored zoom = %v, want %v", got, zoom)
+	}
+	s.Fake.Commands = nil
+	r.tabs.closeTab(r.tabs.shown[1])
+	if !s.HasCommand("back to presenter") {
+		t.Errorf("commands after closing the current tab: %v", s.Fake.Commands)
+	}
+	s.Fake.ReaderView = screentest.FollowingView()
+	s.Update()
+	if len(r.tabs.shown) != 0 || r.tabs.open.find(secondDocumentView().Position) >= 0 {
+		t.Errorf("the closed tab remains: %+v", r.tabs.open.all)
+	}
+	s.Fake.CurrentStage = device.StageSignIn
+	s.Update()
+	if area(s).tabsByMeeting != nil {
+		t.Error("the tabs survive a sign-out")
+	}
+}
+
+func TestTabsAreBounded(t *testing.T) {
+	var tabs openTabs
+	at := func(n int) agenda.Position {
+		return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
+	}
+	for n := range maxTabs {
+		tabs.visit(at(n))
+	}
+	tabs.visit(agenda.Position{})
+	tabs.visit(at(0))
+	tabs.visit(at(99))
+	if len(tabs.all) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
+		t.Errorf("open tabs: %+v", tabs.all)
+	}
+	tabs.retain(func(s agenda.Position) bool { return s != at(99) })
+	if tabs.find(at(99)) >= 0 || len(tabs.all) != maxTabs-1 {
+		t.Errorf("a removed document keeps its tab: %+v", tabs.all)
+	}
+	tabs.saveViewState(at(0), pageview.ViewportState{})
+	tabs.saveViewState(at(77), pageview.ViewportState{})
+}
+
+func TestTabScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, c := range []struct {
+		name    string
+		options shell.Options
+		size    fyne.Size
+		panel   panel
+	}{
+		{"tabs-vi", screentest.ViOptions(1), screentest.Tablet, noPanel},
+		{"tabs-en-dark-phone", screentest.EnOptions(theme.Dark), screentest.Phone, morePanel},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := screentest.New(t, screentest.SignedInFake(), c.options, c.size)
+			r := newPage(area(s), "m")
+			s.Push(r)
+			s.Fake.ReaderView = secondDocumentView()
+			s.Update()
+			if c.panel != noPanel {
+				r.togglePanel(c.panel)
+			}
+			s.AssertScreenshot(c.name)
+		})
+	}
+}

@@ -1,0 +1,170 @@
+package readerscreen
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
+)
+
+// waitForTextLayer waits until the text of the current page has loaded.
+func waitForTextLayer(s *screentest.Harness, r *Page) {
+	s.T.Helper()
+	for range 200 {
+		if s.Update(); r.textLayer.loaded {
+			return
+		}
+		s.RunPending(50 * time.Millisecond)
+	}
+	s.T.Fatal("the text layer did not load")
+}
+
+// selectWords drags the mouse from the centre of one word to another, given by index.
+func selectWords(s *screentest.Harness, r *Page, from, to int) {
+	place := func(n int) fyne.Position {
+		p := r.textLayer.words[n].Rect
+		return r.page.ViewPoint(p.X+p.W/2, p.Y+p.H/2)
+	}
+	a, b := place(from), place(to)
+	move := func(p fyne.Position) {
+		r.page.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: p}})
+	}
+	for i := range 5 {
+		move(a.SubtractXY(float32(4-i), 0))
+	}
+	r.page.MouseDown(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: a}, Button: desktop.MouseButtonPrimary})
+	for i := range 8 {
+		f := float32(i+1) / 8
+		r.page.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(a.X+(b.X-a.X)*f, a.Y+(b.Y-a.Y)*f)}})
+	}
+	r.page.MouseUp(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: b}, Button: desktop.MouseButtonPrimary})
+}
+
+func TestCopyFromThePage(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.ViOptions(1), screentest.Tablet)
+	waitForTextLayer(s, r)
+	selectWords(s, r, 9, 12)
+	if first, last, ok := r.page.Selection(); !ok || first != 9 || last != 12 {
+		t.Fatalf("selection = %d to %d, %t", first, last, ok)
+	}
+	s.Window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
+	if got := fyne.CurrentApp().Clipboard().Content(); got != "Tổng thu ngân sách" && !strings.Contains(got, "thu ngân sách") {
+		t.Errorf("copied %q", got)
+	}
+	if _, _, ok := r.page.Selection(); ok {
+		t.Error("the selection remains after copying")
+	}
+	selectWords(s, r, 9, 12)
+	if !r.Back() || s.Top() != shell.View(r) {
+		t.Error("Back does not handle the selection")
+	}
+	if _, _, ok := r.page.Selection(); ok {
+		t.Error("the selection remains after Back")
+	}
+	r.annotator.setEnabled(true)
+	s.Redraw()
+	selectWords(s, r, 9, 12)
+	if _, _, ok := r.page.Selection(); ok {
+		t.Error("words can be selected in annotation mode")
+	}
+}
+
+func TestNothingIsCopiedFromALockedDocument(t *testing.T) {
+	paper := sampleTextDocument()
+	paper.NoCopy = true
+	s, r := newReflowHarness(t, paper, screentest.ViOptions(1), screentest.Tablet)
+	waitForTextLayer(s, r)
+	fyne.CurrentApp().Clipboard().SetContent("before")
+	selectWords(s, r, 9, 12)
+	r.textLayer.copy()
+	s.Window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
+	if got := fyne.CurrentApp().Clipboard().Content(); got != "before" {
+		t.Errorf("copied %q", got)
+	}
+}
+
+func documentWithLinks() *fakeTextDocument {
+	p := sampleTextDocument()
+	p.PageText.Links = []protocol.PageLink{{Box: [4]float64{120, 210, 400, 226}, Page: 14}, {Box: [4]float64{120, 230, 400, 246}, URI: "https://congbao.chinhphu.vn/van-ban/luat-72-2025-qh15"}}
+	return p
+}
+
+func TestLinks(t *testing.T) {
+	s, r := newReflowHarness(t, documentWithLinks(), screentest.ViOptions(1), screentest.Tablet)
+	waitForTextLayer(s, r)
+	if r.textLayer.tapped(130, 600) {
+		t.Error("a tap outside any link is handled as a link")
+	}
+	if !r.textLayer.tapped(130, 215) || !s.HasCommand("page 14") {
+		t.Errorf("commands: %v", s.Fake.Commands)
+	}
+	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
+	s.Update()
+	if r.textLayer.actionBar() == nil || r.textLayer.from != 6 {
+		t.Errorf("no back button after following a link; source page %d", r.textLayer.from)
+	}
+	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 15, 15
+	s.Update()
+	if r.textLayer.from != 0 {
+		t.Error("the back button remains after a page turn")
+	}
+	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 6, 6
+	waitForTextLayer(s, r)
+	if !r.textLayer.tapped(130, 240) || r.textLayer.link == "" || r.textLayer.actionBar() == nil {
+		t.Errorf("the address is not shown")
+	}
+	r.annotator.setEnabled(true)
+	if r.textLayer.tapped(130, 215) {
+		t.Error("a link is followed in annotation mode")
+	}
+}
+
+func TestTruncateURL(t *testing.T) {
+	long := "https://example.vn/" + strings.Repeat("ủ", 2000)
+	if got := []rune(truncateURL(long)); len(got) != 161 || got[160] != '…' {
+		t.Errorf("%d runes", len(got))
+	}
+	if got := truncateURL("https://a.vn"); got != "https://a.vn" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestTextSelectionScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	locked := sampleTextDocument()
+	locked.NoCopy = true
+	for _, c := range []struct {
+		name    string
+		paper   *fakeTextDocument
+		options shell.Options
+		size    fyne.Size
+		then    func(*screentest.Harness, *Page)
+	}{
+		{"choose-vi-phone", sampleTextDocument(), screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-locked-en-dark", locked, screentest.EnOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-vi-phone-200", sampleTextDocument(), screentest.ViOptions(2), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"link-vi", documentWithLinks(), screentest.ViOptions(1), screentest.Tablet, func(_ *screentest.Harness, r *Page) { r.textLayer.tapped(130, 240) }},
+		{"link-followed-vi-phone", documentWithLinks(), screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) {
+			r.textLayer.tapped(130, 215)
+			s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
+			s.Update()
+			waitForTextLayer(s, r)
+		}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s, r := newReflowHarness(t, c.paper, c.options, c.size)
+			waitForTextLayer(s, r)
+			c.then(s, r)
+			s.AssertScreenshot(c.name)
+		})
+	}
+}

@@ -1,0 +1,118 @@
+package readerscreen
+
+import (
+	"encoding/json"
+	"strings"
+
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/ui/inkview"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+)
+
+// noteFieldLines is the height of the text note field in lines.
+const noteFieldLines = 4
+
+// noteDraft is an unfinished text note as stored on the device.
+type noteDraft struct {
+	To   annotations.InkTarget
+	X, Y float64
+	Text string
+}
+
+// noteDraftKey returns the storage key of the note draft. There is one draft per meeting.
+func (p *annotator) noteDraftKey() string { return "note/" + p.reader.id }
+
+// saveNoteDraft stores the note as a draft, or clears the draft if the note is blank.
+func (p *annotator) saveNoteDraft(n noteDraft) {
+	text := ""
+	if strings.TrimSpace(n.Text) != "" {
+		data, _ := json.Marshal(n) // cannot fail for numbers and strings
+		text = string(data)
+	}
+	p.reader.Shell.Drafts.SaveDraft(p.noteDraftKey(), text)
+}
+
+// restoreNoteDraft reopens a note draft left by the previous run, once its document is shown.
+func (p *annotator) restoreNoteDraft() {
+	r := p.reader
+	if r.doc == nil || r.hash == p.draftCheckedHash || p.data.Target.Sheet == (meeting.LayerID{}) {
+		return
+	}
+	p.draftCheckedHash = r.hash
+	var n noteDraft
+	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Sheet != p.data.Target.Sheet || n.To.Version != p.data.Target.Version {
+		return
+	}
+	mainthread.Do(func() { // defer until the current draw has finished
+		if r.Shell.Top() == shell.View(r) && r.Shell.Window.Canvas().Overlays().Top() == nil {
+			p.editNote(n)
+		}
+	})
+}
+
+// startNote opens the editor for a new text note at the given position.
+func (p *annotator) startNote(to annotations.InkTarget, x, y float64) {
+	p.editNote(noteDraft{To: to, X: x, Y: y})
+}
+
+// editNote opens the dialog for writing or continuing a text note.
+func (p *annotator) editNote(n noteDraft) {
+	r := p.reader
+	var popup *widget.Dialog
+	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLines)
+	field.OnEdited(func() {
+		n.Text = field.Text()
+		p.saveNoteDraft(n)
+	})
+	drop := func() {
+		p.saveNoteDraft(noteDraft{})
+		popup.Hide()
+	}
+	done := func() {
+		text := strings.TrimSpace(field.Text())
+		if text == "" {
+			drop()
+			return
+		}
+		w := float32(ink.EdgeMargin)
+		if r.doc != nil {
+			w, _ = r.doc.PageSize(n.To.Page)
+		}
+		s, ok := inkview.NewNote(p.data.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.data.Pen, float64(w)-n.X)))
+		if !ok {
+			field.SetError(i18n.T("ink.note_long"))
+			return
+		}
+		if code := r.Ink.AddStroke(r.id, n.To, s); code != "" {
+			field.SetError(i18n.Refusal(code))
+			return
+		}
+		drop()
+		p.handleResult("")
+	}
+	field.OnSubmitted = func(string) { done() }
+	field.OnCancelled = func() {
+		if strings.TrimSpace(field.Text()) == "" {
+			drop()
+			return
+		}
+		r.Shell.Confirm(widget.Confirmation{
+			Title: i18n.T("ink.note_drop_ask"), Yes: i18n.T("ink.note_drop"), No: i18n.T("ink.note_go_on"), Destructive: true,
+		}, drop)
+	}
+	no := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, drop)
+	yes := widget.NewButton(i18n.T("common.save"), widget.Filled, done)
+	popup = widget.NewDialog(widget.Column(theme.Gap, field, widget.Flow(theme.Gap, no, yes)), 520)
+	popup.OnTappedOutside = done // a tap outside the dialog saves the note
+	popup.WithFocus(field).ShowOn(r.Shell.Window.Canvas())
+	if n.Text != "" {
+		field.SetTextAndMoveToEnd(n.Text) // leaves the cursor at the end
+	}
+}

@@ -1,0 +1,110 @@
+package readerscreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+)
+
+// An unsaved note draft is restored once, on the same page of the same document.
+func TestNoteDraftSurvivesRestart(t *testing.T) {
+	s, f := openNoteDialog(t)
+	before := f.InkView.PrivateCount()
+	s.TypeText("Hỏi lại ngu")
+	again := func() *screentest.Harness {
+		s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+		s.OpenReader("m")
+		s.Drain()
+		return s
+	}
+	exists := f.InkView.Target.Sheet
+	f.InkView.Target.Sheet.Document = "d2"
+	if s = again(); s.Window.Canvas().Overlays().Top() != nil {
+		t.Error("the draft is restored on another document")
+	}
+	f.InkView.Target.Sheet = exists
+	s = again()
+	top, _ := s.Window.Canvas().Overlays().Top().(*widget.Dialog)
+	if top == nil {
+		t.Fatal("the draft is not restored")
+	}
+	s.AssertScreenshot("note-again-phone")
+	s.TypeText("ồn")
+	f.Code = "unavailable"
+	top.Tapped(&fyne.PointEvent{})
+	if len(f.Texts) == 0 || s.Window.Canvas().Overlays().Top() == nil {
+		t.Error("the note is lost after a refusal")
+	}
+	f.Code = ""
+	top.Tapped(&fyne.PointEvent{})
+	page := f.InkView.Private.Page(6)
+	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
+		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	}
+	if len(f.Texts) != 0 || again().Shell.Window.Canvas().Overlays().Top() != nil {
+		t.Errorf("drafts remain after saving: %v", f.Texts)
+	}
+}
+
+// openNoteDialog returns a harness with the text note dialog open.
+func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
+	t.Helper()
+	f = fakeWithAnnotations(t)
+	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	r := newPage(area(s), "m")
+	s.Push(r)
+	r.annotator.setEnabled(true)
+	r.annotator.startNote(f.InkView.Target, 100, 300)
+	return s, f
+}
+
+// Any click removes the focus from other widgets, including the click that placed the note.
+func TestNoteDialogKeepsFocus(t *testing.T) {
+	s, f := openNoteDialog(t)
+	before := f.InkView.PrivateCount()
+	s.Window.Canvas().Unfocus()
+	s.Drain()
+	if s.Window.Canvas().Focused() == nil {
+		t.Error("the click that placed the note removed the field's focus")
+	}
+	s.TypeText("Nhà")
+	s.Window.Canvas().Unfocus() // a tap on the dialog
+	s.TypeText(" phố?")
+	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
+	page := f.InkView.Private.Page(6)
+	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
+		t.Errorf("%d notes after a tap outside the dialog, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	}
+	if s.Window.Canvas().Overlays().Top() != nil {
+		t.Error("the dialog stays open")
+	}
+}
+
+func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
+	s, f := openNoteDialog(t)
+	before := f.InkView.PrivateCount()
+	escape := func() { s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape}) }
+	answer := func(label string) {
+		for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
+			if b, ok := o.(*widget.Button); ok && b.Label() == label {
+				b.Tapped(nil)
+				return
+			}
+		}
+		t.Fatalf("no button is labelled %q", label)
+	}
+	s.TypeText("Nhà")
+	escape()
+	answer(i18n.T("ink.note_go_on"))
+	s.TypeText(" phố")
+	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
+	page := f.InkView.Private.Page(6)
+	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
+		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	}
+}

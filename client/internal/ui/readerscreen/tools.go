@@ -1,0 +1,160 @@
+package readerscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// compareButton returns the button that compares versions of the document, or nil if there is only one version.
+func (r *Page) compareButton() fyne.CanvasObject {
+	if r.data.Position.IsZero() {
+		return nil
+	}
+	if _, all := r.Reader.Versions(r.id, r.data.Position.Item, r.data.Position.Place.Document); len(all) < 2 {
+		return nil
+	}
+	return widget.NewButton(i18n.T("compare.open"), widget.Outlined, func() {
+		r.panel = noPanel
+		r.OpenCompare(r.id, r.data.Position)
+	}).WithIcon(icons.PanelLeft)
+}
+
+// showsSignatureLine reports whether the signers are shown below the page. They appear only on the first page, to save
+// space on the others.
+func (r *Page) showsSignatureLine() bool {
+	return r.doc != nil && r.data.Page == 1 && r.panel != signaturesPanel && !r.annotator.view.Drawing() && len(r.doc.Signatures()) > 0
+}
+
+// signatureFooter returns the signature line for the footer, or nil if there is none or no space for it.
+func (r *Page) signatureFooter(full bool) fyne.CanvasObject {
+	if !r.lastModel.Signed || r.barsHidden || full {
+		return nil
+	}
+	return widget.Inset(12, 0, r.signatureButton())
+}
+
+// signatureButton returns a button that names the signers and opens the details, or nil for an unsigned document.
+func (r *Page) signatureButton() fyne.CanvasObject {
+	if r.doc == nil || len(r.doc.Signatures()) == 0 {
+		return nil
+	}
+	all := r.doc.Signatures()
+	return widget.NewButton(pane.SignatureSummary(all), widget.Plain, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
+}
+
+// signaturePanelContent describes the signatures and offers the signed original for download.
+func (r *Page) signaturePanelContent() []fyne.CanvasObject {
+	if r.doc == nil {
+		return nil
+	}
+	original := widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { r.annotator.exportPDF(session.Original) }).WithIcon(icons.Download)
+	return append(pane.SignatureDetails(r.doc.Signatures()), original)
+}
+
+// toolsPanelContent returns the less frequently used tools, plus those that do not fit in the toolbar.
+func (r *Page) toolsPanelContent() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	if title := r.barTitle(); r.Shell.IsPhoneWidth() && title != "" {
+		out = append(out, widget.NewText(title, widget.StyleStrong))
+	}
+	if r.tiny {
+		out = append(out, widget.Flow(8, r.annotator.modeButton().WithLabelBeside()))
+	}
+	if speak := r.floorControls.Button(); speak != nil && r.hasToolOverflow() {
+		out = append(out, speak)
+	}
+	if line := r.signatureButton(); line != nil {
+		out = append(out, line)
+	}
+	out = append(out, r.tabs.list()...)
+	out = append(out, r.reflow.toggleButton())
+	if b := r.compareButton(); b != nil {
+		out = append(out, b)
+	}
+	short := r.hasToolOverflow()
+	if short {
+		out = append(out,
+			widget.NewButton(i18n.T("reader.pages"), widget.Outlined, func() { r.togglePanel(pagesPanel) }).WithIcon(icons.LayoutGrid),
+			widget.NewButton(i18n.T("reader.search"), widget.Outlined, r.StartSearch).WithIcon(icons.Search),
+			r.fitButton())
+	}
+	if r.Requests.AssistanceRequests(r.id).CanRequest {
+		out = append(out, widget.NewButton(i18n.T("call.title"), widget.Outlined, func() { r.OpenCalls(r.id) }).WithIcon(icons.Bell))
+	}
+	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
+	out = append(out, r.historyButtons()...)
+	out = append(out, r.layoutSelector(), r.rotateButton(), pane.Labelled("reader.paper", r.colourModeSelector()),
+		widget.NewButton(i18n.T("help.inside"), widget.Outlined, r.OpenHelp).WithIcon(icons.Info))
+	if short {
+		out = append(out, widget.Inset(0, 8, widget.Divider()))
+		out = append(out, r.presenterPanelContent()...)
+	}
+	return out
+}
+
+func (r *Page) fitButton() fyne.CanvasObject {
+	fit, key, mode := icons.MoveHorizontal, "reader.fit_width", pageview.FitWidth
+	if r.page.Fit() == pageview.FitWidth {
+		fit, key, mode = icons.Minimize, "reader.fit_page", pageview.FitPage
+	}
+	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
+		r.panel = noPanel
+		r.fit(mode)
+	}).WithIcon(fit)
+}
+
+// bookmarkButton returns the button that toggles the bookmark of the current page.
+func (r *Page) bookmarkButton() fyne.CanvasObject {
+	key := "reader.mark_page"
+	if r.data.Bookmarked {
+		key = "reader.unmark_page"
+	}
+	b := widget.NewButton(i18n.T(key, r.data.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
+	b.SetEnabled(!r.data.Position.IsZero())
+	return b
+}
+
+func (r *Page) toggleBookmark() {
+	r.Shell.ShowResult(r.Reader.ToggleBookmark(r.id))
+	r.Shell.Redraw()
+}
+
+// historyButtons returns the back and forward buttons of the reading history.
+func (r *Page) historyButtons() []fyne.CanvasObject {
+	if !r.data.CanGoBack && !r.data.CanGoForward {
+		return nil
+	}
+	back := widget.NewButton(i18n.T("reader.go_back"), widget.Outlined, r.goBack).WithIcon(icons.Undo2)
+	back.SetEnabled(r.data.CanGoBack)
+	on := widget.NewButton(i18n.T("reader.go_forward"), widget.Outlined, r.goForward).WithIcon(icons.Redo2)
+	on.SetEnabled(r.data.CanGoForward)
+	return []fyne.CanvasObject{widget.Flow(8, back, on)}
+}
+
+func (r *Page) goBack() { r.Shell.ShowResult(r.Reader.GoBack(r.id)) }
+
+func (r *Page) goForward() { r.Shell.ShowResult(r.Reader.GoForward(r.id)) }
+
+// colourModeSelector builds the choice of page colour mode, which applies to all documents on this device.
+func (r *Page) colourModeSelector() fyne.CanvasObject {
+	names := []string{i18n.T("reader.paper_white"), i18n.T("reader.paper_cream"), i18n.T("reader.paper_night")}
+	return input.NewChoice(names, int(r.page.ColorMode()), func(i int) {
+		p := r.Shell.Preferences()
+		p.Paper = pageview.ColorMode(i)
+		r.page.SetColorMode(p.Paper)
+		r.Shell.SetPreferences(p)
+	})
+}
+
+// isNarrowReader reports whether the window has space only for the page and its bars.
+func (a *Area) isNarrowReader() bool {
+	return a.Shell.Window.Canvas().Size().Width < theme.Scaled(minWideReaderWidth)
+}

@@ -1,0 +1,70 @@
+package readerscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// meetingTracker remembers the meeting state that the reader last saw, in order to detect changes.
+type meetingTracker struct {
+	initialized bool
+	wasOpen     bool // the meeting was in progress while the reader was open
+	item        meeting.ItemID
+	recalls     int
+	// together is true if the chair had locked this reader to the presenter at the last update.
+	held bool
+}
+
+// observe records the current state. It shows a toast when the user has just been recalled or locked to the presented
+// page.
+func (c *meetingTracker) observe(r *Page) {
+	v := r.data
+	item := v.Presenting.Position.Item
+	if c.initialized && item == c.item && v.Recalls > c.recalls && item != "" && !v.Presenting.IsMe && !v.CanRecall {
+		r.Shell.Toast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
+	}
+	if v.MaxPage > 0 && !c.held && !r.canShowLockBanner() {
+		r.Shell.Toast(i18n.T("presenter.together"))
+	}
+	c.held = v.MaxPage > 0
+	c.initialized, c.item, c.recalls = true, item, v.Recalls
+	c.wasOpen = c.wasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
+}
+
+// canShowLockBanner reports whether the bars have space for the banner that says everybody is locked to the presenter.
+func (r *Page) canShowLockBanner() bool { return !(r.barsHidden || r.low || r.tiny) }
+
+// ended reports whether the meeting ended while the reader was open.
+func (c *meetingTracker) ended(now meeting.Phase) bool { return c.wasOpen && endedLabel(now) != "" }
+
+// endedLabel returns the message for a closed or adjourned meeting, or "" for other phases.
+func endedLabel(p meeting.Phase) string {
+	switch p {
+	case meeting.Closed:
+		return i18n.T("projector.closed")
+	case meeting.Adjourned:
+		return i18n.T("chair.adjourned")
+	}
+	return ""
+}
+
+// presenterRequestsButton returns a button that counts pending requests to present and opens the chair's console, or
+// nil if the user has none to answer.
+func (r *Page) presenterRequestsButton() fyne.CanvasObject {
+	if r.data.PresenterRequests == 0 || r.ShowChairConsole == nil {
+		return nil
+	}
+	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.data.PresenterRequests), r.goToChairConsole).WithLabelBeside()
+	b.SetSelected(true)
+	return b
+}
+
+// goToChairConsole opens the chair's console, or returns to it if the reader was opened from there.
+func (r *Page) goToChairConsole() {
+	r.panel = noPanel
+	r.ShowChairConsole(r.id)
+}

@@ -1,0 +1,48 @@
+// Package reportscreen implements the list, preview and editing of generated documents, such as the minutes, and their
+// custom templates.
+package reportscreen
+
+import (
+	"io"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+type Area struct {
+	Shell *shell.Shell
+	Services
+}
+
+// Open shows the generated documents of a meeting.
+func (a *Area) Open(id string) {
+	v := &reportsPage{Area: a, id: id, scroll: pane.NewScroll()}
+	v.loadTemplates()
+	a.Shell.Push(v)
+}
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Agenda  AgendaService
+	Reports ReportService
+}
+
+// AgendaService is the part of agenda.AgendaService that this package uses.
+type AgendaService interface {
+	Meetings() agenda.MeetingsView
+	Meeting(id string) agenda.MeetingView
+}
+
+// ReportService is the part of rollcall.RollCallService that generates documents and stores their templates.
+type ReportService interface {
+	GeneratedDocument(id, paper, form string, item meeting.ItemID, done func(data []byte, code string))
+	GeneratedText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, code string))
+	EditGeneratedText(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, code string))
+	Templates(id string, done func(forms []protocol.ReportTemplate, code string))
+	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(code string))
+	DeleteTemplate(paper string, done func(code string))
+}

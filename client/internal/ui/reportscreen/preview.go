@@ -1,0 +1,201 @@
+package reportscreen
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// reportPreview shows the text of a generated document in one column. Tapping a paragraph edits it.
+type reportPreview struct {
+	shell.BaseView
+	*Area
+	list       *reportsPage
+	kind       string
+	item       meeting.ItemID
+	title      string
+	scroll     *widget.Scroll
+	text       protocol.ReportText
+	revision   int // number of responses received; 0 while loading
+	code       string
+	firstShown int // index of the first passage shown
+}
+
+// passagesPerPage is how many passages are shown at once. Longer documents are paginated.
+const passagesPerPage = 150
+
+func newReportPreview(list *reportsPage, report string, item meeting.ItemID, title string) *reportPreview {
+	v := &reportPreview{Area: list.Area, list: list, kind: report, item: item, title: title, scroll: pane.NewScroll()}
+	v.load()
+	return v
+}
+
+func (v *reportPreview) load() { v.reload(func() {}) }
+
+// reload fetches the text again and calls then after success or failure.
+func (v *reportPreview) reload(then func()) {
+	v.code = ""
+	v.Reports.GeneratedText(v.list.id, v.kind, v.item, func(t protocol.ReportText, code string) {
+		mainthread.Do(func() {
+			v.handleText(t, code)
+			then()
+		})
+	})
+}
+
+// handleText shows the fetched text or the error.
+func (v *reportPreview) handleText(t protocol.ReportText, code string) {
+	if v.code = code; code == "" {
+		v.text = t
+		v.revision++
+	}
+	v.Shell.Update()
+}
+
+func (v *reportPreview) Model() any {
+	return []any{v.revision, v.code, v.firstShown, v.list.templates, i18n.Current()}
+}
+
+func (v *reportPreview) Title() string { return v.title }
+
+func (v *reportPreview) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	switch {
+	case v.code != "":
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.load(); v.Shell.Redraw() }).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.Refusal(v.code), again)), nil)
+	case v.revision == 0:
+		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
+	}
+	var objects []fyne.CanvasObject
+	if v.text.MayChange {
+		objects = append(objects, widget.NewText(i18n.T("papers.tap"), widget.StyleSecondary))
+	}
+	all := v.text.Passages
+	to := min(v.firstShown+passagesPerPage, len(all))
+	lines := make([]fyne.CanvasObject, 0, to-v.firstShown)
+	for _, p := range all[v.firstShown:to] {
+		lines = append(lines, v.passage(p))
+	}
+	objects = append(objects, widget.NewPanel(widget.Column(0, lines...)))
+	if len(all) > passagesPerPage {
+		objects = append(objects, v.pager(to))
+	}
+	objects, actions := append(objects, v.orphanedPassages()...), v.exportButtons()
+	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, widget.Flow(theme.Gap, actions...))...), nil)
+	}
+	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), widget.Column(0, widget.Divider(), widget.Inset(16, 10, widget.Flow(theme.Gap, actions...))))
+}
+
+// pager returns the pagination controls of a long document.
+func (v *reportPreview) pager(to int) fyne.CanvasObject {
+	turn := func(key string, icon icons.Name, from int) fyne.CanvasObject {
+		b := widget.NewButton(i18n.T(key), widget.Outlined, func() {
+			v.firstShown = from
+			v.Shell.Redraw()
+			v.scroll.ScrollToTop()
+		}).WithIcon(icon)
+		b.SetEnabled(from >= 0 && from < len(v.text.Passages))
+		return b
+	}
+	return widget.Flow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShown+1, to, len(v.text.Passages)), widget.StyleStrong),
+		turn("list.before", icons.ChevronLeft, v.firstShown-passagesPerPage), turn("list.next", icons.ChevronRight, v.firstShown+passagesPerPage))
+}
+
+// passageStyle returns the text style for a kind of passage.
+func passageStyle(as string) widget.Style {
+	switch as {
+	case "title", "issuer", "signed":
+		return widget.StyleStrong.Centered()
+	case "number", "when", "centered":
+		return widget.StyleBody.Centered()
+	case "heading", "subheading":
+		return widget.StyleStrong
+	case "recipients":
+		return widget.StyleSecondary
+	}
+	return widget.StyleBody
+}
+
+// blankPlaceholder marks a passage that is to be filled in by hand.
+const blankPlaceholder = "………………………………"
+
+func (v *reportPreview) passage(p protocol.Passage) fyne.CanvasObject {
+	text, style, note := cmp.Or(p.Text, blankPlaceholder), passageStyle(p.Style), ""
+	switch { // match the printed document
+	case p.Style == "number":
+		text = "Số: " + text
+	case p.Style == "recipients" && p.Text != "":
+		text = "Nơi nhận:\n- " + strings.ReplaceAll(text, "\n", "\n- ")
+	}
+	if !p.At.IsZero() {
+		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.Clock(p.At.Local()), i18n.ShortDate(p.At.Local()))
+		if p.Text == "" {
+			text, note, style = p.Source, i18n.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
+		}
+		if p.SourceChanged {
+			note = i18n.T("papers.news") + " · " + note
+		}
+	}
+	if !v.text.MayChange {
+		return widget.NewPassage(text, style, note, nil)
+	}
+	return widget.NewPassage(text, style, note, func() { v.Shell.Push(newPassageEditor(v, p)) })
+}
+
+// orphanedPassages lists edited passages whose source no longer exists in the meeting. Their text is kept but is not
+// part of the document.
+func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
+	if len(v.text.Orphaned) == 0 {
+		return nil
+	}
+	out = append(out, widget.NewText(i18n.T("papers.gone"), widget.StyleHeading), widget.NewText(i18n.T("papers.gone_help"), widget.StyleSecondary))
+	for _, p := range v.text.Orphaned {
+		objects := []fyne.CanvasObject{widget.NewText(p.Text, widget.StyleBody)}
+		if v.text.MayChange {
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("papers.forget"), widget.Outlined, func() {
+				v.change(protocol.PassageChange{ID: p.ID, Undo: true}, v.Shell.ShowResult)
+			}).WithIcon(icons.Trash2)))
+		}
+		out = append(out, widget.NewPanel(widget.Column(theme.Gap, objects...)))
+	}
+	return out
+}
+
+// change sends an edit. done receives the result on the main goroutine, after the text has been updated.
+func (v *reportPreview) change(c protocol.PassageChange, done func(code string)) {
+	v.Reports.EditGeneratedText(v.list.id, v.kind, v.item, c, func(t protocol.ReportText, code string) {
+		mainthread.Do(func() {
+			if code == "" {
+				v.handleText(t, "")
+			}
+			done(code)
+		})
+	})
+}
+
+// exportButtons returns the buttons that download the document, including all edits.
+func (v *reportPreview) exportButtons() []fyne.CanvasObject {
+	get := func(key, format string, kind widget.ButtonKind) fyne.CanvasObject {
+		return widget.NewButton(i18n.T(key), kind, func() { v.list.export(v.kind, format, v.item) }).WithIcon(icons.Download)
+	}
+	actions := []fyne.CanvasObject{get("papers.pdf", "pdf", widget.Filled), get("papers.word", "docx", widget.Outlined)}
+	if slices.ContainsFunc(v.list.templates, func(f protocol.ReportTemplate) bool { return f.Report == v.kind }) {
+		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate, widget.Outlined))
+	}
+	return actions
+}

@@ -1,0 +1,113 @@
+package reportscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// reportFileNames maps each kind of generated document to its file name without extension.
+var reportFileNames = map[string]string{
+	protocol.ReportMinutes: "bien-ban", protocol.ReportConclusions: "thong-bao-ket-luan", protocol.ReportResolution: "du-thao-nghi-quyet",
+	protocol.ReportAttendance: "danh-sach-diem-danh", protocol.ReportInvitation: "giay-moi",
+}
+
+// reportsPage lists the generated documents of a meeting, such as the minutes, for editing or download.
+type reportsPage struct {
+	shell.BaseView
+	*Area
+	id        string
+	scroll    *widget.Scroll
+	data      agenda.MeetingView
+	templates []protocol.ReportTemplate
+}
+
+type reportsModel struct {
+	Title     string
+	Items     []agenda.ItemRow
+	Status    agenda.Status
+	Templates []protocol.ReportTemplate
+	Language  i18n.Language
+}
+
+func (v *reportsPage) Model() any {
+	v.data = v.Agenda.Meeting(v.id)
+	return reportsModel{v.data.Title, v.data.Items, v.data.Status, v.templates, i18n.Current()}
+}
+
+func (v *reportsPage) Title() string { return i18n.T("papers.title") }
+
+func (v *reportsPage) Draw() fyne.CanvasObject {
+	objects := append(v.Shell.StatusBanners(v.data.Status), widget.NewText(v.data.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
+	for _, report := range protocol.ReportKinds() {
+		objects = append(objects, v.row(i18n.T("papers.kind."+report), report, ""))
+		if report != protocol.ReportMinutes {
+			continue
+		}
+		for _, i := range v.data.Items { // a restricted item has separate minutes
+			if i.Restricted && i.Readable {
+				objects = append(objects, v.row(i18n.T("papers.apart", i.Number, i.Title), report, i.ID))
+			}
+		}
+	}
+	if v.Agenda.Meetings().CanCreate && v.Shell.Options.PickFiles != nil {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("papers.own"), Subtitle: i18n.T("papers.own_what"), Chevron: true},
+			func() { v.Shell.Push(&templatesPage{Area: v.Area, reports: v, scroll: pane.NewScroll()}) }))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
+}
+
+// loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
+func (v *reportsPage) loadTemplates() {
+	v.Reports.Templates(v.id, func(templates []protocol.ReportTemplate, _ string) {
+		mainthread.Do(func() {
+			v.templates = templates
+			v.Shell.Update()
+		})
+	})
+}
+
+// customTemplate returns the custom template for a kind of document, if there is one.
+func (v *reportsPage) customTemplate(report string) (protocol.ReportTemplate, bool) {
+	at := slices.IndexFunc(v.templates, func(f protocol.ReportTemplate) bool { return f.Report == report })
+	if at < 0 {
+		return protocol.ReportTemplate{}, false
+	}
+	return v.templates[at], true
+}
+
+func (v *reportsPage) row(title, report string, item meeting.ItemID) fyne.CanvasObject {
+	get := func(key, format string) fyne.CanvasObject {
+		return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(report, format, item) }).WithIcon(icons.Download)
+	}
+	openKey := "approving.look"
+	if v.data.IsSecretary {
+		openKey = "papers.open"
+	}
+	read := widget.NewButton(i18n.T(openKey), widget.Outlined, func() { v.Shell.Push(newReportPreview(v, report, item, title)) }).WithIcon(icons.Pencil)
+	actions := []fyne.CanvasObject{read, get("papers.pdf", "pdf"), get("papers.word", "docx")}
+	if _, own := v.customTemplate(report); own {
+		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate))
+	}
+	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), widget.Flow(theme.Gap, actions...)))
+}
+
+func (v *reportsPage) export(report, format string, item meeting.ItemID) {
+	kind := format
+	if format == session.FormatCustomTemplate {
+		kind = "docx"
+	}
+	v.Shell.SaveGeneratedFile(reportFileNames[report]+"."+kind, func(done func([]byte, string)) { v.Reports.GeneratedDocument(v.id, report, format, item, done) })
+}

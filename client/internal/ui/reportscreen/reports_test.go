@@ -1,0 +1,107 @@
+package reportscreen
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// area returns the Area that the harness runs.
+func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+
+// fakeClosedMeeting returns a fake whose user is the secretary of a closed meeting.
+func fakeClosedMeeting() *screentest.Fake {
+	f := screentest.SignedInFake()
+	f.MeetingView.Phase, f.MeetingView.IsSecretary = meeting.Closed, true
+	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
+	f.MeetingView.Items[1].Restricted, f.MeetingView.Items[1].Readable = true, true
+	f.MeetingsView.CanCreate = true
+	f.TemplateRows = []protocol.ReportTemplate{{Report: protocol.ReportMinutes, Name: "Mẫu biên bản 2026.docx", At: screentest.Monday, By: "Trần Thu Vân"}}
+	return f
+}
+
+func openReports(s *screentest.Harness) {
+	s.Options.SaveFile = func(fyne.Window, string, []byte, func(string)) {}
+	s.Options.PickFiles = func(fyne.Window, func([]admin.File)) {}
+	area(s).Open("m")
+	s.Drain()
+}
+
+// openTemplates navigates to the custom templates screen.
+func openTemplates(s *screentest.Harness) {
+	openReports(s)
+	s.Tap(i18n.T("papers.own"))
+}
+
+// The secretary can download each document with two taps from the agenda.
+func TestExportGeneratedDocuments(t *testing.T) {
+	f := fakeClosedMeeting()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	var saved []string
+	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(string)) {
+		saved = append(saved, name+" "+string(data))
+		done("")
+	}
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("papers.title"))
+	for _, paper := range protocol.ReportKinds() {
+		if !s.Shows(i18n.T("papers.kind." + paper)) {
+			t.Errorf("no %s", paper)
+		}
+	}
+	f.Commands = nil
+	s.Tap(i18n.T("papers.word"))
+	s.Drain()
+	s.ExpectCommands("minutes of m as docx")
+	if len(saved) != 1 || saved[0] != "bien-ban.docx docx" {
+		t.Errorf("saved file: %q", saved)
+	}
+	if i := f.MeetingView.Items[1]; !s.Shows(i18n.T("papers.apart", i.Number, i.Title)) {
+		t.Error("a restricted item has no minutes of its own")
+	}
+	f.Commands = nil
+	s.Tap(i18n.T("papers.word_own"))
+	s.Drain()
+	s.ExpectCommands("minutes of m as own")
+	s.Pop()
+	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, false
+	s.Update()
+	if s.Shows(i18n.T("papers.title")) {
+		t.Error("a delegate is offered the generated documents")
+	}
+}
+
+// A secretary can upload, replace and delete a template.
+func TestManageCustomTemplates(t *testing.T) {
+	f := fakeClosedMeeting()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	openTemplates(s)
+	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.docx"}}) }
+	f.Commands = nil
+	s.Tap(i18n.T("papers.own_replace"))
+	s.Tap(i18n.T("papers.own_choose"))
+	f.TemplateRows = nil
+	s.Tap(i18n.T("papers.own_drop"))
+	s.Drain()
+	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "drop the form of minutes")
+	if s.Shows(i18n.T("papers.own_drop")) {
+		t.Error("the deleted template is still listed")
+	}
+	s.Pop()
+	if s.Shows(i18n.T("papers.word_own")) {
+		t.Error("a deleted template is offered for export")
+	}
+	f.MeetingsView.CanCreate = false
+	s.Update()
+	s.Redraw()
+	if s.Shows(i18n.T("papers.own")) {
+		t.Error("a user who cannot create meetings is offered the templates")
+	}
+}

@@ -1,0 +1,28 @@
+package reportscreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+)
+
+func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
+
+func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases()) }
+
+// screenCases returns the states that have golden files.
+func screenCases() []screentest.Case {
+	return []screentest.Case{
+		{"papers-vi", fakeClosedMeeting, screentest.ViOptions(1), fyne.NewSize(800, 1280), openReports},
+		{"papers-en-phone", fakeClosedMeeting, screentest.EnOptions(theme.Dark), screentest.Phone, openReports},
+		{"papers-text", fakeWithMinutesText, screentest.ViOptions(1), fyne.NewSize(800, 1280), openReportPreview},
+		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone, openReportPreview},
+		{"papers-passage-phone", fakeWithMinutesText, screentest.ViOptions(1), screentest.Phone, openPassageEditor},
+		{"papers-forms", fakeClosedMeeting, screentest.ViOptions(1), fyne.NewSize(800, 1280), openTemplates},
+	}
+}

@@ -1,0 +1,241 @@
+package requestscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+)
+
+// CallCard returns the card that opens the service call screen, or nil if the user can neither make nor serve calls.
+func (a *Area) CallCard(id string) fyne.CanvasObject {
+	v := a.Requests.AssistanceRequests(id)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), Chevron: true, Compact: true}
+	switch {
+	case v.CanHandle && len(v.Waiting) > 0:
+		data.Subtitle = i18n.N("call.waiting", len(v.Waiting))
+	case v.CanHandle:
+		data.Subtitle = i18n.T("call.nobody")
+	case !v.CanRequest:
+		return nil
+	case len(v.Mine) > 0:
+		last := v.Mine[len(v.Mine)-1]
+		data.Subtitle = display.JoinWithDots(callKindLabel(last.Kind), callStateLabel(last))
+	}
+	return widget.NewCard(data, func() { a.Shell.Push(&callPage{Area: a, id: id, scroll: pane.NewScroll()}) })
+}
+
+func callKindLabel(kind secretariat.ServiceKind) string { return i18n.T("call.kind." + string(kind)) }
+
+func callStateLabel(c secretariat.ServiceRequest) string {
+	if c.State == secretariat.Requested {
+		return i18n.T("call.state.called")
+	}
+	return i18n.T("call.state." + string(c.State))
+}
+
+// AnnouncementBanner returns a banner for the oldest announcement that is not dismissed, or nil.
+func (a *Area) AnnouncementBanner(id string) fyne.CanvasObject {
+	all := a.Requests.Announcements(id)
+	if len(all) == 0 {
+		return nil
+	}
+	n := all[0]
+	return widget.NewBanner(widget.BannerNotice, i18n.T("notice.from", n.From, n.Text), i18n.T("notice.read"), func() {
+		a.Requests.DismissAnnouncement(id, n.ID)
+		a.Shell.Update()
+	})
+}
+
+// callPage is the service call screen, with one button per kind of request. Secretaries also see the pending calls
+// above the buttons.
+type callPage struct {
+	shell.BaseView
+	shell.DraftField // a question to the secretary
+	*Area
+	id     string
+	data   requests.View
+	scroll *widget.Scroll
+}
+
+func (v *callPage) Title() string { return i18n.T("call.title") }
+
+func (v *callPage) Model() any {
+	v.data = v.Requests.AssistanceRequests(v.id)
+	return []any{v.data, i18n.Current()}
+}
+
+func (v *callPage) Draw() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	if v.data.CanAnnounce { // placed first because the list of calls may be long
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("notice.title"), widget.Outlined, func() {
+			v.Shell.Push(&announcementForm{Area: v.Area, id: v.id, item: v.data.Item, scroll: pane.NewScroll()})
+		}).WithIcon(icons.Send), widget.NewButton(i18n.T("notice.alone"), widget.Outlined, func() {
+			v.Shell.Push(&recipientPicker{Area: v.Area, id: v.id, scroll: pane.NewScroll()})
+		}).WithIcon(icons.User)))
+	}
+	if v.data.CanHandle && len(v.data.Waiting) == 0 {
+		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleLead))
+	}
+	for _, c := range v.data.Waiting {
+		objects = append(objects, v.pendingCallPanel(c))
+	}
+	if v.data.CanRequest {
+		objects = append(objects, v.ownCallsSection()...)
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+}
+
+// pendingCallPanel shows a pending call with the buttons to handle it.
+func (v *callPage) pendingCallPanel(c requests.Request) fyne.CanvasObject {
+	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
+		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.id, c.ID, to)) }).WithHeight(widget.HeightLarge)
+	}
+	seat := ""
+	if c.Seat > 0 {
+		seat = i18n.T("call.seat", c.Seat)
+	}
+	seen := ""
+	if c.State == secretariat.Seen {
+		seen = callStateLabel(c.ServiceRequest)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), c.Who.Name), widget.StyleHeading),
+		widget.NewText(display.JoinWithDots(i18n.Clock(c.Since.Local()), seat, c.Who.Position, seen), widget.StyleSecondary)}
+	if c.Text != "" {
+		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
+	}
+	buttons := []fyne.CanvasObject{mark("call.done", widget.Outlined, secretariat.Served)}
+	if c.Kind == secretariat.Question && !c.Removed {
+		buttons = append(buttons, widget.NewButton(i18n.T("call.answer"), widget.Outlined, func() {
+			v.Shell.Push(&announcementForm{Area: v.Area, id: v.id, to: c.Who, replyTo: c.ID, scroll: pane.NewScroll()})
+		}).WithHeight(widget.HeightLarge))
+	}
+	if c.State == secretariat.Requested {
+		buttons = append([]fyne.CanvasObject{mark("call.seen", widget.Outlined, secretariat.Seen)}, buttons...)
+	}
+	return widget.NewPanel(widget.Column(8, append(objects, widget.Flow(theme.Gap, buttons...))...))
+}
+
+// ownCallsSection returns the status of the user's own calls and the controls to make a new one.
+func (v *callPage) ownCallsSection() []fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("call.need"), widget.StyleHeading)}
+	for _, c := range v.data.Mine {
+		caption := widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), callStateLabel(c)), widget.StyleBody)
+		if !c.IsPending() {
+			objects = append(objects, caption)
+			continue
+		}
+		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.id, c.ID, secretariat.Withdrawn)) })))
+	}
+	var buttons []fyne.CanvasObject
+	for _, kind := range secretariat.ServiceKinds {
+		if kind != secretariat.Question {
+			buttons = append(buttons, widget.NewButton(callKindLabel(kind), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.RequestAssistance(v.id, kind, "")) }).WithHeight(widget.HeightLarge))
+		}
+	}
+	v.EnsureField(v.Shell, "call/"+v.id, func() *input.TextField {
+		text := input.NewTextField(i18n.T("call.ask"), "")
+		text.OnSubmitted = func(string) { v.sendQuestion() }
+		return text
+	})
+	return append(objects, widget.Flow(theme.Gap, buttons...), v.Field, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Outlined, v.sendQuestion).WithIcon(icons.Send)))
+}
+
+func (v *callPage) sendQuestion() {
+	if v.Field.Text() == "" {
+		return // an empty question is an accidental tap
+	}
+	if !v.SubmitText(secretariat.MaxServiceText, func(text string) string { return v.Requests.RequestAssistance(v.id, secretariat.Question, text) }) {
+		v.scroll.Refresh()
+		return
+	}
+	v.Field.SetText("")
+	v.Draft.MarkSaved()
+	v.Shell.Update()
+}
+
+// announcementForm is the screen on which the chair or a secretary writes an announcement.
+type announcementForm struct {
+	shell.BaseView
+	shell.DraftField
+	*Area
+	id     string
+	item   meeting.ItemID // the running item, or "" if there is none
+	onItem bool
+	to     device.PersonRow // the only recipient; an empty ID means everybody
+	// replyTo is the service call that the announcement answers, or "".
+	replyTo secretariat.ServiceRequestID
+	scroll  *widget.Scroll
+}
+
+func (v *announcementForm) Title() string { return i18n.T("notice.title") }
+
+func (v *announcementForm) Model() any { return i18n.Current() }
+
+func (v *announcementForm) Draw() fyne.CanvasObject {
+	v.EnsureField(v.Shell, "notice/"+v.id+"/"+string(v.to.ID), func() *input.TextField { return input.NewTextArea(i18n.T("notice.text"), "", 3) })
+	objects := []fyne.CanvasObject{v.Field}
+	if v.to.ID != "" {
+		objects = []fyne.CanvasObject{widget.NewText(i18n.T("notice.to", v.to.Name), widget.StyleHeading), v.Field}
+	}
+	if v.item != "" {
+		at := map[bool]int{true: 1}[v.onItem]
+		objects = append(objects, input.NewChoice([]string{i18n.T("notice.all"), i18n.T("notice.item")}, at, func(i int) { v.onItem = i == 1 }))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 640,
+		append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))...), nil)
+}
+
+func (v *announcementForm) send() {
+	item := meeting.ItemID("")
+	if v.onItem {
+		item = v.item
+	}
+	if !v.SubmitText(secretariat.MaxAnnouncementText, func(text string) string { return v.Requests.SendAnnouncement(v.id, item, v.to.ID, text) }) {
+		v.scroll.Refresh()
+		return
+	}
+	if v.replyTo != "" {
+		v.Requests.SetRequestState(v.id, v.replyTo, secretariat.Served) // fails only if someone else has already served the call
+	}
+	v.Draft.Discard()
+	v.Shell.Pop()
+	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.id).Status.ConfirmationKey("notice.sent")))
+}
+
+// recipientPicker is the screen for choosing the recipient of a private announcement.
+type recipientPicker struct {
+	shell.BaseView
+	*Area
+	id     string
+	data   []device.PersonRow
+	scroll *widget.Scroll
+}
+
+func (v *recipientPicker) Title() string { return i18n.T("notice.alone") }
+
+func (v *recipientPicker) Model() any {
+	v.data = v.Requests.AnnouncementRecipients(v.id)
+	return []any{v.data, i18n.Current()}
+}
+
+func (v *recipientPicker) Draw() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	for _, p := range v.data {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() {
+			v.Shell.Pop()
+			v.Shell.Push(&announcementForm{Area: v.Area, id: v.id, to: p, scroll: pane.NewScroll()})
+		}))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+}

@@ -1,0 +1,89 @@
+package requestscreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// area returns the Area that the harness runs.
+func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+
+func TestServiceCallsTakeOneTap(t *testing.T) {
+	s := screentest.New(t, screentest.FakeWithCalls(false), screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("call.title"))
+	s.Fake.Commands = nil
+	s.Tap(i18n.T("call.kind.pen"))
+	s.Tap(i18n.T("call.withdraw"))
+	s.ExpectCommands("call pen ", "mark c0 withdrawn")
+
+	s = screentest.New(t, screentest.FakeWithCalls(true), screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("call.title"))
+	s.Fake.Commands = nil
+	s.Tap(i18n.T("call.seen"))
+	s.Tap(i18n.T("call.answer"))
+	s.Top().(*announcementForm).Field.SetText("Trang 14")
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("mark c1 seen", `tell "" "binh" Trang 14`, "mark c2 done")
+}
+
+// A private announcement needs no prior question. A person who has left the meeting cannot be answered.
+func TestPrivateAnnouncement(t *testing.T) {
+	f := screentest.FakeWithCalls(true)
+	f.RequestsView.Waiting = f.RequestsView.Waiting[1:]
+	f.RequestsView.Waiting[0].Removed = true
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	s.Tap(i18n.T("call.title"))
+	if s.Shows(i18n.T("call.answer")) {
+		t.Error("a removed participant can be answered")
+	}
+	s.Fake.Commands = nil
+	s.Tap(i18n.T("notice.alone"))
+	s.Tap("Trần Thị An")
+	s.Top().(*announcementForm).Field.SetText("Có điện thoại gấp")
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands(`tell "" "an" Có điện thoại gấp`)
+}
+
+func TestAnnouncementStaysUntilDismissed(t *testing.T) {
+	f := screentest.FakeWithCalls(false)
+	f.AnnouncementRows = []requests.Announcement{{ID: "w", From: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	s.Fake.Commands = nil
+	s.Tap(i18n.T("notice.read"))
+	s.ExpectCommands("away w")
+	if s.Shows(i18n.T("notice.read")) {
+		t.Error("the dismissed announcement is still shown")
+	}
+}
+
+func TestServiceCallScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	english := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	for name, c := range map[string]struct {
+		serve bool
+		size  fyne.Size
+		look  shell.Options
+	}{
+		"calls": {false, screentest.Tablet, screentest.ViOptions(1)}, "calls-phone": {false, screentest.Phone, screentest.ViOptions(1)}, "calls-200": {false, screentest.Phone, screentest.ViOptions(2)},
+		"calls-served": {true, screentest.Tablet, screentest.ViOptions(1)}, "calls-served-dark": {true, fyne.NewSize(800, 1280), english},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := screentest.New(t, screentest.FakeWithCalls(c.serve), c.look, c.size)
+			s.Push(&callPage{Area: area(s), id: "m", scroll: pane.NewScroll()})
+			s.AssertScreenshot(name)
+		})
+	}
+}

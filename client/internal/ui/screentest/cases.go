@@ -1,0 +1,66 @@
+package screentest
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// Case describes one screen in one state, for screenshot and layout tests. It is an alias, so that vet accepts tables
+// without field names.
+type Case = struct {
+	Name    string
+	Fake    func() *Fake
+	Options shell.Options
+	Size    fyne.Size
+	Setup   func(*Harness) // navigates to the state; may be nil
+}
+
+func start(t *testing.T, c Case) *Harness {
+	s := New(t, c.Fake(), c.Options, c.Size)
+	if c.Setup != nil {
+		c.Setup(s)
+	}
+	return s
+}
+
+// AssertScreenshots compares each case with the golden files of its name.
+func AssertScreenshots(t *testing.T, cases []Case) {
+	uitest.SkipUnderRace(t)
+	for _, c := range cases {
+		t.Run(c.Name, func(t *testing.T) { start(t, c).AssertScreenshot(c.Name) })
+	}
+}
+
+// AssertNotClipped checks that everything in each case is readable and tappable for every window size, language and
+// text scale.
+func AssertNotClipped(t *testing.T, cases []Case) {
+	uitest.RequireScreenshots(t)
+	for _, c := range cases {
+		if c.Options.Projector {
+			continue // the projector has a fixed size
+		}
+		for _, d := range uitest.Devices {
+			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
+				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]
+				s := start(t, c)
+				d.CheckLayout(t, s.Window.Canvas(), s.Update)
+			})
+		}
+	}
+}
+
+// AssertFitsSmallPhone checks that nothing on a screen is wider than a small phone, also at 200 % scale.
+func AssertFitsSmallPhone(t *testing.T, name string, fake func() *Fake, setup func(*Harness)) {
+	for _, scale := range []float32{1, 2} {
+		t.Run(name, func(t *testing.T) {
+			s := start(t, Case{name, fake, ViOptions(scale), Phone, setup})
+			for _, problem := range uitest.HorizontalOverflows(s.Window.Canvas()) {
+				t.Errorf("at %.0f %%: %s", 100*scale, problem)
+			}
+		})
+	}
+}

@@ -1,0 +1,417 @@
+package screentest
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/annotations"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/feature/rollcall"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Fake implements every service interface of the screens. A test sets its models, and it records the commands that it
+// receives.
+type Fake struct {
+	// Documents, if set, replaces Doc as the source of documents.
+	Documents       func(hash string) display.Document
+	SearchedMeeting string // the meeting whose search results were read last
+	PINResets       []protocol.PINReset
+	uitest.FakeDraftStore
+	UnsentCounts      votes.UnsentCounts
+	Rotation          int
+	ExportProgress    func(annotations.DownloadProgress)
+	Folder            annotations.Folder
+	PINChanges        []string // requested PIN changes: person, old PIN, new PIN
+	PINDone           func(string)
+	SwitchDone        func(code string) // completes a switch to another room
+	CurrentStage      device.Stage
+	RoomsView         device.RoomsView
+	SignInView        device.SignInView
+	MeetingsView      agenda.MeetingsView
+	MeetingView       agenda.MeetingView
+	AttendanceView    rollcall.AttendanceView
+	SeatsView         rollcall.SeatsView
+	ProjectorView     chair.ProjectorView
+	ReaderView        reader.ReaderView
+	SearchView        reader.SearchView
+	MeetingSearchView reader.MeetingSearchView
+	BookmarkRows      []reader.Bookmark
+	LastPageRead      int
+	Doc               *FakeDocument
+	DocCode           string
+	Code              string // refusal code returned by commands
+	InkView           annotations.InkView
+	NoteRows          []annotations.NoteRow
+	VersionRows       []reader.VersionRow
+	MappedPages       []int // result of PageMapping
+	Commands          []string
+	ToReadView        agenda.ToReadView
+	Submissions       []admin.SubmissionDueRow
+	TakeoverRows      []admin.TakeoverCandidate
+	TemplateRows      []protocol.ReportTemplate
+	ReportText        protocol.ReportText
+	UnitNames         []string
+	Absence           chair.ChairAbsence
+	GuestCall         rollcall.GuestCall
+	FloorView         speakers.FloorView
+	QuestionsView     speakers.QuestionsView
+	MinutesView       minutes.View
+	ConclusionView    conclusions.View
+	RequestsView      requests.View
+	AnnouncementRows  []requests.Announcement
+	FakeTasks
+}
+
+func (f *Fake) ChairAbsence() chair.ChairAbsence { return f.Absence }
+
+func (f *Fake) ContinueWithoutChair(a chair.ChairAbsence) string {
+	f.Commands = append(f.Commands, "go on "+a.Meeting)
+	f.Absence = chair.ChairAbsence{}
+	return f.Code
+}
+
+func (f *Fake) PendingGuestCall() rollcall.GuestCall { return f.GuestCall }
+
+func (f *Fake) AcceptGuestCall(to rollcall.GuestCall) string {
+	f.GuestCall = rollcall.GuestCall{}
+	return f.recordCommand("come in to %s of %s", to.Item, to.Meeting)
+}
+
+func (f *Fake) record(format string, args ...any) {
+	f.Commands = append(f.Commands, fmt.Sprintf(format, args...))
+}
+
+func (f *Fake) recordCommand(format string, args ...any) string {
+	f.record(format, args...)
+	return f.Code
+}
+
+func (f *Fake) Stage() device.Stage { return f.CurrentStage }
+
+func (f *Fake) Rooms() device.RoomsView { return f.RoomsView }
+
+func (f *Fake) ChooseRoom(key string) { f.record("choose %s", key) }
+
+func (f *Fake) EnterAddress(text string) string { return f.recordCommand("address %s", text) }
+
+func (f *Fake) ForgetRoom(key string) { f.record("forget %s", key) }
+
+func (f *Fake) LeaveRoom() { f.record("leave room") }
+
+func (f *Fake) SignIn() device.SignInView { return f.SignInView }
+
+func (f *Fake) ConfirmKeyCode() { f.record("confirm code") }
+
+func (f *Fake) Unsent() votes.UnsentCounts { return f.UnsentCounts }
+
+func (f *Fake) SignOut() { f.record("sign out") }
+
+func (f *Fake) Wake() { f.record("wake") }
+
+func (f *Fake) DismissRestoreReport() { f.record("understood") }
+
+func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
+
+func (f *Fake) SetPIN(person meeting.PersonID, old, pin string, done func(string)) {
+	f.PINChanges, f.PINDone = append(f.PINChanges, string(person)+" "+old+" "+pin), done
+}
+
+func (f *Fake) SwitchRoom(to protocol.OtherRoom, id string, done func(string)) {
+	f.record("go to %s in %s", id, to.Name)
+	f.SwitchDone = done
+}
+
+func (f *Fake) OpenMeeting(id string) { f.record("open %s", id) }
+
+func (f *Fake) LeaveMeeting(id string) { f.record("leave %s", id) }
+
+func (f *Fake) Meeting(string) agenda.MeetingView { return f.MeetingView }
+
+func (f *Fake) ToRead() agenda.ToReadView { return f.ToReadView }
+
+func (f *Fake) SubmissionsDue() []admin.SubmissionDueRow {
+	return slices.Clone(f.Submissions)
+}
+
+func (f *Fake) SubmitDocument(id string, item meeting.ItemID, x admin.File) {
+	f.record("hand in %s for %s of %s", x.Name, item, id)
+}
+
+func (f *Fake) WithdrawSubmission(id, item, paper string, done func(string)) {
+	done(f.recordCommand("take back %s of %s of %s", paper, item, id))
+}
+
+func (f *Fake) TakeoverCandidates() []admin.TakeoverCandidate {
+	return slices.Clone(f.TakeoverRows)
+}
+
+func (f *Fake) TakeOverMeeting(id string, done func(string)) {
+	done(f.recordCommand("take over %s", id))
+}
+
+func (f *Fake) CancelUpload(id string) { f.record("cancel %s", id) }
+
+func (f *Fake) RetryUpload(id string) { f.record("retry %s", id) }
+
+func (f *Fake) MarkMeetingSeen(id string) { f.record("saw %s", id) }
+
+func (f *Fake) AnswerInvitation(id string, a meeting.GiveRSVP) string {
+	return f.recordCommand("answer %s %s|%s|%s|%s", id, a.Reply, a.Reason, a.Name, a.Position)
+}
+
+func (f *Fake) AttendanceReport(id, form string, done func([]byte, string)) {
+	done([]byte(form), f.recordCommand("attendance of %s as %s", id, form))
+}
+
+func (f *Fake) GeneratedDocument(id, paper, form string, item meeting.ItemID, done func([]byte, string)) {
+	done([]byte(form), f.recordCommand("%s of %s%s as %s", paper, id, item, form))
+}
+
+func (f *Fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, string)) {
+	done(f.ReportText, "")
+}
+
+func (f *Fake) EditGeneratedText(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, string)) {
+	code := f.recordCommand("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
+	done(f.ReportText, code)
+}
+
+func (f *Fake) Templates(_ string, done func([]protocol.ReportTemplate, string)) {
+	done(f.TemplateRows, "")
+}
+
+func (f *Fake) SaveTemplate(paper, name string, _ func() (io.ReadCloser, error), done func(string)) {
+	done(f.recordCommand("keep %s for %s", name, paper))
+}
+
+func (f *Fake) DeleteTemplate(paper string, done func(string)) {
+	done(f.recordCommand("drop the form of %s", paper))
+}
+
+func (f *Fake) SeatCards(id string, done func([]byte, string)) {
+	done([]byte("cards"), f.recordCommand("seat cards of %s", id))
+}
+
+func (f *Fake) Seats(string) rollcall.SeatsView { return f.SeatsView }
+
+func (f *Fake) ArrangeSeats(id string, a meeting.ArrangeSeats) string {
+	return f.recordCommand("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
+}
+
+func (f *Fake) AssignSeat(id string, g meeting.AssignSeat) string {
+	return f.recordCommand("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
+}
+
+func (f *Fake) Attendance(string) rollcall.AttendanceView { return f.AttendanceView }
+
+func (f *Fake) CheckIn(id string) string { return f.recordCommand("here %s", id) }
+
+func (f *Fake) MarkAllPresent(id string) string { return f.recordCommand("all present %s", id) }
+
+func (f *Fake) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) string {
+	return f.recordCommand("note %s %s %s", id, who, as)
+}
+
+func (f *Fake) Projector() chair.ProjectorView { return f.ProjectorView }
+
+func (f *Fake) Reader(string) reader.ReaderView { return f.ReaderView }
+
+func (f *Fake) TurnPage(_ string, delta int) string { return f.recordCommand("turn %+d", delta) }
+
+func (f *Fake) ShowPage(_ string, page int) string { return f.recordCommand("page %d", page) }
+
+func (f *Fake) BackToPresenter(string) { f.record("back to presenter") }
+
+func (f *Fake) PresentThis(string) string { return f.recordCommand("present this") }
+
+func (f *Fake) PresentNewest(string) string { return f.recordCommand("present newest") }
+
+func (f *Fake) RequestPresenter(string) string { return f.recordCommand("ask") }
+
+func (f *Fake) WithdrawPresenterRequest(string) string { return f.recordCommand("drop ask") }
+
+func (f *Fake) TakePresenter(string) string { return f.recordCommand("take") }
+
+func (f *Fake) HoldFollowers(_ string, on bool) string {
+	return f.recordCommand("together %t", on)
+}
+
+func (f *Fake) Recall(string) string { return f.recordCommand("recall") }
+
+func (f *Fake) ShareViewport(_ string, top, height float64) {
+	f.record("part %.2f %.2f", top, height)
+}
+
+func (f *Fake) TakePINResets() (out []protocol.PINReset) {
+	out, f.PINResets = f.PINResets, nil
+	return out
+}
+
+func (f *Fake) SignInAs(p meeting.PersonID, pin string, shared bool) {
+	f.record("sign in %s %s %t", p, pin, shared)
+}
+
+func (f *Fake) LastPage(string, meeting.ItemID, meeting.DocumentID) int {
+	return max(f.LastPageRead, 1)
+}
+
+func (f *Fake) GoBack(string) string { return f.recordCommand("go back") }
+
+func (f *Fake) GoForward(string) string { return f.recordCommand("go forward") }
+
+func (f *Fake) DocumentRotation(string) int { return f.Rotation }
+
+func (f *Fake) RotateDocument(string) { f.Rotation++ }
+
+func (f *Fake) LeaveReader(string) { f.recordCommand("left") }
+
+func (f *Fake) ToggleBookmark(string) string { return f.recordCommand("bookmark") }
+
+func (f *Fake) Bookmarks(string) []reader.Bookmark { return f.BookmarkRows }
+
+func (f *Fake) SearchResults(id string) reader.SearchView {
+	f.SearchedMeeting = id
+	return f.SearchView
+}
+
+func (f *Fake) MeetingSearchResults() reader.MeetingSearchView { return f.MeetingSearchView }
+
+func (f *Fake) Units() []string { return f.UnitNames }
+
+func (f *Fake) FindMoreMeetings() { f.record("find more") }
+
+func (f *Fake) FindMeetings(in reader.MeetingFilter, typed string) string {
+	f.MeetingSearchView.Phrase, f.MeetingSearchView.Filter = typed, in
+	return f.recordCommand("find %q in %d %q", typed, in.Year, in.Kind+in.Unit)
+}
+
+func (f *Fake) Search(_ string, in reader.SearchScope, typed string) string {
+	return f.recordCommand("search %q in %q", typed, in.Hash)
+}
+
+func (f *Fake) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentID, version, page int) string {
+	return f.recordCommand("document %s %s %d %d", item, doc, version, page)
+}
+
+func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Document, string) {
+	if f.Documents != nil {
+		return f.Documents(hash), ""
+	}
+	if f.Doc == nil {
+		return nil, f.DocCode
+	}
+	f.Doc.ContentHash = hash
+	return f.Doc, ""
+}
+
+func (f *Fake) OpenNewest(string) string { return f.recordCommand("newest") }
+
+func (f *Fake) Ink(string) annotations.InkView { return f.InkView }
+
+func (f *Fake) InkAt(string, agenda.Position) annotations.InkView {
+	return annotations.InkView{}
+}
+
+func (f *Fake) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []reader.VersionRow) {
+	return "Tờ trình về dự toán ngân sách năm 2027", f.VersionRows
+}
+
+func (f *Fake) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {
+	return f.MappedPages, f.MappedPages != nil
+}
+
+func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
+
+func (f *Fake) SetPenSettings(h annotations.PenSettings) { f.InkView.Pen = h }
+
+func (f *Fake) UndoInk(string) string { return f.recordCommand("undo") }
+
+func (f *Fake) RedoInk(string) string { return f.recordCommand("redo") }
+
+func (f *Fake) SetInkOpenToAll(_ string, on bool) string {
+	return f.recordCommand("common %t", on)
+}
+
+func (f *Fake) LockInk(_ string, on bool) string { return f.recordCommand("lock %t", on) }
+
+func (f *Fake) HideInk(_ string, on bool) string { return f.recordCommand("hide %t", on) }
+
+func (f *Fake) ClearInk(string) string { return f.recordCommand("clear") }
+
+func (f *Fake) CopyInk(_ string, shared bool) string {
+	return f.recordCommand("copy %t", shared)
+}
+
+func (f *Fake) MyNotes(string) []annotations.NoteRow { return f.NoteRows }
+
+func (f *Fake) MoveLaser(_ string, x, y float64, off bool) {
+	f.record("point %.0f %.0f %t", x, y, off)
+}
+
+func (f *Fake) Download(_ string, which session.DownloadVariant, to io.WriteCloser, done func(string)) {
+	_ = to.Close()
+	done(f.recordCommand("take home %s", which))
+}
+
+func (f *Fake) DownloadAll(_ string, to annotations.Folder, reported func(annotations.DownloadProgress)) {
+	f.Commands = append(f.Commands, "take all home")
+	f.ExportProgress, f.Folder = reported, to
+}
+
+func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
+
+func (f *Fake) ShareInk(_ string, on bool) string {
+	f.InkView.Target.Shared = on
+	return f.recordCommand("share %t", on)
+}
+
+func (f *Fake) AddStroke(_ string, to annotations.InkTarget, s ink.Stroke) string {
+	s.Page, s.Version = to.Page, to.Version
+	layer := &f.InkView.Private
+	if to.Shared {
+		layer = &f.InkView.Shared
+	}
+	if f.Code == "" {
+		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.InkView.Me), Monday)
+	}
+	return f.recordCommand("write %s", s.Tool)
+}
+
+func (f *Fake) SendLiveStroke(_ string, _ annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
+	f.record("live %s %d+%d", s.Tool, from, len(points))
+}
+
+func (f *Fake) EraseStrokes(_ string, to annotations.InkTarget, all []annotations.EraseResult) string {
+	for _, r := range all {
+		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", Monday)
+	}
+	return f.recordCommand("rub %d on page %d", len(all), to.Page)
+}
+
+// UseSeparateDocuments makes the fake return a separate document of 12 pages for each hash.
+func (f *Fake) UseSeparateDocuments() {
+	all := map[string]*FakeDocument{}
+	f.Documents = func(hash string) display.Document {
+		if all[hash] == nil {
+			all[hash] = &FakeDocument{ContentHash: hash, PageCount: 12}
+		}
+		return all[hash]
+	}
+}

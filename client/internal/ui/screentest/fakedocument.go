@@ -1,0 +1,76 @@
+package screentest
+
+import (
+	"context"
+	"errors"
+	"image"
+	"image/color"
+	"image/draw"
+	"sync"
+
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/shared/protocol"
+)
+
+// FakeDocument is a document of grey lines. The first paragraph of page n has n lines.
+type FakeDocument struct {
+	ContentHash    string
+	PageCount      int
+	OutlineEntries []protocol.OutlineEntry
+	Broken         bool
+	NoCopy         bool // copying is forbidden
+	PageText       protocol.PageText
+	Signed         []protocol.Signature
+	mu             sync.Mutex
+}
+
+func (p *FakeDocument) Text(context.Context, int) (protocol.PageText, error) { return p.PageText, nil }
+
+func (p *FakeDocument) Hash() string { return p.ContentHash }
+
+func (p *FakeDocument) Pages() int { return p.PageCount }
+
+func (p *FakeDocument) PageSize(int) (width, height float32) { return 595, 842 }
+
+func (p *FakeDocument) Outline() []protocol.OutlineEntry { return p.OutlineEntries }
+
+func (p *FakeDocument) MayCopy() bool { return !p.NoCopy }
+
+func (p *FakeDocument) Signatures() []protocol.Signature { return p.Signed }
+
+func (p *FakeDocument) PageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.Broken {
+		return nil, errors.New("no network")
+	}
+	return p.render(page, width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
+}
+
+func (p *FakeDocument) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	r := image.Rect(x*pageview.TileSize, y*pageview.TileSize, (x+1)*pageview.TileSize, (y+1)*pageview.TileSize)
+	return p.render(page, width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
+}
+
+func (p *FakeDocument) render(page, width int, part image.Rectangle) *image.RGBA {
+	out := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
+	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
+	scale := float32(width) / 595
+	line := func(x, y, w, h float32, c color.Color) {
+		r := image.Rect(int(x*scale), int(y*scale), int((x+w)*scale), int((y+h)*scale)).Sub(part.Min)
+		draw.Draw(out, r, image.NewUniform(c), image.Point{}, draw.Src)
+	}
+	line(190, 90, 215, 14, color.Gray{60})
+	for i := range 26 {
+		c := color.Gray{150}
+		if i < page {
+			c = color.Gray{80}
+		}
+		w := float32(435)
+		if i%6 == 5 {
+			w = 260
+		}
+		line(85, 140+float32(i)*24, w, 9, c)
+	}
+	return out
+}

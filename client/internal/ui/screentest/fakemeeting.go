@@ -1,0 +1,122 @@
+package screentest
+
+import (
+	"slices"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/conclusions"
+	"phonghop/client/internal/feature/minutes"
+	"phonghop/client/internal/feature/requests"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
+)
+
+func (f *Fake) Conclusion(string, meeting.ItemID) conclusions.View { return f.ConclusionView }
+
+func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) string {
+	if f.Code == "" {
+		is := &f.ConclusionView.Item.Conclusion
+		*is = agenda.Conclusion{Number: is.Number + 1, Text: text, By: "Đỗ Thị Lan", At: Monday}
+	}
+	return f.recordCommand("conclude %s: %s", item, text)
+}
+
+func (f *Fake) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
+	return f.recordCommand("approve %d of %s", number, item)
+}
+
+func (f *Fake) ShowConclusion(_ string, on bool) string {
+	return f.recordCommand("show conclusion %t", on)
+}
+
+func (f *Fake) Floor(string) speakers.FloorView { return f.FloorView }
+
+func (f *Fake) FloorPeople(string) []device.PersonRow { return SamplePeople()[:4] }
+
+func (f *Fake) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
+	return f.recordCommand("speak %s%s", who, kind)
+}
+
+func (f *Fake) WithdrawFloorRequest(string, meeting.PersonID) string {
+	return f.recordCommand("drop speak")
+}
+
+func (f *Fake) EndFloor(string, meeting.PersonID) string { return f.recordCommand("end speech") }
+
+func (f *Fake) Questions(string) speakers.QuestionsView { return f.QuestionsView }
+
+func (f *Fake) QuestionPeople(string) []device.PersonRow { return SamplePeople()[:4] }
+
+func (f *Fake) AskQuestion(_ string, to meeting.PersonID, text string) string {
+	return f.recordCommand("question to %s: %s", to, text)
+}
+
+func (f *Fake) WithdrawQuestion(_ string, q floor.QuestionID) string {
+	return f.recordCommand("withdraw question %s", q)
+}
+
+func (f *Fake) NotesTaken(_ string, of meeting.ItemID, limit int) minutes.View {
+	out := f.MinutesView
+	out.Total = len(out.Rows)
+	out.Rows = slices.Clone(out.Rows[:min(limit, len(out.Rows))])
+	if of != "" {
+		out.On = f.NoteTargets("")[0]
+	}
+	return out
+}
+
+func (f *Fake) NoteTargets(string) []minutes.NoteTarget {
+	return []minutes.NoteTarget{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Notes: 2}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true, Notes: 14}}
+}
+
+func (f *Fake) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
+	f.record("writing %q %s", of, text)
+}
+
+func (f *Fake) TakeNote(_ string, of meeting.ItemID, text string) string {
+	if f.Code == "" {
+		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
+	}
+	return f.recordCommand("take %q %s", of, text)
+}
+
+func (f *Fake) EditNote(_ string, r minutes.Row, text string) string {
+	return f.recordCommand("mend %s %s", r.ID, text)
+}
+
+func (f *Fake) RemoveNote(_ string, r minutes.Row) string {
+	return f.recordCommand("remove %s", r.ID)
+}
+
+func (f *Fake) RestoreNote(_ string, r minutes.Row) string {
+	return f.recordCommand("restore %s", r.ID)
+}
+
+func (f *Fake) AssistanceRequests(string) requests.View { return f.RequestsView }
+
+func (f *Fake) RequestAssistance(_ string, kind secretariat.ServiceKind, text string) string {
+	return f.recordCommand("call %s %s", kind, text)
+}
+
+func (f *Fake) SetRequestState(_ string, call secretariat.ServiceRequestID, to secretariat.ServiceState) string {
+	return f.recordCommand("mark %s %s", call, to)
+}
+
+func (f *Fake) SendAnnouncement(_ string, item meeting.ItemID, to meeting.PersonID, text string) string {
+	return f.recordCommand("tell %q %q %s", item, to, text)
+}
+
+func (f *Fake) AnnouncementRecipients(string) []device.PersonRow {
+	return []device.PersonRow{{ID: "an", Name: "Trần Thị An"}, {ID: "binh", Name: "Lê Quốc Bình"}}
+}
+
+func (f *Fake) Announcements(string) []requests.Announcement { return f.AnnouncementRows }
+
+func (f *Fake) DismissAnnouncement(_ string, n secretariat.AnnouncementID) {
+	f.record("away %s", n)
+	f.AnnouncementRows = slices.DeleteFunc(f.AnnouncementRows, func(x requests.Announcement) bool { return x.ID == n })
+}

@@ -1,0 +1,234 @@
+package screentest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/display"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+func (f *Fake) Subtasks(id task.ID) []tasks.Row {
+	return slices.DeleteFunc(slices.Concat(f.Board.Mine, f.Board.Assigned), func(r tasks.Row) bool { return r.Parent != id })
+}
+
+// SubtaskAssignOptions excludes the assigner and the user.
+func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
+	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == Hoa.ID || p.Screen }
+	return tasks.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), Recent: SamplePeople()[2:3]}
+}
+
+func (f *Fake) NewSubtask(whole task.ID) tasks.Draft {
+	r, _ := f.Task(whole)
+	return tasks.Draft{Parent: whole, Due: r.Due}
+}
+
+func (f *Fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) string {
+	return f.recordCommand("amend %s: %s, %s", id, what, helpers)
+}
+
+func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) string {
+	code := f.recordCommand("remind of %s", id)
+	for i := range f.Board.Assigned {
+		if f.Board.Assigned[i].ID == id && code == "" {
+			f.Board.Assigned[i].Rules = rules
+		}
+	}
+	return code
+}
+
+func (f *Fake) TaskReport(form string, look session.TaskFilter, done func([]byte, string)) {
+	f.record("tasks as %s, over: %t", form, look.IncludeFinished)
+	done([]byte(form), f.Code)
+}
+
+func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, string)) {
+	if f.Code != "" {
+		done(nil, f.Code)
+		return
+	}
+	done(SampleTaskStats, "")
+}
+
+func (f *Fake) TaskCalendar(renew bool, done func(address, code string)) {
+	if renew && f.Code == "" {
+		f.renewed++
+		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.renewed)
+	}
+	done(f.CalendarURL, f.Code)
+}
+
+func (f *Fake) RevokeTaskCalendar(done func(string)) {
+	if f.Code == "" {
+		f.CalendarURL = ""
+	}
+	done(f.Code)
+}
+
+// FakeTasks holds the task data of a fake.
+type FakeTasks struct {
+	Board          tasks.Board
+	MayAssign      bool
+	Suggested      []tasks.Draft // parsed from the conclusion
+	AssignedDrafts []tasks.Draft
+	History        []tasks.HistoryEntry
+	Attachments    tasks.Attachments
+	Alerts         tasks.Alerts
+	Query          tasks.Query
+	QueuedSend     func([]task.File) string // the step that waits for its uploads
+	Origin         tasks.Origin
+	// calendar is the feed URL; renewed counts how often it was replaced.
+	CalendarURL string
+	renewed     int
+}
+
+func (f *Fake) Tasks() tasks.Board { return f.Board }
+
+func (f *Fake) TakeTaskAlerts() tasks.Alerts {
+	w := f.Alerts
+	f.Alerts = tasks.Alerts{}
+	return w
+}
+
+func (f *Fake) AssignedTasks(in tasks.Query) []tasks.Group {
+	f.Query = in
+	if in.GroupBy == tasks.ByUnit {
+		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.Board.Assigned, Late: 1}}
+	}
+	return []tasks.Group{{Rows: f.Board.Assigned}}
+}
+
+func (f *Fake) CanAssignTasks() bool { return f.MayAssign }
+
+func (f *Fake) TaskHistory(task.ID) []tasks.HistoryEntry { return f.History }
+
+func (f *Fake) TaskOrigin(task.ID) tasks.Origin { return f.Origin }
+
+func (f *Fake) AcceptTask(id task.ID) string { return f.recordCommand("accept %s", id) }
+
+func (f *Fake) AskOnTask(id task.ID, text string) string {
+	return f.recordCommand("ask on %s: %s", id, text)
+}
+
+func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
+	all := slices.Concat(f.Board.Mine, f.Board.Assigned)
+	at := slices.IndexFunc(all, func(r tasks.Row) bool { return r.ID == id })
+	if at < 0 {
+		return tasks.Row{}, false
+	}
+	return all[at], true
+}
+
+func (f *Fake) MarkTaskSeen(id task.ID) {
+	f.record("saw task %s", id)
+	for i := range f.Board.Mine {
+		f.Board.Mine[i].New = f.Board.Mine[i].New && f.Board.Mine[i].ID != id
+	}
+}
+
+func (f *Fake) TaskAssignOptions() tasks.AssignOptions {
+	return tasks.AssignOptions{CanAssign: f.MayAssign, InOwnName: f.MayAssign, People: SamplePeople(), Recent: SamplePeople()[2:3]}
+}
+
+func (f *Fake) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
+	d := tasks.MonthCalendar{Today: Monday.Format(time.DateOnly)}
+	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
+		d.Off = append(d.Off, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
+	}
+	return d
+}
+
+func (f *Fake) AssignTask(w tasks.Draft) (task.ID, string) {
+	f.AssignedDrafts = append(f.AssignedDrafts, w)
+	return "t", f.Code
+}
+
+// ParseTaskSentence recognizes one name and one date.
+func (f *Fake) ParseTaskSentence(sentence string, _ task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+	if strings.Contains(sentence, "Sở Tài chính") {
+		lead = "ha"
+	}
+	if strings.Contains(sentence, "15/12") {
+		due = "2026-12-15"
+	}
+	return lead, nil, due
+}
+
+func (f *Fake) SuggestConclusionTasks(string, meeting.ItemID) []tasks.Draft {
+	return f.Suggested
+}
+
+func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.Draft {
+	return tasks.Draft{Assigner: "khoi", Source: task.Source{Meeting: id, Item: item, Conclusion: 2}}
+}
+
+func (f *Fake) AttachToStep(_ string, x admin.File) {
+	f.Attachments.Files = append(f.Attachments.Files, admin.Upload{ID: x.Name, Name: x.Name, Bytes: 4_000_000, Sent: 2_000_000, Stage: admin.UploadSending})
+}
+
+func (f *Fake) DetachFromStep(_, upload string) {
+	f.Attachments.Files = slices.DeleteFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.ID == upload })
+}
+
+func (f *Fake) StepAttachments(string) tasks.Attachments {
+	return tasks.Attachments{Files: slices.Clone(f.Attachments.Files), Waits: f.Attachments.Waits}
+}
+
+func (f *Fake) CancelSendStep(string) { f.Attachments.Waits, f.QueuedSend = false, nil }
+
+func (f *Fake) SendStep(_ string, send func([]task.File) string) (bool, string) {
+	if slices.ContainsFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }) {
+		f.Attachments.Waits, f.QueuedSend = true, send
+		return true, ""
+	}
+	return false, send(make([]task.File, len(f.Attachments.Files)))
+}
+
+func (f *Fake) TaskDocument(_ task.ID, hash string) (display.Document, string) {
+	return f.Document("", "", hash)
+}
+
+func (f *Fake) ReportOnTask(id task.ID, text string, files ...task.File) string {
+	return f.recordCommand("report on %s: %s, %d files", id, text, len(files))
+}
+
+func (f *Fake) AnswerOnTask(id task.ID, text string) string {
+	return f.recordCommand("answer on %s: %s", id, text)
+}
+
+func (f *Fake) SetTaskDue(id task.ID, due, text string) string {
+	return f.recordCommand("due of %s: %s, %s", id, due, text)
+}
+
+func (f *Fake) ReassignTask(id task.ID, to meeting.PersonID, text string) string {
+	return f.recordCommand("pass %s on to %s: %s", id, to, text)
+}
+
+func (f *Fake) DeclineTaskRequest(id task.ID, wish task.StepID, text string) string {
+	return f.recordCommand("decline %s of %s: %s", wish, id, text)
+}
+
+func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) string {
+	return f.recordCommand("hand in %s: %s, %d files", id, text, len(files))
+}
+
+func (f *Fake) ConfirmTask(r tasks.Row) string {
+	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
+}
+
+func (f *Fake) ReturnTask(r tasks.Row, text string) string {
+	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
+}
+
+func (f *Fake) WithdrawTask(id task.ID, text string) string {
+	return f.recordCommand("withdraw %s: %s", id, text)
+}
+
+func (f *Fake) TakeOverTask(id task.ID) string { return f.recordCommand("take over %s", id) }

@@ -1,0 +1,250 @@
+// Package screentest runs the user interface in a test window. A Fake replaces all feature services, a Harness taps
+// and inspects the screen, and the Sample and Fake* functions provide data that several packages share.
+//
+// The tests of an area use its unexported names, so this package cannot import package app, which imports every area.
+// Instead, each test package calls apptest.Main from a TestMain in an external test file.
+package screentest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// Build assembles the application in a window and fills in the Shell, Areas and Open functions of h. apptest.Main
+// sets it.
+var Build func(h *Harness, w fyne.Window, o shell.Options)
+
+// Harness is the application in a test window. The test goroutine acts as the main goroutine.
+type Harness struct {
+	*shell.Shell
+	T    *testing.T
+	Fake *Fake
+	// Areas holds a pointer to the App and to each of its areas; see AreaOf.
+	Areas []any
+	// Shortcuts to the screens from which many tests start.
+	OpenAgenda, OpenReader func(meeting string)
+	OpenSettings           func()
+
+	queue chan func()
+}
+
+// New starts the application in a window of the given size and closes it when the test ends.
+func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
+	t.Helper()
+	uitest.App(theme.Options{Mode: o.Preferences.Mode}) // the Shell applies the other theme options
+	queue := make(chan func(), 4096)
+	restore := mainthread.Replace(func(f func()) { queue <- f })
+	w := test.NewTempWindow(t, nil)
+	w.SetPadded(false)
+	w.Resize(size)
+	s := Attach(f, w, o)
+	s.T, s.queue = t, queue
+	t.Cleanup(func() {
+		s.Close()
+		restore()
+		i18n.SetLanguage(i18n.Vietnamese)
+	})
+	return s
+}
+
+// Attach starts the application in an existing window, for benchmarks. The caller must close it.
+func Attach(f *Fake, w fyne.Window, o shell.Options) *Harness {
+	if Build == nil {
+		panic("screentest: the package's TestMain must call apptest.Main")
+	}
+	s := &Harness{Fake: f}
+	Build(s, w, o)
+	return s
+}
+
+// AreaOf returns the application's area of type A, such as *agendascreen.Area.
+func AreaOf[A any](s *Harness) A {
+	for _, area := range s.Areas {
+		if a, ok := area.(A); ok {
+			return a
+		}
+	}
+	panic(fmt.Sprintf("screentest: no area of type %T", *new(A)))
+}
+
+// AssertScreenshot compares the window with the golden files of that name, waiting for background work.
+func (s *Harness) AssertScreenshot(name string) {
+	s.T.Helper()
+	uitest.AssertSnapshot(s.T, name, s.Window.Canvas(), s.RunPending)
+}
+
+// TopType returns the type of the top view, such as "*agendascreen.itemPage", for tests outside its package.
+func (s *Harness) TopType() string { return fmt.Sprintf("%T", s.Top()) }
+
+// Drawn returns the object that the top view drew last.
+func (s *Harness) Drawn() fyne.CanvasObject {
+	o := s.Window.Content()
+	for range 3 { // the layers, the ballot layout, the content
+		o = o.(*fyne.Container).Objects[0] //nolint:errcheck // a panic fails the test
+	}
+	return o
+}
+
+// PressShortcut sends a key combination to the window.
+func (s *Harness) PressShortcut(key fyne.KeyName, modifier fyne.KeyModifier) {
+	if c, ok := s.Window.Canvas().(fyne.Shortcutable); ok {
+		c.TypedShortcut(&desktop.CustomShortcut{KeyName: key, Modifier: modifier})
+	}
+}
+
+// TypeText sends runes as Fyne does: to the focused widget, or else to the canvas.
+func (s *Harness) TypeText(text string) {
+	for _, r := range text {
+		if field := s.Window.Canvas().Focused(); field != nil {
+			field.TypedRune(r)
+			continue
+		}
+		s.Window.Canvas().OnTypedRune()(r)
+	}
+}
+
+// TapIcon taps the icon button with the given label and reports whether it exists.
+func (s *Harness) TapIcon(word string) bool {
+	for _, b := range LaidOut[*widget.IconButton](s) {
+		for _, o := range test.WidgetRenderer(b).Objects() {
+			if text, ok := o.(*widget.Text); ok && text.Text() == word {
+				b.Tapped(nil)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// LaidOut returns all objects of type T in the window.
+func LaidOut[T fyne.CanvasObject](s *Harness) []T {
+	var out []T
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
+		if x, ok := o.(T); ok {
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+// HasIconButton reports whether an icon button with the given label is visible.
+func (s *Harness) HasIconButton(word string) bool {
+	return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(t uitest.Element) bool {
+		return t.Kind == "widget.IconButton" && t.Text == word
+	})
+}
+
+// RunPending runs one function queued for the main goroutine, waiting up to wait for it, and reports whether there was
+// one.
+func (s *Harness) RunPending(wait time.Duration) bool {
+	select {
+	case f := <-s.queue:
+		f()
+		return true
+	default:
+	}
+	select {
+	case f := <-s.queue:
+		f()
+		return true
+	case <-time.After(wait):
+		return false
+	}
+}
+
+func (s *Harness) HasCommand(what string) bool { return slices.Contains(s.Fake.Commands, what) }
+
+// Tap taps the button or card with the given label.
+func (s *Harness) Tap(label string) {
+	s.T.Helper()
+	on := s.Window.Canvas().Content()
+	if over := s.Window.Canvas().Overlays().Top(); over != nil {
+		on = over
+	}
+	for _, o := range test.LaidOutObjects(on) {
+		switch w := o.(type) {
+		case *widget.Button:
+			if w.Label() == label {
+				w.Tapped(nil)
+				return
+			}
+		case *widget.Card:
+			if w.Data().Title == label {
+				w.Tapped(nil)
+				return
+			}
+		}
+	}
+	s.T.Fatalf("no button or card is labelled %q", label)
+}
+
+// Shows reports whether the text is on the screen.
+func (s *Harness) Shows(text string) bool {
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
+		switch w := o.(type) {
+		case *widget.Text:
+			if strings.Contains(w.Text(), text) {
+				return true
+			}
+		case *widget.Button:
+			if w.Label() == text {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (s *Harness) PressKey(name fyne.KeyName) {
+	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: name})
+}
+
+func (s *Harness) ExpectCommands(did ...string) {
+	s.T.Helper()
+	if !slices.Equal(s.Fake.Commands, did) {
+		s.T.Errorf("commands = %q, want %q", s.Fake.Commands, did)
+	}
+	s.Fake.Commands = nil
+}
+
+// Drain runs all queued main-goroutine work, so that server responses are shown.
+func (s *Harness) Drain() {
+	for s.RunPending(0) {
+	}
+}
+
+// DialogShows reports whether the open dialog contains the text.
+func (s *Harness) DialogShows(text string) bool {
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
+		if w, ok := o.(*widget.Text); ok && strings.Contains(w.Text(), text) {
+			return true
+		}
+	}
+	return false
+}
+
+// TapDialogButton taps the button with the given label in the open dialog.
+func (s *Harness) TapDialogButton(label string) {
+	s.T.Helper()
+	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
+		if w, ok := o.(*widget.Button); ok && w.Label() == label {
+			w.OnTapped()
+			return
+		}
+	}
+	s.T.Fatalf("the dialog has no button %q", label)
+}

@@ -1,0 +1,81 @@
+package screentest
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// LeftHandOptions returns options with left-handed mode enabled.
+func LeftHandOptions() shell.Options {
+	o := ViOptions(1)
+	o.Preferences.LeftHand = true
+	return o
+}
+
+// FakeBallotOverlay is a ballot overlay that records the votes opened.
+type FakeBallotOverlay struct {
+	Opened []string
+	Unsent bool
+}
+
+func (*FakeBallotOverlay) Object() fyne.CanvasObject { return widget.Column(0) }
+
+func (o *FakeBallotOverlay) Open(at agenda.VoteRef) { o.Opened = append(o.Opened, string(at.Vote)) }
+
+func (*FakeBallotOverlay) Refresh() {}
+
+func (*FakeBallotOverlay) BannerHeight() float32 { return 0 }
+
+func (*FakeBallotOverlay) IsModal() bool { return false }
+
+func (*FakeBallotOverlay) Back() bool { return false }
+
+func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.Unsent }
+
+func (*FakeBallotOverlay) Close() {}
+
+func (o *FakeBallotOverlay) Factory(fyne.Window, func(votes.BallotView)) shell.BallotOverlay {
+	return o
+}
+
+// FakeConsole is a Console without behaviour.
+type FakeConsole struct{ fyne.CanvasObject }
+
+func (c FakeConsole) Object() fyne.CanvasObject { return c.CanvasObject }
+
+func (FakeConsole) Refresh() {}
+
+func (FakeConsole) Back() bool { return false }
+
+func (FakeConsole) Close() {}
+
+// Window sizes.
+var (
+	Tablet        = fyne.NewSize(1280, 800)
+	Phone         = fyne.NewSize(360, 740)
+	ProjectorSize = fyne.NewSize(1280, 720)
+)
+
+func ViOptions(scale float32) shell.Options {
+	return shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale}, PickFiles: StubPickFiles, Consoles: StubConsoles}
+}
+
+func EnOptions(mode theme.Mode) shell.Options {
+	return shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: mode, Scale: 1}, PickFiles: StubPickFiles, Consoles: StubConsoles}
+}
+
+// StubPickFiles is a file picker in which the user never chooses.
+func StubPickFiles(fyne.Window, func([]admin.File)) {}
+
+// StubConsoles makes the consoles available. Their content is tested in their own packages.
+var StubConsoles = shell.Consoles{
+	Chair: func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
+	Desk:  func(string, fyne.Window, shell.Navigation) shell.Console { return nil },
+}

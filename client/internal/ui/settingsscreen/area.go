@@ -1,0 +1,54 @@
+// Package settingsscreen implements the settings, the PIN change and the help.
+package settingsscreen
+
+import (
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+type Area struct {
+	Shell *shell.Shell
+	Services
+
+	// Links to other areas, set by package app.
+	OpenServerConsole func() // nil if that console is not available
+}
+
+// Open shows the settings.
+func (a *Area) Open() { a.Shell.Push(&settingsPage{Area: a, scroll: pane.NewScroll()}) }
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Device   DeviceService
+	Agenda   AgendaService
+	Accounts AccountService
+	Votes    VoteService
+}
+
+// DeviceService is the part of device.Device that this package uses.
+type DeviceService interface {
+	SignIn() device.SignInView
+	TakePINResets() []protocol.PINReset
+	SignOut()
+}
+
+// AgendaService is the part of agenda.AgendaService that this package uses.
+type AgendaService interface {
+	Meetings() agenda.MeetingsView
+}
+
+// AccountService is the part of admin.RoomAdminService that this package uses.
+type AccountService interface {
+	SetPIN(person meeting.PersonID, old, pin string, done func(code string))
+}
+
+// VoteService is the part of votes.VoteService that this package uses.
+type VoteService interface {
+	Unsent() votes.UnsentCounts
+}

@@ -1,0 +1,139 @@
+package settingsscreen
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/workday"
+)
+
+// changePINPage is the screen on which the user changes their PIN.
+type changePINPage struct {
+	shell.BaseView
+	*Area
+	me                device.PersonRow
+	scroll            *widget.Scroll
+	old, pin, confirm *input.TextField
+	language          i18n.Language // language in which the fields were built
+	busy              bool
+	code              string // refusal code, or ""
+}
+
+func newChangePINPage(a *Area) *changePINPage {
+	return &changePINPage{Area: a, scroll: pane.NewScroll(), me: a.Agenda.Meetings().Me}
+}
+
+type changePINModel struct {
+	Busy     bool
+	Code     string
+	Language i18n.Language
+}
+
+func (v *changePINPage) Model() any { return changePINModel{v.busy, v.code, i18n.Current()} }
+
+func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }
+
+// ensureFields builds the fields once per language, so that a redraw keeps the typed text.
+func (v *changePINPage) ensureFields() {
+	if v.old != nil && v.language == i18n.Current() {
+		return
+	}
+	v.language = i18n.Current()
+	field := func(label, hint string, before *input.TextField) *input.TextField {
+		f := input.NewPasswordField(label, hint)
+		if before != nil {
+			f.SetText(before.Text())
+		}
+		f.OnSubmitted = func(string) { v.submit() }
+		f.OnCancelled = v.Shell.Pop
+		return f
+	}
+	v.old = field(i18n.T("signin.old_pin"), "", v.old)
+	v.pin = field(i18n.T("signin.new_pin"), i18n.T("signin.pin_hint"), v.pin)
+	v.confirm = field(i18n.T("signin.new_pin_again"), "", v.confirm)
+}
+
+func (v *changePINPage) Draw() fyne.CanvasObject {
+	v.ensureFields()
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	objects := []fyne.CanvasObject{widget.NewText(v.me.Name, widget.StyleHeading)}
+	if v.code != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(v.code), "", nil))
+	}
+	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.submit)
+	save.SetEnabled(!v.busy)
+	objects = append(objects, v.old, v.pin, v.confirm,
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop), save))
+	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
+}
+
+// submit validates the fields and requests the PIN change.
+func (v *changePINPage) submit() {
+	if v.busy {
+		return
+	}
+	v.old.SetError("")
+	v.pin.SetError("")
+	v.confirm.SetError("")
+	switch {
+	case v.old.Text() == "":
+		v.old.SetError(i18n.T("desk.needed"))
+	case len(v.pin.Text()) < input.MinPIN:
+		v.pin.SetError(i18n.T("signin.pin_hint"))
+	case v.confirm.Text() != v.pin.Text():
+		v.confirm.SetError(i18n.T("signin.pins_differ"))
+	default:
+		v.busy, v.code = true, ""
+		v.Accounts.SetPIN(v.me.ID, v.old.Text(), v.pin.Text(), func(code string) {
+			mainthread.Do(func() { v.handleResult(code) })
+		})
+	}
+	v.Shell.Update()
+	v.scroll.Refresh() // the error text under a field changes the layout
+}
+
+func (v *changePINPage) handleResult(code string) {
+	if v.Shell.IsClosed() {
+		return
+	}
+	v.busy, v.code = false, code
+	if v.Shell.Top() != shell.View(v) {
+		return // the user has left the screen
+	}
+	if code != "" {
+		v.Shell.Update()
+		return
+	}
+	v.Shell.Pop()
+	v.Shell.Toast(i18n.T("signin.pin_changed"))
+}
+
+// ShowPINResets reports after a sign-in who has reset the person's PIN, and when.
+func (a *Area) ShowPINResets() {
+	resets := a.Device.TakePINResets()
+	if len(resets) == 0 || a.Shell.Options.Projector || a.Agenda.Meetings().Me.Screen { // nobody could dismiss it there
+		return
+	}
+	var lines []string
+	for _, r := range resets {
+		at := r.At.In(workday.Zone)
+		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.Clock(at), i18n.Date(at)))
+	}
+	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
+	popup := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), Help: help, Yes: i18n.T("signin.change_pin"), No: i18n.T("signin.reset_seen")}, func() {
+		if a.Shell.Stage() == device.StageSignedIn {
+			a.Shell.Push(newChangePINPage(a))
+		}
+	})
+	popup.OnTappedOutside = func() {} // a stray tap must not dismiss it
+	popup.ShowOn(a.Shell.Window.Canvas())
+}

@@ -1,0 +1,106 @@
+package settingsscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// helpPage summarizes what each role can do and lists the keyboard shortcuts.
+type helpPage struct {
+	shell.BaseView
+	*Area
+	scroll *widget.Scroll
+}
+
+// OpenHelp shows the help, unless it is already shown.
+func (a *Area) OpenHelp() {
+	if _, open := a.Shell.Top().(*helpPage); open {
+		return
+	}
+	a.Shell.Push(&helpPage{Area: a, scroll: pane.NewScroll()})
+}
+
+// helpLines maps each role to the translation keys of its help text.
+var helpLines = map[string][]string{
+	"role.delegate":  {"help.delegate_follow", "help.delegate_apart", "help.delegate_search", "help.delegate_offline", "help.delegate_answer", "help.delegate_new", "help.delegate_comfort"},
+	"role.presenter": {"help.presenter_ask", "help.presenter_turn", "help.presenter_present"},
+	"role.chair":     {"help.chair_next", "help.chair_give", "help.chair_back"},
+	"role.secretary": {"help.secretary_drop", "help.secretary_publish", "help.secretary_answers", "help.secretary_stand_in", "help.secretary_lists", "help.secretary_pin", "help.secretary_pins"},
+	"role.projector": {"help.projector_start", "help.projector_alone"},
+}
+
+// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions.
+var helpShortcuts = [][2]string{
+	{"← →", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑ ↓", "help.key_move"}, {"Home End", "help.key_ends"},
+	{"+ − 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
+	{"Alt+← Alt+→", "help.key_back"}, {"B", "help.key_bookmark"}, {"T", "help.key_text"}, {"G", "help.key_pages"}, {"Esc", "help.key_escape"}, {"F1 ?", "help.key_help"},
+}
+
+type helpModel struct {
+	Roles    []string
+	Language i18n.Language
+}
+
+func (v *helpPage) Model() any { return helpModel{v.roles(), i18n.Current()} }
+
+// roles returns the user's roles across all meetings, starting with the roles that everybody has.
+func (v *helpPage) roles() []string {
+	out := []string{"role.delegate", "role.presenter"}
+	if v.Shell.Stage() != device.StageSignedIn {
+		return out[:1]
+	}
+	m := v.Agenda.Meetings()
+	has := func(f meeting.Role) bool {
+		return slices.ContainsFunc(slices.Concat(m.Running, m.Coming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Functions, f) })
+	}
+	if has(meeting.Chair) {
+		out = append(out, "role.chair")
+	}
+	if m.Me.Desk || has(meeting.Secretary) {
+		out = append(out, "role.secretary", "role.projector")
+	}
+	return out
+}
+
+func (v *helpPage) Title() string { return i18n.T("help.inside") }
+
+func (v *helpPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("help.inside"))
+	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+		if wide {
+			keys := widget.NewScroll(widget.Inset(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
+			return pane.WithSidebar(pane.ScrollBody(v.scroll, pane.ListWidth, v.roleSections()...), keys, 440)
+		}
+		return pane.ScrollBody(v.scroll, pane.ListWidth, append(v.roleSections(), v.shortcutSection()...)...)
+	}), nil)
+}
+
+func (v *helpPage) roleSections() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, role := range v.roles() {
+		out = append(out, widget.Inset(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
+		for _, line := range helpLines[role] {
+			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.Accent, 24), widget.NewText(i18n.T(line), widget.StyleBody)))
+		}
+	}
+	return out
+}
+
+func (v *helpPage) shortcutSection() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("help.keys"), widget.StyleHeading)}
+	for _, k := range helpShortcuts {
+		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(i18n.T(k[1]), widget.StyleSecondary)))
+	}
+	return out
+}

@@ -1,0 +1,170 @@
+package settingsscreen
+
+import (
+	"fmt"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// settingsPage shows the signed-in user and the display settings.
+type settingsPage struct {
+	shell.BaseView
+	*Area
+	scroll *widget.Scroll
+	me     device.PersonRow
+	room   string
+}
+
+type settingsModel struct {
+	Me          device.PersonRow
+	Room        string
+	Preferences shell.Preferences
+}
+
+func (v *settingsPage) Model() any {
+	v.me, v.room = device.PersonRow{}, ""
+	switch v.Shell.Stage() {
+	case device.StageSignedIn:
+		v.me, v.room = v.Agenda.Meetings().Me, v.Shell.RoomName()
+	case device.StageSignIn:
+		v.room = v.Device.SignIn().Room
+	}
+	return settingsModel{v.me, v.room, v.Shell.Preferences()}
+}
+
+func (v *settingsPage) Title() string { return i18n.T("common.settings") }
+
+func (v *settingsPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("common.settings"))
+	var objects []fyne.CanvasObject
+	if v.me.ID != "" {
+		objects = append(objects, widget.NewText(v.me.Name, widget.StyleHeading),
+			widget.NewText(display.JoinWithDots(v.me.Position, v.me.Unit, v.room), widget.StyleSecondary.Colored(theme.Secondary)))
+		if v.me.Desk && v.OpenServerConsole != nil {
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.Outlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
+		}
+	}
+	objects = append(objects,
+		pane.Labelled("language.label", v.languageChoice()),
+		pane.Labelled("common.text_size", v.scaleChoice()),
+		pane.Labelled("common.appearance", v.themeChoice()),
+		pane.Labelled("settings.contrast", v.boolChoice("settings.contrast_usual", "settings.contrast_high", v.Shell.Preferences().Contrast, func(p *shell.Preferences, on bool) { p.Contrast = on })),
+		pane.Labelled("settings.hand", v.boolChoice("settings.right_hand", "settings.left_hand", v.Shell.Preferences().LeftHand, func(p *shell.Preferences, on bool) { p.LeftHand = on })),
+		pane.Labelled("settings.motion", v.boolChoice("settings.motion_on", "settings.motion_off", v.Shell.Preferences().Still, func(p *shell.Preferences, on bool) { p.Still = on })))
+	if v.Shell.Options.ToggleFullScreen != nil {
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.Outlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
+	}
+	if v.me.ID != "" {
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("help.inside"), widget.Outlined, v.OpenHelp).WithIcon(icons.Info),
+			widget.NewButton(i18n.T("signin.change_pin"), widget.Outlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
+		out := widget.NewButton(i18n.T("signin.sign_out"), widget.Danger, v.confirmSignOut).WithIcon(icons.LogOut)
+		objects = append(objects, widget.Inset(0, 8, widget.Divider()), widget.Flow(theme.Gap, out))
+	}
+	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
+}
+
+// boolChoice builds a two-option choice for a boolean preference. off and on are translation keys.
+func (v *settingsPage) boolChoice(off, on string, chosen bool, set func(*shell.Preferences, bool)) fyne.CanvasObject {
+	at := 0
+	if chosen {
+		at = 1
+	}
+	return input.NewChoice([]string{i18n.T(off), i18n.T(on)}, at, func(i int) {
+		p := v.Shell.Preferences()
+		set(&p, i == 1)
+		v.Shell.SetPreferences(p)
+	})
+}
+
+func (v *settingsPage) languageChoice() fyne.CanvasObject {
+	here, other := i18n.T("language.name"), i18n.T("language.switch")
+	names, at := []string{here, other}, 0
+	if i18n.Current() == i18n.English {
+		names, at = []string{other, here}, 1
+	}
+	return input.NewChoice(names, at, func(i int) {
+		p := v.Shell.Preferences()
+		p.Language = []i18n.Language{i18n.Vietnamese, i18n.English}[i]
+		v.Shell.SetPreferences(p)
+	})
+}
+
+// textScales lists the selectable text scales.
+var textScales = []float32{1, 1.25, 1.5, 1.75, 2}
+
+func (v *settingsPage) scaleChoice() fyne.CanvasObject {
+	names, at := make([]string, len(textScales)), 0
+	for i, s := range textScales {
+		names[i] = fmt.Sprintf("%d%%", int(s*100))
+		if v.Shell.Preferences().Scale >= s {
+			at = i
+		}
+	}
+	return input.NewChoice(names, at, func(i int) {
+		p := v.Shell.Preferences()
+		p.Scale = textScales[i]
+		v.Shell.SetPreferences(p)
+	})
+}
+
+func (v *settingsPage) themeChoice() fyne.CanvasObject {
+	names := []string{i18n.T("common.as_device"), i18n.T("common.light"), i18n.T("common.dark")}
+	return input.NewChoice(names, int(v.Shell.Preferences().Mode), func(i int) {
+		p := v.Shell.Preferences()
+		p.Mode = theme.Mode(i)
+		v.Shell.SetPreferences(p)
+	})
+}
+
+func (v *settingsPage) confirmSignOut() {
+	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), Help: i18n.T("signin.sign_out_help"),
+		Yes: i18n.T("signin.sign_out"), No: i18n.T("common.cancel"), Destructive: true}
+	if lines := v.unsentWarnings(); len(lines) > 0 {
+		q.Title, q.Help = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
+		q.Yes, q.No = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
+	}
+	v.Shell.Confirm(q, func() {
+		v.Device.SignOut()
+		v.Shell.Update()
+	})
+}
+
+// unsentWarnings describes the data that has not reached the server and what signing out does to it. It returns nil if
+// everything is sent.
+func (a *Area) unsentWarnings() (lines []string) {
+	u := a.Votes.Unsent()
+	if u.Ballots > 0 {
+		lines = append(lines, i18n.N("signin.unsent_ballots", u.Ballots))
+	}
+	if u.Commands > 0 {
+		lines = append(lines, i18n.N("signin.unsent_wishes", u.Commands))
+	}
+	if len(lines) > 0 {
+		lines = append(lines, i18n.T("signin.unsent_help"))
+	}
+	if a.Shell.HasUnsentBallot() {
+		lines = append(lines, i18n.T("signin.unsent_draft"))
+	}
+	return lines
+}
+
+// UserButton returns the button that shows the user's name and opens the settings.
+func (a *Area) UserButton() fyne.CanvasObject {
+	return widget.NewIconButton(icons.User, a.Agenda.Meetings().Me.Name, a.Open).WithLabelBeside()
+}
+
+// SettingsButton returns the button that opens the settings before sign-in.
+func (a *Area) SettingsButton() fyne.CanvasObject {
+	return widget.NewIconButton(icons.Settings, i18n.T("common.settings"), a.Open).WithLabelBeside()
+}

@@ -1,0 +1,89 @@
+package settingsscreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/votes"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
+	for _, desk := range []bool{false, true} {
+		f, o := screentest.SignedInFake(), screentest.ViOptions(1)
+		f.MeetingsView.Me.Desk = desk
+		o.Consoles.Machine = func(fyne.Window, shell.Navigation) shell.Console { return nil }
+		s := screentest.New(t, f, o, screentest.Tablet)
+		s.OpenSettings()
+		if s.Shows(i18n.T("machine.title")) != desk {
+			t.Errorf("secretary = %t: the server console button has the wrong visibility", desk)
+		}
+		if desk {
+			s.AssertScreenshot("settings-secretary-tablet")
+		}
+	}
+}
+
+func TestSignOutWarnsOfUnsentData(t *testing.T) {
+	for name, c := range map[string]struct {
+		unsent votes.UnsentCounts
+		draft  bool
+		says   []string
+		ask    string
+	}{
+		"nothing": {votes.UnsentCounts{}, false, []string{i18n.T("signin.sign_out_help")}, "signin.sign_out"},
+		"a ballot and notes": {votes.UnsentCounts{Ballots: 1, Commands: 2}, false,
+			[]string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")}, "signin.unsent_out"},
+		"a ballot half filled in": {votes.UnsentCounts{}, true, []string{i18n.T("signin.unsent_draft")}, "signin.unsent_out"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := screentest.SignedInFake()
+			f.UnsentCounts = c.unsent
+			over := &screentest.FakeBallotOverlay{Unsent: c.draft}
+			o := screentest.ViOptions(1)
+			o.Consoles.Ballot = over.Factory
+			s := screentest.New(t, f, o, screentest.Tablet)
+			s.OpenSettings()
+			s.Tap(i18n.T("signin.sign_out"))
+			for _, text := range c.says {
+				if !s.DialogShows(text) {
+					t.Errorf("the dialog does not show %q", text)
+				}
+			}
+			if s.HasCommand("sign out") {
+				t.Fatal("signed out before the confirmation")
+			}
+			s.TapDialogButton(i18n.T(c.ask))
+			if !s.HasCommand("sign out") {
+				t.Error("the confirmation does not sign out")
+			}
+		})
+	}
+}
+
+func TestUnsentWarningScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, p := range []struct {
+		name    string
+		fake    func() *screentest.Fake
+		options shell.Options
+		size    fyne.Size
+	}{
+		{"settings-unsent-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet},
+		{"settings-unsent-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone},
+	} {
+		t.Run(p.name, func(t *testing.T) {
+			f := p.fake()
+			f.UnsentCounts = votes.UnsentCounts{Ballots: 1, Commands: 3}
+			s := screentest.New(t, f, p.options, p.size)
+			s.OpenSettings()
+			s.Tap(i18n.T("signin.sign_out"))
+			s.AssertScreenshot(p.name)
+		})
+	}
+}

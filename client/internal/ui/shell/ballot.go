@@ -1,0 +1,104 @@
+package shell
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
+)
+
+// BallotOverlay covers all screens while a vote needs the user's input.
+type BallotOverlay interface {
+	// Object returns the content to show. It is called once. While there is nothing to show, the object is empty, not
+	// hidden.
+	Object() fyne.CanvasObject
+	// Open shows a vote that the user selected: a request for an opinion, or a result.
+	Open(at agenda.VoteRef)
+	// Refresh is called when the models, the language or the theme may have changed.
+	Refresh()
+	// BannerHeight returns the height that the collapsed overlay takes at the bottom edge. It is valid after layout.
+	BannerHeight() float32
+	// IsModal reports whether the overlay covers the screens and receives key events.
+	IsModal() bool
+	// Back goes one step back within the overlay and reports whether there was a step.
+	Back() bool
+	// HasUnsentInput reports whether there is unsent input, which would be lost on sign-out.
+	HasUnsentInput() bool
+	// Close discards the state of the overlay.
+	Close()
+}
+
+func (s *Shell) ballotLayer() fyne.CanvasObject {
+	if s.ballot == nil {
+		return container.NewWithoutLayout()
+	}
+	return s.ballot.Object()
+}
+
+// HasUnsentBallot reports whether the user has started to fill in a ballot, which would be lost on sign-out.
+func (s *Shell) HasUnsentBallot() bool { return s.ballot != nil && s.ballot.HasUnsentInput() }
+
+// ballotBarLayout keeps the screens above the collapsed ballot bar at the bottom edge, so that the bar never hides a
+// button.
+type ballotBarLayout struct {
+	shell     *Shell
+	box       *fyne.Container
+	barHeight float32
+}
+
+func (a *ballotBarLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	return pane.FillLayout{}.MinSize(objects)
+}
+
+// Layout implements fyne.Layout. It lays out the overlay first, because the bar's height is known only then.
+func (a *ballotBarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	screens, over := objects[0], objects[1]
+	over.Resize(size)
+	a.barHeight = a.currentBarHeight()
+	screens.Resize(fyne.NewSize(size.Width, size.Height-a.barHeight))
+}
+
+func (a *ballotBarLayout) currentBarHeight() float32 {
+	if a.shell.ballot == nil {
+		return 0
+	}
+	return a.shell.ballot.BannerHeight()
+}
+
+// relayout resizes the screens if the height of the ballot bar has changed.
+func (a *ballotBarLayout) relayout() {
+	if a.barHeight != a.currentBarHeight() {
+		a.Layout(a.box.Objects, a.box.Size())
+		render.Repaint(a.box)
+	}
+}
+
+func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.IsModal() }
+
+// refreshBallot updates the ballot overlay.
+func (s *Shell) refreshBallot() {
+	if s.ballot == nil || s.stage != device.StageSignedIn {
+		return
+	}
+	before := s.isBallotOpen()
+	s.ballot.Refresh()
+	s.ballotLayout.relayout()
+	if s.isBallotOpen() && !before {
+		s.Window.Canvas().Unfocus() // the covered screen must not receive keys
+	}
+}
+
+// OpenVote opens a vote in the ballot overlay, if there is an overlay.
+func (s *Shell) OpenVote(at agenda.VoteRef) {
+	if s.ballot == nil {
+		return
+	}
+	s.ballot.Open(at)
+	s.ballotLayout.relayout()
+	if s.isBallotOpen() {
+		s.Window.Canvas().Unfocus()
+	}
+}

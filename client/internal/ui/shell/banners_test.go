@@ -1,0 +1,71 @@
+package shell_test
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/protocol"
+)
+
+// The warning follows the current language. The settings offer the browser's full-screen mode.
+func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
+	o, asked := screentest.ViOptions(1), 0
+	o.Unencrypted, o.ToggleFullScreen = true, func() { asked++ }
+	s := screentest.New(t, screentest.SignedInFake(), o, screentest.Phone)
+	if !s.Shows("Kết nối không mã hóa") {
+		t.Error("the first screen has no warning")
+	}
+	s.OpenSettings()
+	if !s.Shows("Kết nối không mã hóa") {
+		t.Error("the settings have no warning")
+	}
+	s.AssertScreenshot("settings-in-clear-phone")
+	s.Tap("Bật hoặc tắt toàn màn hình")
+	if asked != 1 {
+		t.Errorf("full screen was toggled %d times, want 1", asked)
+	}
+	i18n.SetLanguage(i18n.English)
+	if !s.Shows("Connection not encrypted") {
+		t.Error("the warning is not translated to English")
+	}
+	if plain := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Phone); plain.Shows("Kết nối không mã hóa") {
+		t.Error("an encrypted connection shows the warning")
+	}
+}
+
+// After a server key change the user is not asked for a PIN, but is led to forget the old key.
+func TestChangedKeyOffersNoSignIn(t *testing.T) {
+	f := screentest.SignedInFake()
+	f.MeetingsView.Status = agenda.Status{Link: session.Ended, WhyCode: session.CodeKeyChanged}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	if s.Shows(i18n.T("signin.title")) {
+		t.Fatal("a sign-in is offered")
+	}
+	s.Tap(i18n.T("join.other_room"))
+	s.ExpectCommands("leave room")
+	f.CurrentStage, f.RoomsView = device.StageRooms, screentest.SampleRooms()
+	f.RoomsView.Code, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
+	s.Update()
+	s.Tap(i18n.T("join.forget"))
+	if s.Window.Canvas().Overlays().Top() == nil {
+		t.Error("the old key cannot be forgotten")
+	}
+}
+
+// A version mismatch must not offer sign-out, which would lose pending commands.
+func TestVersionMismatchExplainsFix(t *testing.T) {
+	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
+		f := screentest.SignedInFake()
+		f.MeetingsView.Status = agenda.Status{Link: session.Ended, WhyCode: why}
+		s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+		if !s.Shows(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.Shows(i18n.T("signin.title")) {
+			t.Errorf("%s: message %q", why, i18n.Refusal(why))
+		}
+		s.Tap(i18n.T("common.retry"))
+		s.ExpectCommands("wake")
+	}
+}

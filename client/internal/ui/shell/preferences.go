@@ -1,0 +1,78 @@
+package shell
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pageview"
+	"phonghop/client/internal/ui/kit/theme"
+)
+
+// Preferences holds the user's display settings on this device.
+type Preferences struct {
+	Language i18n.Language
+	Mode     theme.Mode
+	Scale    float32 // theme.MinScale to theme.MaxScale
+	Paper    pageview.ColorMode
+	// Layout is the page layout: OnePage, TwoPages or Continuous. With Cover, the two-page layout shows the first page
+	// alone.
+	Layout pageview.PageLayout
+	Cover  bool
+	// LeftHand mirrors palettes, side columns and page buttons. Still disables animations.
+	LeftHand, Still bool
+	// Contrast enables the high-contrast theme, with strong lines and black or white text.
+	Contrast bool
+}
+
+// Preferences returns the current preferences.
+func (s *Shell) Preferences() Preferences { return s.prefs }
+
+// Window widths at 100 % scale.
+const (
+	phoneWidthThreshold = 480
+	tinyWidthThreshold  = 240
+)
+
+// ApplyTheme applies the preferred theme. A positive scale overrides the preferred one and selects projector mode.
+func (s *Shell) ApplyTheme(scale float32) {
+	if s.IsClosed() {
+		return // Fyne has already released the window at shutdown
+	}
+	o := theme.Options{Mode: s.prefs.Mode, Scale: s.prefs.Scale, LeftHanded: s.prefs.LeftHand, ReduceMotion: s.prefs.Still, HighContrast: s.prefs.Contrast}
+	if scale > 0 {
+		o.Scale, o.Projector = scale, true
+	}
+	if s.appliedTheme == o {
+		return
+	}
+	s.appliedTheme = o
+	theme.Apply(fyne.CurrentApp(), o)
+	s.shownModel = nil
+}
+
+func (s *Shell) translateFyne() {
+	if err := i18n.InstallFyneTranslations(); err != nil {
+		fyne.LogError("cannot translate Fyne's own dialogs", err)
+	}
+}
+
+// SetPreferences saves and applies changed preferences.
+func (s *Shell) SetPreferences(p Preferences) {
+	s.prefs = p
+	if s.Options.SavePreferences != nil {
+		s.Options.SavePreferences(p)
+	}
+	s.ApplyTheme(0)
+	i18n.SetLanguage(p.Language)
+	s.Redraw()
+}
+
+// IsPhoneWidth reports whether the window is as narrow as a phone at the current text scale.
+func (s *Shell) IsPhoneWidth() bool {
+	return s.Window.Canvas().Size().Width < theme.Scaled(phoneWidthThreshold)
+}
+
+// IsTinyWidth reports whether a line fits only about one word, as on a phone at 200 % scale.
+func (s *Shell) IsTinyWidth() bool {
+	return s.Window.Canvas().Size().Width < theme.Scaled(tinyWidthThreshold)
+}

@@ -1,0 +1,55 @@
+package shell
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/core/device"
+)
+
+// prompt is a panel that floats over the bottom edge of every screen while the user must be told something. It does
+// not shift the layout, and it disappears when its condition ends.
+type prompt struct {
+	layer  *fyne.Container
+	update func(force bool) // force rebuilds the panel even if it is unchanged, as after a language change
+}
+
+// AddPrompt shows a panel over every screen while current returns a non-zero value. If the panel calls postpone, it
+// is hidden until the value changes. Call AddPrompt before Shell.Start.
+func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, postpone func()) fyne.CanvasObject) {
+	var zero, shown, postponed T
+	p := prompt{layer: container.New(toastLayout{})}
+	p.update = func(force bool) {
+		now := zero
+		if s.CanInterrupt() {
+			now = current()
+		}
+		if now == postponed {
+			now = zero
+		}
+		if now == shown && !force {
+			return
+		}
+		shown, p.layer.Objects = now, nil
+		if now != zero {
+			p.layer.Objects = []fyne.CanvasObject{panel(now, func() {
+				postponed = now
+				p.update(false)
+			})}
+		}
+		p.layer.Refresh()
+	}
+	s.prompts = append(s.prompts, p)
+}
+
+func (s *Shell) updatePrompts(force bool) {
+	for _, p := range s.prompts {
+		p.update(force)
+	}
+}
+
+// CanInterrupt reports whether prompts and notifications may be shown: a user is signed in, the window is not the
+// projector, and no ballot is open.
+func (s *Shell) CanInterrupt() bool {
+	return s.stage == device.StageSignedIn && !s.Options.Projector && !s.isBallotOpen()
+}

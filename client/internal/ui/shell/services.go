@@ -1,0 +1,35 @@
+package shell
+
+import (
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/chair"
+	"phonghop/client/internal/ui/kit/pane"
+)
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Device DeviceService
+	Agenda AgendaService
+	Chair  ChairService
+	Drafts pane.DraftStore
+}
+
+// DeviceService is the part of device.Device that this package uses.
+type DeviceService interface {
+	Stage() device.Stage
+	LeaveRoom()
+	SignOut()
+	Wake()
+}
+
+// AgendaService is the part of agenda.AgendaService that this package uses.
+type AgendaService interface {
+	Meetings() agenda.MeetingsView
+	DismissRestoreReport()
+}
+
+// ChairService is the part of chair.ChairService that this package uses.
+type ChairService interface {
+	Projector() chair.ProjectorView
+}

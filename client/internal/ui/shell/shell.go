@@ -1,0 +1,224 @@
+// Package shell owns the client's window. A Shell keeps a stack of Views, redraws the top one when its model changes,
+// and provides what every screen needs: toasts, prompts, status banners, keyboard shortcuts and the Preferences.
+//
+// It knows no particular screen. A Router, implemented by package app, decides which views to show.
+//
+// A view never accesses the network or the disk: slow work runs on a background goroutine and returns through package
+// mainthread. Unless documented otherwise, all code runs on Fyne's main goroutine.
+package shell
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Router connects a Shell to the screens of the application.
+type Router interface {
+	// FirstView returns the bottom view of the stack for a stage. It is called whenever the stack is reset.
+	FirstView(stage device.Stage) View
+	// BeforeDraw and AfterDraw are called by every Update while a user is signed in.
+	BeforeDraw()
+	AfterDraw()
+	// OpenHelp handles the help keys.
+	OpenHelp()
+}
+
+// Shell owns a window. It shows the screen for the current sign-in stage and manages the navigation stack.
+type Shell struct {
+	Window  fyne.Window
+	Options Options
+	Drafts  pane.DraftStore
+
+	services   Services
+	router     Router
+	prefs      Preferences
+	stage      device.Stage
+	stack      []View
+	shownModel any // model of the top view when it was last drawn; nil forces a redraw
+
+	content        *fyne.Container
+	toast          *toast
+	prompts        []prompt
+	insecureBanner *widget.Banner   // nil if the connection is encrypted
+	ballot         BallotOverlay    // nil in projector mode
+	ballotLayout   *ballotBarLayout // lays out the screens and the ballot overlay
+
+	ctx                 context.Context
+	cancel              context.CancelFunc
+	changed             atomic.Bool
+	afterUpdate         chan func() // callback to run after the next Update
+	unsubscribeLanguage func()
+	appliedTheme        theme.Options
+}
+
+// New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
+func New(services Services, window fyne.Window, options Options) *Shell {
+	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
+		content: container.New(pane.FillLayout{}), toast: newToast(), afterUpdate: make(chan func(), 1)}
+	s.ctx, s.cancel = context.WithCancel(context.Background())
+	i18n.SetLanguage(s.prefs.Language)
+	s.ApplyTheme(0)
+	s.translateFyne()
+	return s
+}
+
+// Start fills the window and shows the router's first view. ballot is nil if the window shows no ballots.
+func (s *Shell) Start(router Router, ballot BallotOverlay) {
+	s.router, s.ballot = router, ballot
+	s.Window.SetPadded(false)
+	s.ballotLayout = &ballotBarLayout{shell: s}
+	s.ballotLayout.box = container.New(s.ballotLayout, s.content, s.ballotLayer())
+	layers := []fyne.CanvasObject{s.ballotLayout.box}
+	for _, p := range s.prompts {
+		layers = append(layers, p.layer)
+	}
+	s.Window.SetContent(s.withInsecureBanner(container.New(pane.FillLayout{}, append(layers, s.toast.layer)...)))
+	s.unsubscribeLanguage = i18n.OnChange(func() {
+		s.translateFyne()
+		s.translateInsecureBanner()
+		s.updatePrompts(true)
+		s.Redraw()
+	})
+	s.bindKeys()
+	s.Update()
+}
+
+// Close closes all screens. It does not close the window.
+func (s *Shell) Close() {
+	s.cancel()
+	s.unsubscribeLanguage()
+	s.toast.close()
+	s.clear()
+}
+
+// IsClosed reports whether Close has been called. It is safe to call from any goroutine.
+func (s *Shell) IsClosed() bool { return s.ctx.Err() != nil }
+
+// Notify shows the message for a refusal code as a toast. It is safe to call from any goroutine.
+func (s *Shell) Notify(code string) {
+	mainthread.Do(func() {
+		if !s.IsClosed() {
+			s.ShowResult(code)
+		}
+	})
+}
+
+// Update redraws whatever has changed.
+func (s *Shell) Update() {
+	s.changed.Store(false)
+	if s.IsClosed() {
+		return
+	}
+	if stage := s.services.Device.Stage(); stage != s.stage || len(s.stack) == 0 {
+		s.stage = stage
+		s.resetStack()
+	}
+	if s.stage == device.StageSignedIn {
+		s.router.BeforeDraw()
+	}
+	s.Refresh()
+	s.refreshBallot()
+	s.updatePrompts(false)
+	if s.stage == device.StageSignedIn {
+		s.router.AfterDraw()
+	}
+	select {
+	case f := <-s.afterUpdate:
+		f()
+	default:
+	}
+}
+
+// Stage returns the sign-in stage that the window shows.
+func (s *Shell) Stage() device.Stage { return s.stage }
+
+// RoomName returns the name of the current room.
+func (s *Shell) RoomName() string { return s.services.Chair.Projector().Room }
+
+// Toast shows a temporary message at the bottom edge, replacing the previous one.
+func (s *Shell) Toast(text string) { s.toast.show(text) }
+
+// SaveGeneratedFile fetches a generated document, lets the user save it and shows the outcome. Options.SaveFile must
+// not be nil.
+func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte, code string))) {
+	fetch(func(data []byte, code string) {
+		mainthread.Do(func() {
+			if code != "" {
+				s.ShowResult(code)
+				return
+			}
+			s.Options.SaveFile(s.Window, name, data, func(code string) {
+				mainthread.Do(func() {
+					if s.ShowResult(code); code == "" {
+						s.Toast(i18n.T("vote.chair.saved"))
+					}
+				})
+			})
+		})
+	})
+}
+
+// Changed schedules an Update because the models may have changed. It is safe to call from any goroutine.
+func (s *Shell) Changed() {
+	if s.changed.CompareAndSwap(false, true) {
+		mainthread.Do(s.Update)
+	}
+}
+
+// AfterUpdate arranges for f to be called after the next Update. If a callback is already waiting, f is dropped. It is
+// safe to call from any goroutine.
+func (s *Shell) AfterUpdate(f func()) {
+	select {
+	case s.afterUpdate <- f:
+	default:
+	}
+}
+
+// Tick triggers an update every second until the Shell is closed, to keep clocks current. Run it in its own goroutine.
+func (s *Shell) Tick() {
+	tick := time.NewTicker(time.Second)
+	defer tick.Stop()
+	for {
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-tick.C:
+			s.Changed()
+		}
+	}
+}
+
+// ShowResult shows a toast for a refusal code, unless it is "", and updates the screen.
+func (s *Shell) ShowResult(code string) {
+	if code != "" {
+		s.toast.show(i18n.Refusal(code))
+	}
+	s.Update()
+}
+
+// LeaveRoomAction returns the action that goes back to the room list, or nil in single-room mode.
+func (s *Shell) LeaveRoomAction() func() {
+	if s.Options.SingleRoom {
+		return nil
+	}
+	return func() {
+		s.services.Device.LeaveRoom()
+		s.Update()
+	}
+}
+
+// Confirm asks a question in a dialog and calls yes if the user agrees.
+func (s *Shell) Confirm(q widget.Confirmation, yes func()) {
+	widget.NewConfirmDialog(q, yes).ShowOn(s.Window.Canvas())
+}

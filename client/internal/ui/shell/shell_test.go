@@ -1,0 +1,49 @@
+package shell_test
+
+import (
+	"strings"
+	"testing"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+)
+
+func TestWindowTitleNamesRoomPartAndPerson(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	s.OpenAgenda("m")
+	for _, part := range []string{i18n.T("role.chair"), screentest.Hoa.Name, "Phòng họp A"} {
+		if !strings.Contains(s.Window.Title(), part) {
+			t.Errorf("title %q lacks %q", s.Window.Title(), part)
+		}
+	}
+}
+
+func TestTickEndsWithTheShell(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Tablet)
+	ended := make(chan struct{})
+	go func() {
+		s.Tick()
+		close(ended)
+	}()
+	s.Close()
+	<-ended
+}
+
+func TestChangedCallsAreCoalesced(t *testing.T) {
+	f := screentest.SignedInFake()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	for range 100 {
+		s.Changed()
+	}
+	n := 0
+	for s.RunPending(0) {
+		n++
+	}
+	if n != 1 {
+		t.Errorf("100 changes at once updated the screens %d times", n)
+	}
+	s.Changed()
+	if !s.RunPending(0) {
+		t.Error("a later change is not shown")
+	}
+}

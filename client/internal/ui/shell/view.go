@@ -1,0 +1,154 @@
+package shell
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+// View is one screen on the Shell's stack. When its model changes, it is rebuilt; the view itself must preserve text
+// input and scroll offsets. A view may also implement Searcher, Copier, Undoer and HistoryStepper.
+type View interface {
+	// Model loads and returns the data that the screen shows. The screen is redrawn only when this value changes (by
+	// reflect.DeepEqual).
+	Model() any
+	// Draw builds the screen from the data that Model last loaded.
+	Draw() fyne.CanvasObject
+	// TypedKey and TypedRune receive the keys that nothing else handled, except the back keys.
+	TypedKey(e *fyne.KeyEvent)
+	TypedRune(r rune)
+	// Back goes one step back within the screen and reports whether there was a step.
+	Back() bool
+	// Title returns the screen's part of the window title.
+	Title() string
+	// Close stops the background work of the screen.
+	Close()
+}
+
+// BaseView provides the optional methods of a View, for views to embed.
+type BaseView struct{}
+
+// TypedKey ignores the key.
+func (BaseView) TypedKey(*fyne.KeyEvent) {}
+
+// TypedRune ignores the rune.
+func (BaseView) TypedRune(rune) {}
+
+// Back reports that the view has no steps of its own.
+func (BaseView) Back() bool { return false }
+
+// Close does nothing.
+func (BaseView) Close() {}
+
+// Views returns the navigation stack, bottom first. The caller must not modify it.
+func (s *Shell) Views() []View { return s.stack }
+
+// Top returns the view that is shown, or nil after Close.
+func (s *Shell) Top() View {
+	if len(s.stack) == 0 {
+		return nil
+	}
+	return s.stack[len(s.stack)-1]
+}
+
+// Reset returns to the first view of the current stage, as after a change of room.
+func (s *Shell) Reset() {
+	s.stage = ""
+	s.Update()
+}
+
+// resetStack replaces the stack with the first view of the current stage.
+func (s *Shell) resetStack() {
+	s.clear()
+	s.shownModel = nil
+	if s.ballot != nil {
+		s.ballot.Close()
+		s.ballotLayout.relayout()
+	}
+	s.stack = []View{s.router.FirstView(s.stage)}
+	s.Window.Canvas().Unfocus()
+}
+
+// IsFullRedraw reports, during View.Model, whether the view must drop its cached objects because the language, scale
+// or theme may have changed.
+func (s *Shell) IsFullRedraw() bool { return s.shownModel == nil }
+
+// title returns the window title, which names the screen, the user and the room.
+func (s *Shell) title() string {
+	parts := []string{s.Top().Title()}
+	if s.stage == device.StageSignedIn {
+		parts = append(parts, s.services.Agenda.Meetings().Me.Name)
+	}
+	if s.stage != device.StageRooms {
+		parts = append(parts, s.RoomName())
+	}
+	parts = append(parts, i18n.T("app.title"))
+	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), " - ")
+}
+
+// Push shows a view on top of the stack.
+func (s *Shell) Push(v View) {
+	s.stack = append(s.stack, v)
+	s.onTopChanged()
+}
+
+// Pop closes the top screen, unless it is the only one.
+func (s *Shell) Pop() {
+	if len(s.stack) < 2 {
+		return
+	}
+	gone := s.Top()
+	s.stack = s.stack[:len(s.stack)-1]
+	s.onTopChanged()
+	gone.Close()
+}
+
+// onTopChanged clears the focus and draws the new top screen.
+func (s *Shell) onTopChanged() {
+	s.shownModel = nil
+	s.Window.Canvas().Unfocus()
+	s.Refresh()
+}
+
+func (s *Shell) clear() {
+	for _, v := range s.stack {
+		v.Close()
+	}
+	s.stack = nil
+}
+
+// Refresh redraws the top screen if its model has changed.
+func (s *Shell) Refresh() {
+	if len(s.stack) == 0 {
+		return
+	}
+	m := s.Top().Model()
+	if s.shownModel != nil && reflect.DeepEqual(m, s.shownModel) {
+		return
+	}
+	s.shownModel = m
+	s.content.Objects = []fyne.CanvasObject{s.Top().Draw()}
+	s.content.Refresh()
+	s.Window.SetTitle(s.title())
+}
+
+// Redraw draws the top screen even if its model is unchanged.
+func (s *Shell) Redraw() {
+	s.shownModel = nil
+	s.Refresh()
+}
+
+// GoBack goes one step back: within the ballot, within the top view, or to the previous view.
+func (s *Shell) GoBack() {
+	if s.ballot != nil && s.ballot.Back() {
+		return
+	}
+	if len(s.stack) > 0 && !s.Top().Back() {
+		s.Pop()
+	}
+}

@@ -1,0 +1,45 @@
+// Package signinscreen implements the screens before sign-in: choosing a room, verifying its key, and entering a name
+// and PIN.
+package signinscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+)
+
+// Area opens the screens of this package and holds what they depend on. Each screen embeds it.
+type Area struct {
+	Shell *shell.Shell
+	Services
+
+	// Links to other areas, set by package app.
+	SettingsButton func() fyne.CanvasObject
+}
+
+// NewJoinPage returns the screen for choosing a room.
+func (a *Area) NewJoinPage() shell.View { return &joinPage{Area: a, scroll: pane.NewScroll()} }
+
+// NewSignInPage returns the screen for choosing a name and entering the PIN.
+func (a *Area) NewSignInPage() shell.View {
+	return &signInPage{Area: a, scroll: pane.NewScroll(), names: pane.NewScroll(), shared: true}
+}
+
+// Services holds the feature services that this package uses. No method blocks on the network or the disk.
+type Services struct {
+	Device DeviceService
+}
+
+// DeviceService is the part of device.Device that this package uses.
+type DeviceService interface {
+	Rooms() device.RoomsView
+	ChooseRoom(key string)
+	EnterAddress(text string) (code string)
+	ForgetRoom(key string)
+	SignIn() device.SignInView
+	ConfirmKeyCode()
+	SignInAs(person meeting.PersonID, pin string, shared bool)
+}

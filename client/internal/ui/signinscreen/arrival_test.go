@@ -1,0 +1,56 @@
+package signinscreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/agendascreen"
+	"phonghop/client/internal/ui/homescreen"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+)
+
+// The QR code on a seat preselects its occupant and opens their meeting, even if another meeting is running.
+func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f.SignInView.Last = "ha"
+	o := screentest.ViOptions(1)
+	o.Arrival = shell.Arrival{Meeting: "n", Person: "hoa"}
+	s := screentest.New(t, f, o, screentest.Phone)
+	if in, ok := s.Top().(*signInPage); !ok || in.chosen != "hoa" || !in.shared {
+		t.Errorf("wrong person preselected: %+v", s.Top())
+	}
+	exists := screentest.FakeWithAttendance(false)
+	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, exists.MeetingsView, exists.MeetingView
+	f.MeetingsView.Direct = "m"
+	s.Update()
+	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "n" {
+		t.Fatalf("top view = %+v", s.Top())
+	}
+	f.Commands = nil
+	s.Tap(i18n.T("attendance.i_am_here"))
+	s.ExpectCommands("here n")
+	s.Pop() // going back to the list must not reopen the meeting
+	s.Update()
+	if _, ok := s.Top().(*homescreen.Page); !ok {
+		t.Errorf("top view after going back = %+v", s.Top())
+	}
+}
+
+// An unknown meeting or person in the QR code falls back to the normal navigation.
+func TestStaleQRCodeIsIgnored(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	o := screentest.ViOptions(1)
+	o.Arrival = shell.Arrival{Meeting: "gone", Person: "gone"}
+	s := screentest.New(t, f, o, screentest.Phone)
+	if in, ok := s.Top().(*signInPage); !ok || in.chosen != "" {
+		t.Errorf("wrong person preselected: %+v", s.Top())
+	}
+	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{Direct: "m"}, screentest.FakeWithAttendance(false).MeetingView
+	s.Update()
+	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "m" {
+		t.Errorf("top view = %+v", s.Top())
+	}
+}

@@ -1,0 +1,201 @@
+package signinscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// joinPage is the screen for choosing a room (server).
+type joinPage struct {
+	shell.BaseView
+	*Area
+	data       device.RoomsView
+	lastChosen string // key or address of the room chosen last
+	scroll     *widget.Scroll
+	address    *input.TextField
+	language   i18n.Language
+	// dismissed is true once the user has left the key-changed warning.
+	dismissed bool
+}
+
+type joinModel struct {
+	Rooms      device.RoomsView
+	LastChosen string
+	Dismissed  bool
+}
+
+func (j *joinPage) Model() any {
+	j.data = j.Device.Rooms()
+	if j.data.Code == "" {
+		j.dismissed = false
+	}
+	return joinModel{j.data, j.lastChosen, j.dismissed}
+}
+
+func (j *joinPage) Title() string { return i18n.T("join.title") }
+
+// Back dismisses the key-changed warning.
+func (j *joinPage) Back() bool {
+	if j.showsKeyWarning() {
+		j.dismissed = true
+		j.Shell.Redraw()
+		return true
+	}
+	return false
+}
+
+func (j *joinPage) showsKeyWarning() bool {
+	return j.data.Code == session.CodeKeyChanged && !j.dismissed
+}
+
+func (j *joinPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar("", nil, i18n.T("app.title"), j.languageButton(), j.SettingsButton())
+	if j.showsKeyWarning() {
+		return widget.Frame(top, j.drawKeyWarning(), nil)
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
+	switch {
+	case j.data.Joining != "":
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
+	case j.data.Code != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.data.Code), "", nil))
+	}
+	objects = append(objects, j.drawRooms()...)
+	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.Outlined, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
+	return widget.Frame(top, pane.ScrollBody(j.scroll, pane.ListWidth, objects...), nil)
+}
+
+// addressField reuses the field across redraws, because the user may be typing in it.
+func (j *joinPage) addressField() fyne.CanvasObject {
+	if j.address == nil || j.language != i18n.Current() {
+		written := ""
+		if j.address != nil {
+			written = j.address.Text()
+		}
+		j.language = i18n.Current()
+		j.address = input.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
+		j.address.SetText(written)
+		j.address.OnSubmitted = j.submitAddress
+		j.address.OnWheel(j.scroll.Scrolled)
+		j.address.OnCancelled = j.Shell.Window.Canvas().Unfocus
+	}
+	return j.address
+}
+
+func (j *joinPage) drawRooms() []fyne.CanvasObject {
+	if len(j.data.Rooms) == 0 {
+		if j.data.Searching {
+			return []fyne.CanvasObject{widget.EmptyState(icons.Wifi, i18n.T("join.searching"), i18n.T("join.none_help"), nil)}
+		}
+		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, i18n.T("join.none"), i18n.T("join.none_help"), nil)}
+	}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.Secondary))}
+	names := map[string]int{}
+	for _, r := range j.data.Rooms {
+		names[r.Name]++
+	}
+	for _, r := range j.data.Rooms {
+		out = append(out, j.roomCard(r, names[r.Name] > 1))
+	}
+	return out
+}
+
+func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.Joining, Chevron: true}
+	var last, address, place string
+	if r.LastPerson != "" {
+		last = i18n.T("join.last_person", r.LastPerson)
+	}
+	if !r.OnNetwork {
+		place = i18n.T("join.remembered")
+	}
+	if twin && r.Address != r.Name {
+		address = r.Address
+	}
+	data.Subtitle = display.JoinWithDots(last, place, address)
+	switch {
+	case r.Key == j.data.Joining:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.connecting"), widget.ChipAccent)}
+	case r.KeyMismatch:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
+	case r.Status == device.RoomReachable:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.answers"), widget.ChipLive)}
+	case r.Status == device.RoomUnreachable:
+		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
+	}
+	return widget.NewCard(data, func() {
+		j.lastChosen, j.dismissed = r.Key, false
+		j.Device.ChooseRoom(r.Key)
+		j.Shell.Update()
+	})
+}
+
+func (j *joinPage) submitAddress(text string) {
+	j.dismissed = false
+	if code := j.Device.EnterAddress(text); code != "" {
+		j.address.SetError(i18n.T("join.address_bad"))
+		j.Shell.Redraw() // the error text under the field changes the layout
+		return
+	}
+	j.lastChosen = text
+	j.Shell.Update()
+}
+
+// drawKeyWarning warns that the room's key differs from the pinned key. The only way to proceed is to forget the room,
+// after a confirmation that explains the risk.
+func (j *joinPage) drawKeyWarning() fyne.CanvasObject {
+	other := widget.NewButton(i18n.T("join.other_room"), widget.Filled, func() { j.Back() }).WithHeight(widget.HeightLarge)
+	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
+	objects := []fyne.CanvasObject{state}
+	if key := j.refusedRoomKey(); key != "" {
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.Plain, func() { j.confirmForget(key) })))
+	}
+	return pane.ScrollBody(j.scroll, pane.ListWidth, objects...)
+}
+
+// refusedRoomKey returns the list key of the refused room, or "" if it is not listed.
+func (j *joinPage) refusedRoomKey() string {
+	if j.data.MismatchedRoom != "" {
+		return j.data.MismatchedRoom
+	}
+	for _, r := range j.data.Rooms {
+		if r.Known && (r.Key == j.lastChosen || r.Address == j.lastChosen) {
+			return r.Key
+		}
+	}
+	return ""
+}
+
+func (j *joinPage) confirmForget(key string) {
+	j.Shell.Confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), Help: i18n.T("join.forget_help"),
+		Yes: i18n.T("join.forget"), No: i18n.T("common.cancel"), Destructive: true}, func() {
+		j.Device.ForgetRoom(key)
+		j.dismissed = true
+		j.Shell.Update()
+		j.Shell.Redraw()
+	})
+}
+
+// languageButton returns the button that switches to the other language and is labelled in that language.
+func (a *Area) languageButton() fyne.CanvasObject {
+	return widget.NewIconButton(icons.Languages, i18n.T("language.switch"), func() {
+		p := a.Shell.Preferences()
+		if i18n.Current() == i18n.English {
+			p.Language = i18n.Vietnamese
+		} else {
+			p.Language = i18n.English
+		}
+		a.Shell.SetPreferences(p)
+	}).WithLabelBeside()
+}

@@ -1,0 +1,290 @@
+package signinscreen
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// formWidth is the column width of the PIN form at 100 % scale.
+const formWidth = 420
+
+// maxNamesListed limits the names in the sign-in list. The others are found by searching.
+const maxNamesListed = 80
+
+// signInPage is the screen on which the user picks their name and enters the PIN. For a room that is new to the
+// device, it first asks to verify the key fingerprint.
+type signInPage struct {
+	*Area
+	data        device.SignInView
+	chosen      meeting.PersonID
+	preselected bool // the last user has been preselected
+	shared      bool
+	query       string // text in the name search field
+	scroll      *widget.Scroll
+	names       *widget.Scroll
+	search      *input.TextField
+	pad         *input.PINPad
+	language    i18n.Language
+	// cleared is true once the digits of a failed attempt have been cleared.
+	cleared bool
+}
+
+type signInModel struct {
+	View   device.SignInView
+	Chosen meeting.PersonID
+	Query  string
+	Wait   string // remaining lockout time, formatted
+	Shared bool
+}
+
+func (v *signInPage) Model() any {
+	v.data = v.Device.SignIn()
+	if !v.preselected && len(v.data.People) > 0 {
+		v.preselected = true
+		if v.data.Last != "" {
+			v.chosen, v.shared = v.data.Last, false
+		}
+		if who := v.Shell.Options.Arrival.Person; who != "" && who != v.chosen {
+			v.chosen, v.shared = who, true
+		}
+	}
+	if _, ok := v.selectedPerson(); !ok && len(v.data.People) > 0 {
+		v.chosen = ""
+	}
+	return signInModel{v.data, v.chosen, v.query, v.waitTimeText(), v.shared}
+}
+
+// waitTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
+func (v *signInPage) waitTimeText() string {
+	d := time.Until(v.data.WaitUntil)
+	if v.data.WaitUntil.IsZero() || d <= 0 {
+		return ""
+	}
+	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
+		return i18n.N("signin.seconds", int(d/time.Second))
+	}
+	return i18n.Duration(d)
+}
+
+func (v *signInPage) Title() string { return i18n.T("signin.title") }
+
+func (v *signInPage) Close() {}
+
+func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
+	for _, p := range v.data.People {
+		if p.ID == v.chosen {
+			return p, true
+		}
+	}
+	return device.PersonRow{}, false
+}
+
+func (v *signInPage) Back() bool {
+	if v.chosen != "" && !v.data.FirstTime {
+		v.choose("")
+		return true
+	}
+	if leave := v.Shell.LeaveRoomAction(); leave != nil {
+		leave()
+	}
+	return true
+}
+
+// choose selects a person and shows the PIN pad. The device counts as shared by default, except for the last user and
+// for projector accounts, which stay signed in across restarts.
+func (v *signInPage) choose(who meeting.PersonID) {
+	v.chosen, v.pad = who, nil
+	if p, ok := v.selectedPerson(); ok {
+		v.shared = !p.Screen && who != v.data.Last
+	}
+	v.Shell.Window.Canvas().Unfocus()
+	v.Shell.Redraw()
+}
+
+// TypedKey forwards keys to the PIN pad without giving it the focus, so that the back keys still work.
+func (v *signInPage) TypedKey(e *fyne.KeyEvent) {
+	if v.pad != nil {
+		v.pad.TypedKey(e)
+	}
+}
+
+// TypedRune forwards digits to the PIN pad, or starts a search in the name list.
+func (v *signInPage) TypedRune(r rune) {
+	switch {
+	case v.pad != nil:
+		v.pad.TypedRune(r)
+	case v.search != nil && !v.data.FirstTime:
+		v.Shell.Window.Canvas().Focus(v.search.Focusable())
+		v.search.Focusable().TypedRune(r)
+	}
+}
+
+func (v *signInPage) Draw() fyne.CanvasObject {
+	settings := v.SettingsButton()
+	if v.data.FirstTime {
+		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
+		return widget.Frame(top, v.drawFingerprintCheck(), nil)
+	}
+	if p, ok := v.selectedPerson(); ok {
+		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.choose("") }, "", settings)
+		return widget.Frame(top, v.drawPIN(p), nil)
+	}
+	v.pad = nil
+	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
+	return widget.Frame(top, v.drawNames(), nil)
+}
+
+// drawFingerprintCheck asks the user to compare the room's key fingerprint.
+func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
+	same := widget.NewButton(i18n.T("join.fingerprint_same"), widget.Filled, func() {
+		v.Device.ConfirmKeyCode()
+		v.Shell.Update()
+	}).WithHeight(widget.HeightLarge).WithIcon(icons.ShieldCheck)
+	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.Outlined, func() { v.Back() }).WithHeight(widget.HeightLarge)
+	objects := []fyne.CanvasObject{widget.NewText(v.data.Room, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
+		widget.NewPanel(widget.NewText(v.data.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
+	return pane.ScrollBody(v.scroll, 560, objects...)
+}
+
+func (v *signInPage) drawNames() fyne.CanvasObject {
+	if v.search == nil || v.language != i18n.Current() {
+		v.language = i18n.Current()
+		v.search = input.NewTextField("", i18n.T("signin.search_name"))
+		if v.query != "" { // Fyne rebuilds the whole field even for empty text
+			v.search.SetText(v.query)
+		}
+		v.search.OnCancelled = func() {
+			v.search.SetText("")
+			v.Shell.Window.Canvas().Unfocus()
+		}
+		v.search.OnChanged = func(text string) {
+			v.query = text
+			v.names.Offset = fyne.NewPos(0, 0)
+			v.Shell.Refresh()
+		}
+	}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.Room, widget.StyleSecondary.Colored(theme.Secondary))}
+	head = append(head, v.errorBanner()...)
+	head = append(head, v.search)
+	pane.SetScrollContent(v.names, widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
+	return widget.Frame(widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, head...))), v.names, nil)
+}
+
+// errorBanner shows why the last attempt failed, unless the error is about the PIN.
+func (v *signInPage) errorBanner() []fyne.CanvasObject {
+	switch {
+	case v.data.Code == "", v.data.Code == "wrong_pin", v.data.Code == "slow_down", len(v.data.People) == 0:
+		return nil
+	case v.data.Code == "admitted":
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.data.Code), "", nil)}
+	}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.data.Code), "", nil)}
+}
+
+func (v *signInPage) nameCards() []fyne.CanvasObject {
+	var people, screens []fyne.CanvasObject
+	hidden := 0
+	for _, p := range text.FilterByName(v.data.People, v.query, personSearchText) {
+		if len(people)+len(screens) == maxNamesListed {
+			hidden++
+			continue
+		}
+		mark := widget.Badge{Text: display.Initials(p.Name)}
+		if p.Screen {
+			mark = widget.Badge{Icon: icons.Tv}
+		}
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Chevron: true}, func() { v.choose(p.ID) })
+		if p.Screen {
+			screens = append(screens, card)
+		} else {
+			people = append(people, card)
+		}
+	}
+	out := append(people, screens...)
+	switch {
+	case len(v.data.People) == 0 && v.data.Code == "":
+		out = append(out, widget.EmptyState(icons.Users, i18n.T("common.loading"), "", nil))
+	case len(v.data.People) == 0:
+		out = append(out, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.data.Code), i18n.T("signin.retrying"), nil))
+	case len(out) == 0:
+		out = append(out, widget.EmptyState(icons.Search, i18n.T("signin.no_name"), i18n.T("signin.no_name_help"), nil))
+	case hidden > 0:
+		out = append(out, widget.NewText(i18n.N("signin.more_names", hidden), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+	}
+	return out
+}
+
+func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
+	if v.pad == nil || v.language != i18n.Current() {
+		v.language = i18n.Current()
+		v.pad = input.NewPINPad(func(pin string) {
+			v.cleared = false
+			v.Device.SignInAs(v.chosen, pin, v.shared)
+			v.Shell.Update()
+		})
+		v.search = nil
+	}
+	v.updatePINMessage()
+	objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading.Centered())}
+	if sub := display.JoinWithDots(p.Position, p.Unit); sub != "" {
+		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+	}
+	objects = append(objects, v.errorBanner()...)
+	objects = append(objects, widget.MaxWidth(340, v.pad), v.drawShared())
+	return pane.ScrollBody(v.scroll, formWidth, objects...)
+}
+
+// updatePINMessage shows the outcome of the last attempt on the PIN pad.
+func (v *signInPage) updatePINMessage() {
+	left := v.waitTimeText()
+	// Clear the error once the lockout has ended.
+	over := left == "" && !v.data.WaitUntil.IsZero()
+	wrong := (v.data.Code == "wrong_pin" || v.data.Code == "slow_down") && !over
+	if !v.data.Busy && v.data.Code != "" && !v.cleared {
+		v.cleared = true
+		v.pad.Clear()
+	}
+	v.pad.SetBusy(v.data.Busy || left != "")
+	switch {
+	case v.data.Busy:
+		v.pad.SetMessage(i18n.T("signin.checking"), false)
+	case v.data.Code == "slow_down" && left != "":
+		v.pad.SetMessage(i18n.T("signin.too_often", left), true)
+	case wrong && left != "":
+		v.pad.SetMessage(i18n.Refusal(v.data.Code)+" "+i18n.T("signin.wait", left), true)
+	case left != "":
+		v.pad.SetMessage(i18n.T("signin.wait", left), true)
+	case wrong:
+		v.pad.SetMessage(i18n.Refusal(v.data.Code), true)
+	default:
+		v.pad.SetMessage(i18n.T("signin.pin_hint"), false)
+	}
+}
+
+// drawShared asks whether the device is personal or shared. A shared device keeps nothing after sign-out.
+func (v *signInPage) drawShared() fyne.CanvasObject {
+	at, help := 0, "signin.own_help"
+	if v.shared {
+		at, help = 1, "signin.shared_help"
+	}
+	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
+		v.shared = i == 1
+		v.Shell.Refresh()
+	})
+	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.Secondary)))
+}
+
+// personSearchText returns the text against which a search for a person is matched.
+func personSearchText(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit }

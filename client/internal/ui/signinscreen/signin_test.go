@@ -1,0 +1,116 @@
+package signinscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/meeting"
+)
+
+// A projector account stays signed in across restarts. For people the device is shared by default.
+func TestProjectorAccountStaysSignedIn(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	in := s.Top().(*signInPage)
+	for _, p := range []struct {
+		who    meeting.PersonID
+		shared bool
+	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
+		if in.choose(p.who); in.shared != p.shared {
+			t.Errorf("%s: shared %v", p.who, in.shared)
+		}
+	}
+}
+
+func TestLockoutMessageClearsAfterWait(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f.SignInView.Last, f.SignInView.Code, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	if !s.Shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.Shows(i18n.Refusal("slow_down")) {
+		t.Error("the lockout is not explained")
+	}
+	f.SignInView.WaitUntil = time.Now().Add(-time.Second)
+	s.Update()
+	if s.Shows("Nhập sai mã PIN nhiều lần") || s.Shows(i18n.Refusal("slow_down")) || !s.Shows(i18n.T("signin.pin_hint")) {
+		t.Error("the lockout message remains after the wait")
+	}
+}
+
+func TestFirstSignInVerifiesFingerprint(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	f.SignInView.FirstTime, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	if !s.Shows("KH7Q-2M4T-XW9P") || s.Shows(i18n.T("signin.choose_name")) {
+		t.Fatal("names are shown before the fingerprint is verified")
+	}
+	s.Tap(i18n.T("join.fingerprint_differs"))
+	s.ExpectCommands("leave room")
+	s.Tap(i18n.T("join.fingerprint_same"))
+	s.ExpectCommands("confirm code")
+}
+
+func TestSignInNameSearch(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	v := s.Top().(*signInPage)
+	for _, c := range []struct {
+		typed string
+		found bool
+	}{
+		{"", true}, {"hoa", true}, {"dang thi", true}, {"ĐẶNG", true}, {"thi dang", true}, {"pho chu tich", true}, {"oa", false}, {"hoa nam", false}, {"  hòa  ", true},
+		{"hoa", true}, {"hỏa", false},
+	} {
+		v.search.SetText(c.typed)
+		if s.Shows(screentest.Hoa.Name) != c.found {
+			t.Errorf("%q finds %s: %t, want %t", c.typed, screentest.Hoa.Name, !c.found, c.found)
+		}
+	}
+}
+
+func TestPINByKeyboard(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Tap("Đặng Thị Hòa")
+	typePIN := func() {
+		for _, r := range "204060" {
+			s.Window.Canvas().OnTypedRune()(r)
+		}
+		s.PressKey(fyne.KeyReturn)
+	}
+	typePIN()
+	s.ExpectCommands("sign in hoa 204060 true")
+	f.SignInView.Code = "wrong_pin"
+	f.SignInView.WaitUntil = time.Now().Add(30 * time.Second)
+	s.Update()
+	if !s.Shows(i18n.Refusal("wrong_pin")) {
+		t.Error("a wrong PIN shows no error")
+	}
+	typePIN()
+	s.ExpectCommands()
+	f.SignInView.WaitUntil = time.Time{}
+	s.Update()
+	typePIN()
+	s.ExpectCommands("sign in hoa 204060 true")
+	s.PressKey(fyne.KeyEscape)
+	if !s.Shows(i18n.T("signin.choose_name")) {
+		t.Error("Escape does not lead back to the names")
+	}
+	s.PressKey(fyne.KeyEscape)
+	s.ExpectCommands("leave room")
+}
+
+func TestSignInListIsBounded(t *testing.T) {
+	f := &screentest.Fake{CurrentStage: device.StageSignIn}
+	for i := range 5000 {
+		f.SignInView.People = append(f.SignInView.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
+	}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	if !s.Shows(i18n.N("signin.more_names", 5000-maxNamesListed)) {
+		t.Error("the number of unlisted names is not shown")
+	}
+}

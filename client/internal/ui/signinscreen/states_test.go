@@ -1,0 +1,63 @@
+package signinscreen
+
+import (
+	"testing"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/screentest"
+)
+
+func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
+
+func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases()) }
+
+// screenCases returns the states that have golden files.
+func screenCases() []screentest.Case {
+	rooms := func() *screentest.Fake {
+		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
+	}
+	noRooms := func() *screentest.Fake {
+		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: device.RoomsView{Code: session.CodeNetwork}}
+	}
+	changed := func() *screentest.Fake {
+		f := rooms()
+		f.RoomsView.Code = session.CodeKeyChanged
+		return f
+	}
+	names := func() *screentest.Fake {
+		return &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
+	}
+	code := func() *screentest.Fake {
+		f := names()
+		f.SignInView.FirstTime, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
+		return f
+	}
+	return []screentest.Case{
+		{"join-vi", rooms, screentest.ViOptions(1), screentest.Tablet, nil},
+		{"join-en-phone", rooms, screentest.EnOptions(theme.Light), screentest.Phone, nil},
+		{"join-none-vi-phone", noRooms, screentest.ViOptions(1), screentest.Phone, nil},
+		{"join-changed-en", changed, screentest.EnOptions(theme.Light), screentest.Tablet, nil},
+		{"code-vi", code, screentest.ViOptions(1), screentest.Tablet, nil},
+		{"code-en-phone", code, screentest.EnOptions(theme.Dark), screentest.Phone, nil},
+		{"names-vi", names, screentest.ViOptions(1), screentest.Tablet, nil},
+		{"names-en-phone", names, screentest.EnOptions(theme.Light), screentest.Phone, nil},
+		{"pin-en", names, screentest.EnOptions(theme.Light), screentest.Tablet, func(s *screentest.Harness) { s.Top().(*signInPage).choose("hoa") }},
+		{"pin-blocked-vi-phone", func() *screentest.Fake {
+			f := names()
+			f.SignInView.Code, f.SignInView.Last = "blocked", "hoa"
+			return f
+		}, screentest.ViOptions(1), screentest.Phone, nil},
+		{"pin-wrong-vi-phone", func() *screentest.Fake {
+			f := names()
+			f.SignInView.Code, f.SignInView.Last = "wrong_pin", "hoa"
+			return f
+		}, screentest.ViOptions(1), screentest.Phone, nil},
+		{"join-other-key-vi", func() *screentest.Fake {
+			f := rooms()
+			f.RoomsView.Rooms[0].KeyMismatch = true
+			return f
+		}, screentest.ViOptions(1), screentest.Tablet, nil},
+	}
+}

@@ -1,0 +1,109 @@
+package speakscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/speakers"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/floor"
+)
+
+// questionsPage is the screen on which the user chooses whom to ask and sees their own questions.
+type questionsPage struct {
+	shell.BaseView
+	*Area
+	id     string
+	data   questionsModel
+	scroll *widget.Scroll
+}
+
+type questionsModel struct {
+	View   speakers.QuestionsView
+	People []device.PersonRow
+}
+
+func (v *questionsPage) Model() any {
+	v.data = questionsModel{View: v.Speakers.Questions(v.id)}
+	if v.data.View.CanAsk {
+		v.data.People = v.Speakers.QuestionPeople(v.id)
+	}
+	return v.data
+}
+
+func (v *questionsPage) Title() string { return i18n.T("question.title") }
+
+func (v *questionsPage) Draw() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	for _, q := range v.data.View.Rows {
+		if q.Mine {
+			objects = append(objects, v.ownQuestionPanel(q))
+		}
+	}
+	if len(v.data.People) == 0 {
+		objects = append(objects, widget.NewText(i18n.T("question.closed"), widget.StyleLead))
+	} else {
+		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
+	}
+	for _, p := range v.data.People {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Chevron: true, Compact: true},
+			func() { v.Shell.Push(newQuestionForm(v.Area, v.id, p)) }))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+}
+
+// ownQuestionPanel shows one of the user's unanswered questions.
+func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObject {
+	state := "question.sent"
+	if q.State == floor.Called {
+		state = "question.called"
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.To.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
+	if q.CanWithdraw {
+		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Speakers.WithdrawQuestion(v.id, q.ID)) })))
+	}
+	return widget.NewPanel(widget.Column(8, objects...))
+}
+
+// questionForm is the screen for writing a question.
+type questionForm struct {
+	shell.BaseView
+	shell.DraftField
+	*Area
+	id     string
+	to     device.PersonRow
+	scroll *widget.Scroll
+}
+
+func newQuestionForm(a *Area, id string, to device.PersonRow) *questionForm {
+	return &questionForm{Area: a, id: id, to: to, scroll: pane.NewScroll()}
+}
+
+func (v *questionForm) Model() any { return i18n.Current() }
+
+func (v *questionForm) Title() string { return i18n.T("question.title") }
+
+func (v *questionForm) Draw() fyne.CanvasObject {
+	v.EnsureField(v.Shell, "question/"+v.id+"/"+string(v.to.ID), func() *input.TextField { return input.NewTextArea(i18n.T("question.text"), "", 5) })
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 640,
+		widget.NewText(i18n.T("question.to", v.to.Name), widget.StyleHeading), widget.NewText(display.JoinWithDots(v.to.Position, v.to.Unit), widget.StyleSecondary), v.Field,
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop).WithHeight(widget.HeightLarge),
+			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send))), nil)
+}
+
+func (v *questionForm) send() {
+	if !v.SubmitText(floor.MaxQuestionText, func(text string) string { return v.Speakers.AskQuestion(v.id, v.to.ID, text) }) {
+		v.scroll.Refresh() // the error text under the field changes the layout
+		return
+	}
+	v.Draft.Discard()
+	v.Shell.Pop()
+	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.id).Status.ConfirmationKey("question.thanks")))
+}

@@ -1,0 +1,58 @@
+package speakscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/floor"
+)
+
+// raisedHandsPage is the screen on which a secretary adds people who raised a hand to the speaker queue.
+type raisedHandsPage struct {
+	shell.BaseView
+	*Area
+	id     string
+	data   raisedHandsModel
+	scroll *widget.Scroll
+}
+
+type raisedHandsModel struct {
+	Waiting int
+	People  []device.PersonRow
+}
+
+func newRaisedHandsPage(a *Area, id string) *raisedHandsPage {
+	return &raisedHandsPage{Area: a, id: id, scroll: pane.NewScroll()}
+}
+
+func (v *raisedHandsPage) Model() any {
+	v.data = raisedHandsModel{Waiting: v.Speakers.Floor(v.id).Waiting}
+	if v.Speakers.Floor(v.id).CanAddSpeakers {
+		v.data.People = v.Speakers.FloorPeople(v.id)
+	}
+	return v.data
+}
+
+func (v *raisedHandsPage) Title() string { return i18n.T("floor.enter") }
+
+func (v *raisedHandsPage) Draw() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.data.Waiting), widget.StyleHeading), widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
+	for _, p := range v.data.People {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() { v.requestFloorFor(p) }))
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
+}
+
+func (v *raisedHandsPage) requestFloorFor(p device.PersonRow) {
+	code := v.Speakers.RequestFloor(v.id, p.ID, floor.NewPoint)
+	v.Shell.ShowResult(code)
+	if code == "" {
+		v.Shell.Toast(i18n.T("floor.entered", p.Name))
+	}
+}

@@ -1,0 +1,89 @@
+package taskscreen
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+// taskEditor is the screen on which the assigner edits the description and the helpers of a task.
+type taskEditor struct {
+	shell.BaseView
+	shell.DraftField
+	*Area
+	task    task.Task // the task before editing
+	helpers []meeting.PersonID
+	scroll  *widget.Scroll
+}
+
+func (v *taskPage) amend() {
+	f := &taskEditor{Area: v.Area, task: v.data.Row.Task, scroll: pane.NewScroll()}
+	for _, p := range f.task.Helpers {
+		f.helpers = append(f.helpers, p.Person)
+	}
+	v.Shell.Push(f)
+}
+
+func (v *taskEditor) Title() string { return i18n.T("task.do.amend") }
+
+func (v *taskEditor) Model() any { return []any{i18n.Current(), theme.Scale(), v.helpers} }
+
+func (v *taskEditor) Draw() fyne.CanvasObject {
+	before := v.Field
+	v.EnsureField(v.Shell, stepDraftKey(v.task.ID, "task.do.amend"), func() *input.TextField {
+		lines := stepFieldLines
+		if v.Shell.IsTinyWidth() {
+			lines = 2
+		}
+		text := input.NewTextArea(i18n.T("task.what"), "", lines)
+		text.OnSubmitted = func(string) { v.save() }
+		return text
+	})
+	if v.Field != before {
+		v.Draft.Prefill(v.task.Description)
+	}
+	pick := func(then func(device.PersonRow)) { v.pickPerson("task.helpers", then) }
+	helpers := helperButtons(v.helpers, v.task.Assignee.Person, v.helperName, pick, func(to []meeting.PersonID) {
+		v.helpers = to
+		v.Shell.Redraw()
+	})
+	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
+	objects, foot := []fyne.CanvasObject{v.Field, widget.NewText(i18n.T("task.helpers"), widget.StyleStrong), helpers}, taskFooter(widget.Flow(theme.Gap, save))
+	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
+		objects, foot = append(objects, widget.Flow(theme.Gap, save)), nil
+	}
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
+}
+
+// helperName returns the name of a current or newly added helper.
+func (v *taskEditor) helperName(id meeting.PersonID) string {
+	if at := slices.IndexFunc(v.task.Helpers, func(p task.Party) bool { return p.Person == id }); at >= 0 {
+		return v.task.Helpers[at].Name
+	}
+	people := v.Assign.TaskAssignOptions().People
+	if at := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == id }); at >= 0 {
+		return people[at].Name
+	}
+	return string(id)
+}
+
+func (v *taskEditor) save() {
+	if !v.SubmitText(task.MaxText, func(text string) string { return v.Steps.AmendTask(v.task.ID, text, v.helpers) }) {
+		v.scroll.Refresh()
+		return
+	}
+	v.Draft.Discard()
+	v.Shell.Pop()
+	v.Shell.Toast(i18n.T(v.Agenda.Meetings().Status.ConfirmationKey("task.sent")))
+}

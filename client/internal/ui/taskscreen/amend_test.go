@@ -1,0 +1,125 @@
+package taskscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
+)
+
+// fakeWithHelper returns a fake in which a task assigned by the user has a helper.
+func fakeWithHelper() *screentest.Fake {
+	f := fakeWithTasks()
+	f.Board.Assigned[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
+	return f
+}
+
+func taskEditScreens() map[string]taskScreen {
+	upright := fyne.NewSize(800, 1280)
+	amend := func(s *screentest.Harness) {
+		area(s).openTask("theirs")
+		s.Top().(*taskPage).amend()
+	}
+	remind := func(s *screentest.Harness) {
+		area(s).openTask("theirs")
+		s.Top().(*taskPage).openReminders()
+	}
+	more := func(s *screentest.Harness) {
+		area(s).openTask("theirs")
+		s.Tap(i18n.T("common.more"))
+	}
+	return map[string]taskScreen{
+		"task-amend":        {upright, screentest.ViOptions(1), fakeWithHelper, amend},
+		"task-amend-phone":  {screentest.Phone, screentest.ViOptions(1), fakeWithHelper, amend},
+		"task-remind":       {upright, screentest.ViOptions(1), fakeWithHelper, remind},
+		"task-remind-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithHelper, remind},
+		"task-more-phone":   {screentest.Phone, screentest.ViOptions(1), fakeWithHelper, more},
+	}
+}
+
+func TestTaskEditScreenshots(t *testing.T) { assertScreenshots(t, taskEditScreens()) }
+
+func TestTaskEditScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskEditScreens()) }
+
+// The assigner edits the description and the helpers.
+func TestEditAssignedTask(t *testing.T) {
+	f := fakeWithHelper()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).openTask("theirs")
+	f.Commands = nil
+	s.Tap(i18n.T("common.more"))
+	s.Tap(i18n.T("task.do.amend"))
+	v := s.Top().(*taskEditor)
+	if v.Field.Text() != "Lập danh mục dự án trọng điểm" {
+		t.Errorf("initial text = %q", v.Field.Text())
+	}
+	v.Field.SetText("Lập danh mục dự án")
+	s.Tap("Nguyễn Hoài Nam")
+	s.Tap(i18n.T("task.add_helper"))
+	s.Tap("Lê Thu Hà") // the assignee cannot be a helper
+	s.Tap(i18n.T("task.add_helper"))
+	s.Tap("Trần Minh Khôi")
+	f.Code = "bad_state"
+	s.Tap(i18n.T("common.save"))
+	if s.Top() != shell.View(v) || !s.Shows(i18n.Refusal("bad_state")) {
+		t.Error("the input is lost after a refusal")
+	}
+	f.Code, f.Commands = "", nil
+	s.Tap(i18n.T("common.save"))
+	s.ExpectCommands("amend theirs: Lập danh mục dự án, [khoi]")
+	if _, back := s.Top().(*taskPage); !back || len(f.Texts) != 0 {
+		t.Error("the editor or its draft remains after saving")
+	}
+}
+
+// One tap selects a schedule. The task shows it unless it is the default.
+func TestRemindersAreChosen(t *testing.T) {
+	s := screentest.New(t, fakeWithHelper(), screentest.ViOptions(1), screentest.Tablet)
+	area(s).openTask("theirs")
+	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
+		s.Tap(i18n.T("common.more"))
+		s.Tap(i18n.T("task.remind"))
+		s.Tap(i18n.T(r.labelKey))
+		if now, _ := s.Fake.Task("theirs"); !now.Rules.Equal(r.rules) {
+			t.Errorf("%s: %+v", r.labelKey, now.Rules)
+		}
+		if on := s.Shows(i18n.T(r.labelKey)); on != (r.rules != nil) {
+			t.Errorf("%s is shown in the task: %t", r.labelKey, on)
+		}
+	}
+}
+
+func TestReminderPresetsMatchDescriptions(t *testing.T) {
+	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.Zone) // a Friday
+	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: me, Assignee: ha}
+	mornings := task.NewSchedule(workday.Calendar{}, 7*time.Hour, due)
+	for _, r := range reminderPresets {
+		x.Rules = r.rules
+		reported := "" // each day from two weeks before to five days after the due date
+		for day := -14; day <= 5; day++ {
+			now := due.AddDate(0, 0, day)
+			caption := "."
+			for _, one := range task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now) {
+				if one.To == ha.Person {
+					caption = "x"
+				}
+			}
+			reported += caption
+		}
+		want := map[string]string{
+			"task.remind.usual": ".......x....x.x..x..", // five and two days before, and when overdue
+			"task.remind.often": "x......x...xxxx..xxx",
+			"task.remind.last":  "..............x..x..",
+			"task.remind.never": "....................",
+		}[r.labelKey]
+		if reported != want {
+			t.Errorf("%s: %s", r.labelKey, reported)
+		}
+	}
+}

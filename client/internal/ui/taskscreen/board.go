@@ -1,0 +1,147 @@
+package taskscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// assignedTasksCard returns the card that opens the tasks assigned by the user.
+func (a *Area) assignedTasksCard(given []tasks.Row) fyne.CanvasObject {
+	open, late := 0, 0
+	for _, r := range given {
+		if !r.IsFinished() {
+			open++
+		}
+		if r.Late {
+			late++
+		}
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.given"), Subtitle: i18n.N("task.given_count", open), Chevron: true}
+	if late > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+	}
+	return widget.NewCard(data, func() { a.Shell.Push(&taskBoard{Area: a, scroll: pane.NewScroll()}) })
+}
+
+// taskBoard lists the tasks assigned by the user, overdue first, with search and optional grouping by unit or meeting.
+type taskBoard struct {
+	shell.BaseView
+	*Area
+	query           tasks.Query
+	scroll          *widget.Scroll
+	searchField     *input.TextField
+	language        i18n.Language // language in which the field was built
+	list            *pane.Component
+	status          agenda.Status
+	limit           int  // number of tasks listed
+	filtersExpanded bool // applies to phones only
+}
+
+// tasksPageSize is how many tasks are listed at first and added by each "more".
+const tasksPageSize = 50
+
+func (v *taskBoard) Title() string { return i18n.T("task.given") }
+
+func (v *taskBoard) Model() any {
+	v.status = v.Agenda.Meetings().Status
+	if v.list != nil && v.language == i18n.Current() {
+		v.refreshList()
+	}
+	return []any{v.status, i18n.Current()}
+}
+
+func (v *taskBoard) Draw() fyne.CanvasObject {
+	if v.searchField == nil || v.language != i18n.Current() {
+		v.language, v.searchField = i18n.Current(), input.NewTextField("", i18n.T("task.find"))
+		v.searchField.SetText(v.query.Search)
+		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.Query) { a.Search = typed }) }
+		v.searchField.OnCancelled = v.Shell.Pop
+	}
+	v.list = pane.NewComponent()
+	b := pane.ScrollBody(v.scroll, pane.ListWidth, v.searchField, v.filterControls(), v.list.Object())
+	v.refreshList()
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title(), v.taskReportButtons(v.query.Status == tasks.FilterFinished)...), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+}
+
+// filterControls builds the status filter and the sort order. On a phone they collapse into one button to save space.
+func (v *taskBoard) filterControls() fyne.CanvasObject {
+	statuses := []string{i18n.T("task.going"), i18n.T("task.late"), i18n.T("task.waiting"), i18n.T("task.over")}
+	orders := []string{i18n.T("task.by_day"), i18n.T("task.by_unit"), i18n.T("task.by_meeting")}
+	if v.Shell.IsPhoneWidth() && !v.filtersExpanded {
+		return widget.Flow(8, widget.NewButton(display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]), widget.Outlined, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
+	}
+	return widget.Column(8,
+		input.NewChoice(statuses, int(v.query.Status), func(i int) {
+			v.updateQuery(func(a *tasks.Query) { a.Status = tasks.StatusFilter(i) })
+			v.collapseFilters(true)
+		}),
+		input.NewChoice(orders, int(v.query.GroupBy), func(i int) {
+			v.updateQuery(func(a *tasks.Query) { a.GroupBy = tasks.Grouping(i) })
+			v.collapseFilters(true)
+		}))
+}
+
+// collapseFilters collapses or expands the filters on a phone.
+func (v *taskBoard) collapseFilters(collapsed bool) {
+	if v.Shell.IsPhoneWidth() {
+		v.filtersExpanded = !collapsed
+		v.Shell.Redraw()
+	}
+}
+
+func (v *taskBoard) updateQuery(change func(*tasks.Query)) {
+	change(&v.query)
+	v.limit = 0
+	v.refreshList()
+}
+
+func (v *taskBoard) refreshList() {
+	if v.list == nil {
+		return
+	}
+	v.limit = max(v.limit, tasksPageSize)
+	groups := v.Tasks.AssignedTasks(v.query)
+	if v.list.Show([]any{groups, v.limit}, func() fyne.CanvasObject { return v.groups(groups) }) {
+		v.scroll.Refresh()
+	}
+}
+
+func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	left := v.limit
+	for _, g := range groups {
+		if v.query.GroupBy != tasks.ByDeadline {
+			name := g.Name
+			if name == "" {
+				name = i18n.T("task.no_meeting")
+			}
+			late := ""
+			if g.Late > 0 {
+				late = i18n.N("task.late_count", g.Late)
+			}
+			out = append(out, widget.Inset(0, 6, widget.Column(2, widget.NewText(name, widget.StyleHeading), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
+		}
+		for _, r := range g.Rows[:min(left, len(g.Rows))] {
+			out = append(out, v.taskCard(r))
+		}
+		if left -= len(g.Rows); left < 0 {
+			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
+				v.limit += tasksPageSize
+				v.refreshList()
+			}))...)
+		}
+	}
+	if len(out) == 0 {
+		return widget.EmptyState(icons.Check, i18n.T("task.none_so"), "", nil)
+	}
+	return widget.Column(12, out...)
+}

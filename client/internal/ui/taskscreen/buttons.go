@@ -1,0 +1,179 @@
+package taskscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/task"
+)
+
+// taskAction is an action that the user can take on a task.
+type taskAction struct {
+	labelKey string
+	icon     icons.Name
+	do       func()
+}
+
+// taskButtons lays out the actions as buttons. If filled is true, the first is the primary button.
+func taskButtons(filled bool, actions ...taskAction) fyne.CanvasObject {
+	out := make([]fyne.CanvasObject, len(actions))
+	for i, w := range actions {
+		kind := widget.Outlined
+		if filled && i == 0 {
+			kind = widget.Filled
+		}
+		out[i] = widget.NewButton(i18n.T(w.labelKey), kind, w.do).WithHeight(widget.HeightLarge).WithIcon(w.icon)
+	}
+	return widget.Flow(theme.Gap, out...)
+}
+
+// taskFooter keeps buttons visible below the scrolling content.
+func taskFooter(buttons fyne.CanvasObject) fyne.CanvasObject {
+	return widget.Column(0, widget.Divider(), widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, buttons)))
+}
+
+// pendingDecisions returns a panel, with its response buttons, for each matter that awaits the assigner's decision.
+func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
+	r, a := v.data.Row, v.Area
+	if !r.IsApprover || r.IsFinished() {
+		return nil
+	}
+	var files []task.File
+	panel := func(title, text string, actions ...taskAction) {
+		lines := []fyne.CanvasObject{widget.NewText(title, widget.StyleStrong)}
+		if text != "" {
+			lines = append(lines, pane.Paragraphs(text, widget.StyleBody))
+		}
+		for _, f := range files {
+			lines = append(lines, v.fileCard(f))
+		}
+		lines = append(lines, taskButtons(len(out) == 0, actions...))
+		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).Colored(theme.Surface, theme.Accent))
+	}
+	if r.State == task.Submitted {
+		files = r.Result.Files
+		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
+			taskAction{"task.confirm", icons.Check, func() { v.handleResult(a.Steps.ConfirmTask(r)) }},
+			taskAction{"task.return", icons.Undo2, v.formOpener(returnStep)})
+		files = nil
+	}
+	no := func(w taskRequest) taskAction {
+		return taskAction{"task.decline", icons.X, func() {
+			v.openForm(taskStep{labelKey: "task.decline", optional: true, send: func(f *taskForm) string { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
+		}}
+	}
+	for _, w := range pendingRequests(r) {
+		switch who := v.authorName(w.By); w.kind {
+		case task.Asked{}.Kind():
+			panel(i18n.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.formOpener(answerStep)})
+		case task.ExtensionRequested{}.Kind():
+			until := i18n.T("task.no_due")
+			if w.Due != "" {
+				until = display.FormatDueDate(w.Due)
+			}
+			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(a.Steps.SetTaskDue(v.id, w.Due, "")) }}, no(w))
+		case task.ReassignRequested{}.Kind():
+			panel(i18n.T(w.messageKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
+		}
+	}
+	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
+		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.formOpener(reassignStep)})
+	}
+	return out
+}
+
+// authorName returns the name of a person who appears in the task history.
+func (v *taskPage) authorName(who task.PersonID) string {
+	for _, p := range v.data.History {
+		if p.Step.By == who {
+			return p.By
+		}
+	}
+	return ""
+}
+
+// buttons returns the buttons for the user's next steps, or nil if there are none.
+func (v *taskPage) buttons(first bool) fyne.CanvasObject {
+	actions, more := v.availableActions()
+	if len(more) > 0 {
+		actions = append(actions, taskAction{"common.more", icons.Ellipsis, func() { v.showMoreActions(more) }})
+	}
+	if len(actions) == 0 {
+		return nil
+	}
+	return taskButtons(first, actions...)
+}
+
+// availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
+func (v *taskPage) availableActions() (actions, more []taskAction) {
+	r, a := v.data.Row, v.Area
+	report := taskAction{"task.do.report", icons.FileText, v.formOpener(reportStep)}
+	ask := taskAction{"task.do.ask", icons.Info, v.formOpener(askStep)}
+	assigneeActions := []taskAction{{"task.do.more_time", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.pass", icons.Users, v.formOpener(reassignStep)}}
+	assignerActions := []taskAction{{"task.do.amend", icons.Pencil, v.amend}, {"task.do.set_due", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.change_lead", icons.Users, v.formOpener(reassignStep)},
+		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.formOpener(withdrawStep)}}
+	confirm := taskAction{"task.confirm", icons.Check, func() { v.handleResult(a.Steps.ConfirmTask(r)) }}
+	if r.CanDivide {
+		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
+		assigneeActions, assignerActions = append([]taskAction{part}, assigneeActions...), append([]taskAction{part}, assignerActions...)
+	}
+	switch {
+	case r.State == task.Confirmed && r.IsApprover:
+		return nil, []taskAction{{"task.return", icons.Undo2, v.formOpener(returnStep)}}
+	case r.IsFinished():
+		return nil, nil
+	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee
+		return []taskAction{confirm, report}, assignerActions
+	case r.IsAssignee && r.State == task.Open:
+		return []taskAction{{"task.do.accept", icons.Check, func() { v.handleResult(a.Steps.AcceptTask(v.id)) }}, ask}, assigneeActions
+	case r.IsAssignee && r.State == task.Submitted:
+		return []taskAction{report}, nil
+	case r.IsAssignee:
+		return []taskAction{{"task.do.hand_in", icons.Check, v.formOpener(submitStep)}, report}, append(assigneeActions, ask)
+	case r.IsApprover && r.State == task.Submitted:
+		return nil, assignerActions
+	case r.IsApprover:
+		return []taskAction{{"task.do.tell", icons.Pencil, v.formOpener(answerStep)}}, append([]taskAction{confirm}, assignerActions...)
+	}
+	return []taskAction{report, ask}, nil
+}
+
+// showMoreActions shows the rarely used actions in a dialog.
+func (v *taskPage) showMoreActions(actions []taskAction) {
+	var popup *widget.Dialog
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("common.more"), widget.StyleHeading)}
+	for _, w := range actions {
+		objects = append(objects, widget.NewButton(i18n.T(w.labelKey), widget.Outlined, func() {
+			popup.Hide()
+			w.do()
+		}).WithIcon(w.icon))
+	}
+	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
+	popup = widget.NewDialog(widget.NewScroll(widget.Inset(4, 4, widget.Column(theme.Gap, objects...))), 460) // leave space for the focus ring
+	popup.ShowOn(v.Shell.Window.Canvas())
+}
+
+// handleResult shows a confirmation or the refusal.
+func (v *taskPage) handleResult(code string) {
+	v.Shell.ShowResult(code)
+	if code == "" {
+		v.Shell.Toast(i18n.T(v.data.Status.ConfirmationKey("task.sent")))
+	}
+}
+
+// takeoverPanel prompts a secretary to replace an assigner who has left the roster. If first is true, its button is
+// the primary one.
+func (v *taskPage) takeoverPanel(first bool) []fyne.CanvasObject {
+	r := v.data.Row
+	if !r.CanTakeOver {
+		return nil
+	}
+	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.handleResult(v.Steps.TakeOverTask(v.id)) }}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
+		taskButtons(first, way))).Colored(theme.Surface, theme.Accent)}
+}

@@ -1,0 +1,115 @@
+package taskscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// taskCalendar is the screen that manages the URL of the calendar feed with the user's task due dates.
+type taskCalendar struct {
+	shell.BaseView
+	*Area
+	scroll  *widget.Scroll
+	status  agenda.Status
+	address string // "" if there is no feed
+	loaded  bool
+	pending bool // a request is in flight
+	code    string
+}
+
+// calendarButton returns the button that opens the calendar feed screen.
+func (a *Area) calendarButton() fyne.CanvasObject {
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.calendar"), widget.Outlined, func() { a.Shell.Push(newTaskCalendar(a)) }).WithIcon(icons.Calendar))
+}
+
+func newTaskCalendar(a *Area) *taskCalendar {
+	v := &taskCalendar{Area: a, scroll: pane.NewScroll()}
+	v.fetchAddress(false)
+	return v
+}
+
+// fetchAddress fetches the feed URL. If renew is true, the server creates a new one.
+func (v *taskCalendar) fetchAddress(renew bool) {
+	v.pending, v.code = true, ""
+	v.Export.TaskCalendar(renew, func(address, code string) {
+		mainthread.Do(func() { v.handleResult(address, code) })
+	})
+}
+
+func (v *taskCalendar) revoke() {
+	v.pending, v.code = true, ""
+	v.Export.RevokeTaskCalendar(func(code string) {
+		mainthread.Do(func() { v.handleResult("", code) })
+	})
+	v.Shell.Update()
+}
+
+// handleResult stores the new URL. After a refusal it keeps the old one.
+func (v *taskCalendar) handleResult(address, code string) {
+	v.pending, v.code = false, code
+	if code == "" {
+		v.address, v.loaded = address, true
+	} else if v.loaded {
+		v.Shell.Toast(i18n.Refusal(code))
+	}
+	v.Shell.Update()
+}
+
+func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
+
+func (v *taskCalendar) Model() any {
+	v.status = v.Agenda.Meetings().Status
+	return []any{v.status, v.address, v.loaded, v.pending, v.code, i18n.Current()}
+}
+
+func (v *taskCalendar) Draw() fyne.CanvasObject {
+	b := pane.ScrollBody(v.scroll, 640, v.objects()...)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+}
+
+func (v *taskCalendar) objects() []fyne.CanvasObject {
+	button := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) *widget.Button {
+		b := widget.NewButton(i18n.T(key), kind, do).WithIcon(icon)
+		b.SetEnabled(!v.pending)
+		return b
+	}
+	renew := func() {
+		v.fetchAddress(true)
+		v.Shell.Update()
+	}
+	switch {
+	case !v.loaded && v.code != "":
+		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.Refusal(v.code), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
+			v.fetchAddress(false)
+			v.Shell.Update()
+		}))}
+	case !v.loaded:
+		return []fyne.CanvasObject{widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)}
+	case v.address == "":
+		return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_what"), widget.StyleBody),
+			widget.Flow(theme.Gap, button("task.calendar_make", widget.Filled, icons.Plus, renew).WithHeight(widget.HeightLarge))}
+	}
+	sure := func(key string, do func()) func() {
+		return func() {
+			v.Shell.Confirm(widget.Confirmation{Title: i18n.T(key) + "?", Help: i18n.T("task.calendar_old"), Yes: i18n.T(key), No: i18n.T("common.cancel"), Destructive: true}, do)
+		}
+	}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
+		widget.NewPanel(widget.NewText(v.address, widget.StyleBody)),
+		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
+			input.CopyText(v.address)
+			v.Shell.Toast(i18n.T("desk.copied"))
+		}).WithHeight(widget.HeightLarge)),
+		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
+		widget.Flow(theme.Gap, button("task.calendar_renew", widget.Outlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
+			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.revoke)))}
+}

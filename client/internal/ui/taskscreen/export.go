@@ -1,0 +1,59 @@
+package taskscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+)
+
+// taskReportButtons returns the statistics and export buttons of the task board.
+func (a *Area) taskReportButtons(finished bool) (actions []fyne.CanvasObject) {
+	actions = append(actions, widget.NewIconButton(icons.ChartColumn, i18n.T("task.figures"), func() { a.Shell.Push(newTaskStatsPage(a)) }))
+	if a.Shell.Options.SaveFile != nil {
+		actions = append(actions, widget.NewIconButton(icons.Download, i18n.T("common.save"), func() { a.Shell.Push(&taskExportPage{Area: a, scroll: pane.NewScroll(), includeClosed: finished}) }))
+	}
+	return actions
+}
+
+// taskExportPage is the screen for exporting the task list as XLSX, PDF or DOCX.
+type taskExportPage struct {
+	shell.BaseView
+	*Area
+	scroll        *widget.Scroll
+	status        agenda.Status
+	includeClosed bool
+}
+
+func (v *taskExportPage) Title() string { return i18n.T("task.save") }
+
+func (v *taskExportPage) Model() any {
+	v.status = v.Agenda.Meetings().Status
+	return []any{v.status, i18n.Current()}
+}
+
+func (v *taskExportPage) Draw() fyne.CanvasObject {
+	at := 0
+	if v.includeClosed {
+		at = 1
+	}
+	which := input.NewChoice([]string{i18n.T("task.going"), i18n.T("task.with_over")}, at, func(i int) { v.includeClosed = i == 1 })
+	var forms []fyne.CanvasObject
+	for _, f := range []struct{ key, form string }{{"papers.excel", "xlsx"}, {"papers.pdf", "pdf"}, {"papers.word", "docx"}} {
+		forms = append(forms, widget.NewButton(i18n.T(f.key), widget.Outlined, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
+	}
+	b := pane.ScrollBody(v.scroll, pane.ListWidth, which, widget.Flow(theme.Gap, forms...), widget.NewText(i18n.T("task.save_help"), widget.StyleSecondary))
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+}
+
+func (v *taskExportPage) save(form string) {
+	filter := session.TaskFilter{IncludeFinished: v.includeClosed}
+	v.Shell.SaveGeneratedFile("danh-sach-viec."+form, func(done func([]byte, string)) { v.Export.TaskReport(form, filter, done) })
+}

@@ -1,0 +1,191 @@
+package taskscreen
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// taskReportScreens returns the cases that have a golden image.
+func taskReportScreens() map[string]struct {
+	size fyne.Size
+	look shell.Options
+	then func(*screentest.Harness)
+} {
+	dark := screentest.EnOptions(theme.Dark)
+	board := func(s *screentest.Harness) { s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()}) }
+	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: area(s), scroll: pane.NewScroll()}) }
+	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(area(s))) }
+	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(area(s))) }
+	withAddress := func(s *screentest.Harness) {
+		s.Fake.TaskCalendar(true, func(string, string) {})
+		calendar(s)
+	}
+	return map[string]struct {
+		size fyne.Size
+		look shell.Options
+		then func(*screentest.Harness)
+	}{
+		"tasks-office-phone":   {screentest.Phone, screentest.ViOptions(1), board},
+		"tasks-save":           {screentest.Tablet, screentest.ViOptions(1), save},
+		"tasks-save-phone":     {screentest.Phone, dark, save},
+		"tasks-calendar-none":  {screentest.Phone, screentest.ViOptions(1), calendar},
+		"tasks-calendar":       {screentest.Tablet, screentest.ViOptions(1), withAddress},
+		"tasks-calendar-phone": {screentest.Phone, dark, withAddress},
+		"tasks-figures":        {fyne.NewSize(800, 1280), screentest.ViOptions(1), figures},
+		"tasks-figures-phone":  {screentest.Phone, dark, figures},
+		"tasks-figures-200":    {screentest.Tablet, screentest.ViOptions(2), figures},
+		"tasks-figures-months": {fyne.NewSize(800, 1280), screentest.EnOptions(theme.Dark), func(s *screentest.Harness) {
+			figures(s)
+			s.Drain()
+			v := s.Top().(*taskStatsPage)
+			v.byMonth, v.year = true, "2026"
+			s.Redraw()
+		}},
+	}
+}
+
+func withSaveDialog(o shell.Options) shell.Options {
+	o.SaveFile = func(fyne.Window, string, []byte, func(string)) {}
+	return o
+}
+
+// Each format takes two taps, and a refusal is shown.
+func TestExportTaskList(t *testing.T) {
+	f, o := fakeWithTasks(), screentest.ViOptions(1)
+	var saved []string
+	o.SaveFile = func(_ fyne.Window, name string, data []byte, done func(string)) {
+		saved = append(saved, name+" "+string(data))
+		done("")
+	}
+	s := screentest.New(t, f, o, screentest.Tablet)
+	s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()})
+	if !s.TapIcon(i18n.T("common.save")) {
+		t.Fatal("the board has no export button")
+	}
+	f.Commands = nil
+	s.Tap(i18n.T("papers.excel"))
+	s.Drain()
+	s.Tap(i18n.T("papers.word"))
+	s.Drain()
+	s.ExpectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
+	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) || !s.Shows(i18n.T("vote.chair.saved")) {
+		t.Errorf("saved files: %q", saved)
+	}
+	s.Top().(*taskExportPage).includeClosed = true
+	f.Code = "network"
+	s.Tap(i18n.T("papers.pdf"))
+	s.Drain()
+	s.ExpectCommands("tasks as pdf, over: true")
+	if len(saved) != 2 || !s.Shows(i18n.Refusal("network")) {
+		t.Errorf("the refusal is not shown, or a file was saved: %q", saved)
+	}
+}
+
+// Statistics can be grouped by unit or month and filtered by year. A network failure can be retried.
+func TestTaskStatistics(t *testing.T) {
+	f := fakeWithTasks()
+	f.Code = "network"
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()})
+	s.TapIcon(i18n.T("task.figures"))
+	s.Drain()
+	if !s.Shows(i18n.Refusal("network")) {
+		t.Fatal("the load error is not shown")
+	}
+	f.Code = ""
+	s.Tap(i18n.T("common.retry"))
+	s.Drain()
+	v := s.Top().(*taskStatsPage)
+	for _, want := range []string{i18n.N("task.given_count", 82), i18n.T("task.in_time") + " 48", i18n.T("task.late") + " 7", "Sở Xây dựng", i18n.T("task.no_unit")} {
+		if !s.Shows(want) {
+			t.Errorf("no %q", want)
+		}
+	}
+	v.byMonth, v.year = true, "2025"
+	v.refreshChart()
+	if !s.Shows(monthText("2025-12")) || s.Shows(monthText("2026-10")) || !s.Shows(i18n.N("task.given_count", 10)) {
+		t.Error("the months do not match the selected year")
+	}
+}
+
+// One tap creates the feed URL. Renewing or revoking it needs confirmation.
+func TestCalendarFeedURL(t *testing.T) { synctest.Test(t, testCalendarFeedURL) }
+
+func testCalendarFeedURL(t *testing.T) {
+	f := fakeWithTasks()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	s.Push(newTasksPage(area(s)))
+	press := func(keys ...string) {
+		for _, key := range keys {
+			s.Tap(i18n.T(key))
+			s.Drain()
+		}
+	}
+	press("task.calendar", "task.calendar_make", "task.calendar_copy")
+	first := f.CalendarURL
+	if got := fyne.CurrentApp().Clipboard().Content(); first == "" || got != first {
+		t.Errorf("copied %q, want %q", got, first)
+	}
+	press("task.calendar_renew")
+	if f.CalendarURL != first {
+		t.Error("the URL was renewed without confirmation")
+	}
+	sure := func(key string) {
+		time.Sleep(2 * widget.PressGuardDelay) // synctest's fake clock
+		press(key)
+	}
+	if sure("task.calendar_renew"); f.CalendarURL == first || !s.Shows(f.CalendarURL) {
+		t.Errorf("the URL is still %q, or is not shown", f.CalendarURL)
+	}
+	f.Code = "network"
+	press("task.calendar_end")
+	if sure("task.calendar_end"); !s.Shows(f.CalendarURL) || !s.Shows(i18n.Refusal("network")) {
+		t.Error("a refused revocation is shown as done")
+	}
+	f.Code = ""
+	press("task.calendar_end")
+	if sure("task.calendar_end"); f.CalendarURL != "" || !s.Shows(i18n.T("task.calendar_what")) {
+		t.Errorf("the URL is still %q after revoking", f.CalendarURL)
+	}
+}
+
+func TestTaskReportScreenshots(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for name, c := range taskReportScreens() {
+		t.Run(name, func(t *testing.T) {
+			s := screentest.New(t, fakeWithTasks(), withSaveDialog(c.look), c.size)
+			c.then(s)
+			s.Drain()
+			s.AssertScreenshot(name)
+		})
+	}
+}
+
+func TestTaskReportScreensAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	for name, c := range taskReportScreens() {
+		for _, d := range uitest.Devices {
+			t.Run(fmt.Sprint(name, " ", d), func(t *testing.T) {
+				o := withSaveDialog(c.look)
+				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
+				s := screentest.New(t, fakeWithTasks(), o, d.Sizes[0])
+				c.then(s)
+				s.Drain()
+				d.CheckLayout(t, s.Window.Canvas(), s.Update)
+			})
+		}
+	}
+}

@@ -1,0 +1,258 @@
+package taskscreen
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/task"
+)
+
+// dueSoonDays is how many working days before its due date a task counts as due soon.
+const dueSoonDays = 5
+
+// taskSummary holds the task counts shown above the meeting list.
+type taskSummary struct {
+	Any, CanAssign     bool
+	Waiting, Late, New int
+}
+
+func (a *Area) taskSummary() taskSummary {
+	b := a.Tasks.Tasks()
+	return taskSummary{len(b.Mine)+len(b.Assigned) > 0, a.Assign.CanAssignTasks(), b.Waiting, b.Late, b.New}
+}
+
+// tasksCard returns the card that opens the user's tasks and shows what needs attention. It returns nil if the user
+// has no tasks and cannot assign any.
+func (a *Area) tasksCard(l taskSummary) []fyne.CanvasObject {
+	if !l.Any && !l.CanAssign {
+		return nil
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.mine"), Chevron: true}
+	if l.Late > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.late_count", l.Late), widget.ChipNotice).WithIcon(icons.TriangleAlert))
+	}
+	if l.Waiting > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.waiting_count", l.Waiting), widget.ChipAccent))
+	}
+	if l.New > 0 && l.Waiting == 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.N("task.new_count", l.New), widget.ChipAccent))
+	}
+	out := []fyne.CanvasObject{widget.NewCard(data, func() { a.Shell.Push(newTasksPage(a)) })}
+	if l.CanAssign {
+		out = append(out, a.newTaskButton())
+	}
+	return out
+}
+
+// tasksPage lists the user's tasks: first those that await the user's response, then the overdue ones.
+type tasksPage struct {
+	shell.BaseView
+	*Area
+	data       tasks.Board
+	status     agenda.Status
+	canAssign  bool
+	showClosed bool
+	scroll     *widget.Scroll
+}
+
+func newTasksPage(a *Area) *tasksPage { return &tasksPage{Area: a, scroll: pane.NewScroll()} }
+
+type tasksModel struct {
+	Board     tasks.Board
+	Status    agenda.Status
+	CanAssign bool
+	Language  i18n.Language
+}
+
+func (v *tasksPage) Model() any {
+	v.data, v.status, v.canAssign = v.Tasks.Tasks(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
+	return tasksModel{v.data, v.status, v.canAssign, i18n.Current()}
+}
+
+func (v *tasksPage) Title() string { return i18n.T("task.mine") }
+
+func (v *tasksPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, v.Title())
+	objects := v.groups()
+	if len(objects) == 0 {
+		objects = append(objects, v.emptyState())
+	}
+	if v.canAssign {
+		objects = append(objects, v.newTaskButton())
+	}
+	if len(v.data.Mine)+len(v.data.Assigned) > 0 {
+		objects = append(objects, v.calendarButton())
+	}
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+}
+
+func (v *tasksPage) emptyState() fyne.CanvasObject {
+	switch {
+	case v.data.Loaded:
+		return widget.EmptyState(icons.Check, i18n.T("task.none"), i18n.T("task.none_help"), nil)
+	case v.status.Link == session.Offline:
+		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("task.offline_help"), nil)
+	}
+	return widget.EmptyState(icons.List, i18n.T("common.loading"), "", nil)
+}
+
+// groups groups the tasks by urgency.
+func (v *tasksPage) groups() []fyne.CanvasObject {
+	var waiting, late, soon, going, finished []tasks.Row
+	for _, r := range slices.Concat(v.data.Mine, v.data.Assigned) {
+		switch {
+		case r.NeedsAction:
+			waiting = append(waiting, r)
+		case r.IsApprover && !r.IsAssignee: // other tasks assigned by the user are on the task board
+		case r.IsFinished():
+			finished = append(finished, r)
+		case r.Late:
+			late = append(late, r)
+		case r.Due != "" && r.Days <= dueSoonDays && r.State != task.Submitted:
+			soon = append(soon, r)
+		default:
+			going = append(going, r)
+		}
+	}
+	var out []fyne.CanvasObject
+	group := func(key string, rows []tasks.Row) {
+		if len(rows) > 0 {
+			out = append(out, widget.Inset(0, 6, widget.NewText(i18n.T(key), widget.StyleHeading)))
+		}
+		for _, r := range rows {
+			out = append(out, v.taskCard(r))
+		}
+	}
+	group("task.waiting", waiting)
+	group("task.late", late)
+	group("task.soon", soon)
+	group("task.going", going)
+	if len(v.data.Assigned) > 0 {
+		out = append(out, v.assignedTasksCard(v.data.Assigned))
+	}
+	if v.showClosed {
+		group("task.over", finished)
+	} else if len(finished) > 0 {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.Outlined, func() {
+			v.showClosed = true
+			v.Shell.Redraw()
+		}).WithIcon(icons.Check)))
+	}
+	return out
+}
+
+// maxTaskTitleRunes limits the length of a task description in lists.
+const maxTaskTitleRunes = 140
+
+// taskTitle returns the first line of the task description, truncated.
+func taskTitle(t task.Task) string {
+	first, _, _ := strings.Cut(t.Description, "\n")
+	return display.Truncate(first, maxTaskTitleRunes)
+}
+
+// taskCard builds the list card of a task: title, person, due date and status.
+func (a *Area) taskCard(r tasks.Row) fyne.CanvasObject {
+	who := i18n.T("task.from", r.Assigner.Name)
+	if r.IsApprover && !r.IsAssignee {
+		who = i18n.T("task.by", r.Assignee.Name)
+	}
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueLabel(r)), Chips: taskChips(r), Chevron: true}
+	return widget.NewCard(data, func() { a.openTask(r.ID) })
+}
+
+func taskIcon(r tasks.Row) widget.Badge {
+	switch {
+	case r.State == task.Confirmed:
+		return widget.Badge{Done: true}
+	case r.State == task.Withdrawn:
+		return widget.Badge{Icon: icons.X}
+	case r.Late:
+		return widget.Badge{Icon: icons.TriangleAlert}
+	case r.State == task.Submitted:
+		return widget.Badge{Icon: icons.Send}
+	}
+	return widget.Badge{Icon: icons.Clock}
+}
+
+// dueLabel formats the due date, or returns "" if the task has none or is closed.
+func dueLabel(r tasks.Row) string {
+	if r.Due == "" || r.IsFinished() {
+		return ""
+	}
+	return i18n.T("task.due", display.FormatDueDate(r.Due))
+}
+
+// taskChips returns the status chips of a task, most urgent first.
+func taskChips(r tasks.Row) []*widget.Chip {
+	var out []*widget.Chip
+	add := func(text string, kind widget.ChipKind, icon icons.Name) {
+		out = append(out, widget.NewChip(text, kind).WithIcon(icon))
+	}
+	for _, w := range pendingRequests(r) {
+		add(i18n.T(w.chipKey), widget.ChipAccent, w.icon)
+	}
+	if r.CanTakeOver {
+		add(i18n.T("task.no_giver"), widget.ChipAccent, icons.Users)
+	}
+	switch {
+	case r.State == task.Confirmed:
+		add(i18n.T("task.confirmed"), widget.ChipLive, icons.Check)
+	case r.State == task.Withdrawn:
+		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
+	case r.State == task.Submitted:
+		add(i18n.T("task.handed_in"), widget.ChipAccent, icons.Send)
+	case r.State == task.Open && r.IsAssignee:
+		add(i18n.T("task.open"), widget.ChipAccent, icons.Bell)
+	case r.State == task.Open:
+		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
+	}
+	switch {
+	case r.Late:
+		add(i18n.N("task.days_late", r.Days), widget.ChipNotice, icons.TriangleAlert)
+	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
+	case r.Days == 0:
+		add(i18n.T("task.today"), widget.ChipNotice, icons.Clock)
+	case r.Days <= dueSoonDays:
+		add(i18n.N("task.days_left", r.Days), widget.ChipNeutral, icons.Clock)
+	}
+	if r.New && !r.NeedsAction {
+		add(i18n.T("toread.new"), widget.ChipNotice, icons.Bell)
+	}
+	if r.Unsent {
+		add(i18n.T("task.unsent"), widget.ChipOffline, icons.CloudOff)
+	}
+	return out
+}
+
+// taskRequest is a question or request that awaits the assigner's decision.
+type taskRequest struct {
+	task.Request
+	kind                string // event kind
+	chipKey, messageKey string // translation keys
+	icon                icons.Name
+}
+
+func pendingRequests(r tasks.Row) (out []taskRequest) {
+	for _, w := range []taskRequest{
+		{r.Question, task.Asked{}.Kind(), "task.has_question", "task.asked", icons.Info},
+		{r.Extension, task.ExtensionRequested{}.Kind(), "task.wants_time", "task.time_asked", icons.Clock},
+		{r.Reassignment, task.ReassignRequested{}.Kind(), "task.wants_pass", "task.pass_asked", icons.Users},
+	} {
+		if !w.IsZero() {
+			out = append(out, w)
+		}
+	}
+	return out
+}

@@ -1,0 +1,32 @@
+package taskscreen
+
+import (
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/task"
+)
+
+// NotifyUpdates shows a toast and a system notification for task updates and, once each morning, for due tasks. It
+// waits while a ballot is open.
+func (a *Area) NotifyUpdates() {
+	if !a.Shell.CanInterrupt() {
+		return
+	}
+	w := a.Tasks.TakeTaskAlerts()
+	var caption string
+	switch {
+	case len(w.Due) > 0:
+		caption = i18n.N("task.morning", len(w.Due))
+	case len(w.New) > 1:
+		caption = i18n.N("task.news", len(w.New))
+	case len(w.New) == 1 && w.New[0].State == task.Open && w.New[0].IsAssignee:
+		caption = i18n.T("task.arrived", taskTitle(w.New[0].Task))
+	case len(w.New) == 1:
+		caption = i18n.T("task.moved", taskTitle(w.New[0].Task))
+	default:
+		return
+	}
+	a.Shell.Toast(caption)
+	if a.Shell.Options.SystemNotify != nil {
+		a.Shell.Options.SystemNotify(i18n.T("app.title"), caption)
+	}
+}

@@ -1,0 +1,213 @@
+package taskscreen
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
+)
+
+// personCard shows the selected person and opens the person picker.
+func (a *Area) personCard(key string, chosen device.PersonRow, then func(device.PersonRow)) fyne.CanvasObject {
+	return a.selectedPersonCard(key, chosen, func() { a.pickPerson(key, then) })
+}
+
+func (a *Area) selectedPersonCard(key string, chosen device.PersonRow, change func()) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: i18n.T("task.choose_person"), Subtitle: i18n.T(key), Chevron: true}
+	if chosen.ID != "" {
+		data.Title, data.Subtitle, data.Badge = chosen.Name, display.JoinWithDots(i18n.T(key), chosen.Position, chosen.Unit), widget.Badge{Text: display.Initials(chosen.Name)}
+	}
+	return widget.NewCard(data, change)
+}
+
+func (a *Area) pickPerson(key string, then func(device.PersonRow)) {
+	a.pickFrom(key, func() (all, recent []device.PersonRow) {
+		g := a.Assign.TaskAssignOptions()
+		return g.People, g.Recent
+	}, then)
+}
+
+// helperButtons returns a remove button for each helper and a button to add one. The assignee cannot be a helper.
+func helperButtons(all []meeting.PersonID, lead meeting.PersonID, called func(meeting.PersonID) string, pick func(then func(device.PersonRow)), set func(to []meeting.PersonID)) fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for i, id := range all {
+		out = append(out, widget.NewButton(called(id), widget.Outlined, func() { set(slices.Delete(slices.Clone(all), i, i+1)) }).WithIcon(icons.X))
+	}
+	add := widget.NewButton(i18n.T("task.add_helper"), widget.Outlined, func() {
+		pick(func(p device.PersonRow) {
+			if p.ID != lead && !slices.Contains(all, p.ID) {
+				set(append(slices.Clip(all), p.ID))
+			}
+		})
+	}).WithIcon(icons.Plus)
+	return widget.Flow(theme.Gap, append(out, add)...)
+}
+
+func (a *Area) pickFrom(key string, people func() (all, recent []device.PersonRow), then func(device.PersonRow)) {
+	v := &personPicker{Area: a, key: key, people: people, onPicked: then, scroll: pane.NewScroll()}
+	a.Shell.Push(v)
+	if !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard automatically
+		a.Shell.Window.Canvas().Focus(v.searchField.Focusable())
+	}
+}
+
+// personPicker is the screen for choosing a person. Recent assignees are listed first.
+type personPicker struct {
+	shell.BaseView
+	*Area
+	key         string
+	people      func() (all, usual []device.PersonRow)
+	onPicked    func(device.PersonRow)
+	scroll      *widget.Scroll
+	searchField *input.TextField
+	language    i18n.Language // language in which the field was built
+	data        personPickerModel
+}
+
+type personPickerModel struct {
+	People, Recent []device.PersonRow
+	Language       i18n.Language
+}
+
+// maxPeopleListed limits the people in the picker. The others are found by searching.
+const maxPeopleListed = 60
+
+func (v *personPicker) Title() string { return i18n.T(v.key) }
+
+func (v *personPicker) Model() any {
+	all, recent := v.people()
+	v.data = personPickerModel{all, recent, i18n.Current()}
+	return v.data
+}
+
+func (v *personPicker) Draw() fyne.CanvasObject {
+	if v.searchField == nil || v.language != i18n.Current() {
+		v.language, v.searchField = i18n.Current(), input.NewTextField("", i18n.T("desk.find_name"))
+		v.searchField.OnChanged = func(string) { v.refreshList() }
+		v.searchField.OnCancelled = v.Shell.Pop
+		v.searchField.OnSubmitted = func(string) {
+			if found := v.matches(); len(found) > 0 {
+				v.pick(found[0])
+			}
+		}
+	}
+	v.refreshList()
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.scroll, nil)
+}
+
+func (v *personPicker) matches() []device.PersonRow {
+	return text.FilterByName(v.data.People, v.searchField.Text(), func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
+}
+
+func (v *personPicker) refreshList() {
+	objects := []fyne.CanvasObject{v.searchField}
+	add := func(all []device.PersonRow) {
+		for _, p := range all {
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: display.Initials(p.Name)}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit)}, func() { v.pick(p) }))
+		}
+	}
+	found := v.matches()
+	if v.searchField.Text() == "" && len(v.data.Recent) > 0 {
+		objects = append(objects, widget.NewText(i18n.T("task.usual"), widget.StyleHeading))
+		add(v.data.Recent)
+		objects = append(objects, widget.Inset(0, 6, widget.NewText(i18n.T("task.everybody"), widget.StyleHeading)))
+	}
+	add(found[:min(len(found), maxPeopleListed)])
+	switch {
+	case len(found) == 0:
+		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
+	case len(found) > maxPeopleListed:
+		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-maxPeopleListed)), widget.StyleSecondary))
+	}
+	pane.ScrollBody(v.scroll, pane.ListWidth, objects...)
+}
+
+func (v *personPicker) pick(p device.PersonRow) {
+	v.Shell.Pop()
+	v.onPicked(p)
+}
+
+// dueDateCard shows the due date and opens the date picker.
+func (a *Area) dueDateCard(due string, then func(due string)) fyne.CanvasObject {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("task.no_due"), Subtitle: i18n.T("task.due_label"), Chevron: true}
+	if due != "" {
+		data.Title = display.FormatDueDate(due)
+	}
+	return widget.NewCard(data, func() { a.Shell.Push(newDatePicker(a, due, then)) })
+}
+
+// datePicker is the calendar screen for choosing a due date.
+type datePicker struct {
+	shell.BaseView
+	*Area
+	due      string
+	onPicked func(string)
+	month    time.Time // first day of the month shown
+	scroll   *widget.Scroll
+	data     datePickerModel
+}
+
+type datePickerModel struct {
+	Calendar tasks.MonthCalendar
+	Month    time.Time
+	Language i18n.Language
+}
+
+func newDatePicker(a *Area, due string, then func(string)) *datePicker {
+	v := &datePicker{Area: a, due: due, onPicked: then, scroll: pane.NewScroll()}
+	from := due
+	if today := a.Tasks.TaskMonthCalendar(time.Time{}).Today; from < today {
+		from = today
+	}
+	day, _ := time.ParseInLocation(time.DateOnly, from, workday.Zone)
+	v.month = time.Date(day.Year(), day.Month(), 1, 12, 0, 0, 0, workday.Zone)
+	return v
+}
+
+func (v *datePicker) Title() string { return i18n.T("task.due_label") }
+
+func (v *datePicker) Model() any {
+	v.data = datePickerModel{v.Tasks.TaskMonthCalendar(v.month), v.month, i18n.Current()}
+	return v.data
+}
+
+func (v *datePicker) Draw() fyne.CanvasObject {
+	days := make([]input.Day, len(v.data.Calendar.Off))
+	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
+	for i, off := range v.data.Calendar.Off {
+		at := dayAt(i + 1)
+		days[i] = input.Day{Off: off, Today: at == v.data.Calendar.Today, Selected: at == v.due, Disabled: at < v.data.Calendar.Today}
+	}
+	grid := input.NewMonth(strings.Fields(i18n.T("date.week")), (int(v.month.Weekday())+6)%7, days, func(n int) { v.pick(dayAt(n)) })
+	before := widget.NewIconButton(icons.ChevronLeft, i18n.T("task.month_before"), func() { v.changeMonth(-1) })
+	before.SetEnabled(v.month.Format(time.DateOnly) > v.data.Calendar.Today)
+	after := widget.NewIconButton(icons.ChevronRight, i18n.T("task.month_after"), func() { v.changeMonth(1) })
+	head := widget.Row(theme.Gap, 1, before, widget.NewText(i18n.T("finding.month", v.month.Format("01/2006")), widget.StyleHeading.Centered()), after)
+	none := widget.NewButton(i18n.T("task.no_due"), widget.Outlined, func() { v.pick("") })
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 560, head, grid, widget.Flow(theme.Gap, none)), nil)
+}
+
+func (v *datePicker) changeMonth(months int) {
+	v.month = v.month.AddDate(0, months, 0)
+	v.Shell.Redraw()
+}
+
+func (v *datePicker) pick(due string) {
+	v.Shell.Pop()
+	v.onPicked(due)
+}

@@ -1,0 +1,193 @@
+package taskscreen
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/chart"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/task"
+)
+
+// taskStatsPage shows how many tasks were done on time, done late, are open or are overdue, by unit or by month.
+type taskStatsPage struct {
+	shell.BaseView
+	*Area
+	scroll  *widget.Scroll
+	status  agenda.Status
+	list    *pane.Component
+	all     []task.Stats
+	loaded  bool
+	code    string // refusal code if loading failed
+	byMonth bool   // group by month instead of unit
+	year    string // "" for all years
+}
+
+// maxYearChoices limits the years offered in addition to "all".
+const maxYearChoices = 3
+
+func newTaskStatsPage(a *Area) *taskStatsPage {
+	v := &taskStatsPage{Area: a, scroll: pane.NewScroll()}
+	v.load()
+	return v
+}
+
+func (v *taskStatsPage) load() {
+	v.code = ""
+	v.Export.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, code string) {
+		mainthread.Do(func() {
+			v.all, v.code, v.loaded = all, code, code == ""
+			v.Shell.Update()
+		})
+	})
+}
+
+func (v *taskStatsPage) Title() string { return i18n.T("task.figures") }
+
+func (v *taskStatsPage) Model() any {
+	v.status = v.Agenda.Meetings().Status
+	return []any{v.status, v.all, v.loaded, v.code, i18n.Current()}
+}
+
+func (v *taskStatsPage) Draw() fyne.CanvasObject {
+	v.list = pane.NewComponent()
+	var objects []fyne.CanvasObject
+	switch {
+	case v.code != "":
+		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.code), "", widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() {
+			v.load()
+			v.Shell.Update()
+		})))
+	case !v.loaded:
+		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("common.loading"), "", nil))
+	case len(v.all) == 0:
+		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("task.none"), "", nil))
+	default:
+		objects = append(v.filterControls(), v.list.Object())
+		v.refreshChart()
+	}
+	b := pane.ScrollBody(v.scroll, pane.ListWidth, objects...)
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+}
+
+// filterControls returns the grouping choice, and the year filter if there are several years.
+func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
+	at := 0
+	if v.byMonth {
+		at = 1
+	}
+	out := []fyne.CanvasObject{input.NewChoice([]string{i18n.T("task.by_unit"), i18n.T("task.by_month")}, at, func(i int) {
+		v.byMonth = i == 1
+		v.refreshChart()
+	})}
+	if years := v.years(); len(years) > 1 {
+		names := append([]string{i18n.T("task.all_years")}, years...)
+		out = append(out, input.NewChoice(names, slices.Index(years, v.year)+1, func(i int) {
+			v.year = append([]string{""}, years...)[i]
+			v.refreshChart()
+		}))
+	}
+	return out
+}
+
+// years returns the most recent years in which tasks were assigned.
+func (v *taskStatsPage) years() []string {
+	seen := map[string]bool{}
+	for _, f := range v.all {
+		seen[yearOf(f)] = true
+	}
+	out := slices.Sorted(maps.Keys(seen))
+	slices.Reverse(out)
+	return out[:min(len(out), maxYearChoices)]
+}
+
+func yearOf(f task.Stats) string { return f.Month[:min(4, len(f.Month))] }
+
+func (v *taskStatsPage) refreshChart() {
+	if v.list.Show([]any{v.byMonth, v.year}, v.buildChart) {
+		v.scroll.Refresh()
+	}
+}
+
+// buildChart draws a bar for the total, then one per unit (most overdue first) or per month (latest first).
+func (v *taskStatsPage) buildChart() fyne.CanvasObject {
+	by, total := map[string]task.Stats{}, task.Stats{}
+	for _, f := range v.all {
+		if v.year != "" && yearOf(f) != v.year {
+			continue
+		}
+		key := f.Unit
+		if v.byMonth {
+			key = f.Month
+		}
+		sum := addStats(by[key], f)
+		sum.Unit, sum.Month = f.Unit, f.Month
+		by[key], total = sum, addStats(total, f)
+	}
+	rows := slices.SortedFunc(maps.Values(by), func(a, b task.Stats) int {
+		if v.byMonth {
+			return cmp.Compare(b.Month, a.Month)
+		}
+		return cmp.Or(cmp.Compare(b.Overdue, a.Overdue), cmp.Compare(totalTasks(b), totalTasks(a)), cmp.Compare(a.Unit, b.Unit))
+	})
+	longest := 0
+	for _, r := range rows {
+		longest = max(longest, totalTasks(r))
+	}
+	out := []fyne.CanvasObject{widget.NewPanel(statsRow(i18n.N("task.given_count", totalTasks(total)), widget.StyleHeading, total, totalTasks(total)))}
+	for _, r := range rows {
+		name := cmp.Or(r.Unit, i18n.T("task.no_unit"))
+		if v.byMonth {
+			name = monthText(r.Month)
+		}
+		out = append(out, widget.Inset(theme.Gap, 6, statsRow(name, widget.StyleStrong, r, longest)))
+	}
+	return widget.Column(theme.Gap, out...)
+}
+
+// monthText formats a month such as "2026-11" for display.
+func monthText(month string) string {
+	if len(month) != len("2006-01") {
+		return month
+	}
+	return i18n.T("finding.month", month[5:]+"/"+month[:4])
+}
+
+func addStats(a, b task.Stats) task.Stats {
+	return task.Stats{InTime: a.InTime + b.InTime, Late: a.Late + b.Late, Open: a.Open + b.Open, Overdue: a.Overdue + b.Overdue}
+}
+
+func totalTasks(f task.Stats) int { return f.InTime + f.Late + f.Open + f.Overdue }
+
+// statsRow draws a name, a stacked bar and its legend. width is the count that a full bar represents.
+func statsRow(name string, style widget.Style, f task.Stats, width int) fyne.CanvasObject {
+	parts := []struct {
+		chart.BarSegment
+		word string
+	}{
+		{chart.BarSegment{Count: f.InTime, Color: theme.Yes}, "task.in_time"},
+		{chart.BarSegment{Count: f.Late, Color: theme.Yes, Soft: theme.YesSoft}, "task.done_late"},
+		{chart.BarSegment{Count: f.Overdue, Color: theme.No}, "task.late"},
+		{chart.BarSegment{Count: f.Open, Color: theme.Accent, Soft: theme.AccentSoft}, "task.going"},
+	}
+	var shares []chart.BarSegment
+	var figures []fyne.CanvasObject
+	for _, p := range parts {
+		if shares = append(shares, p.BarSegment); p.Count > 0 {
+			figures = append(figures, widget.Row(8, -1, chart.NewLegendKey(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.Number(p.Count), widget.StyleBody)))
+		}
+	}
+	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(width, shares...), widget.Flow(18, figures...))
+}

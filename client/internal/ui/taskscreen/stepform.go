@@ -1,0 +1,281 @@
+package taskscreen
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/task"
+)
+
+// taskStep describes a task action that needs a form for a comment, a date or a person.
+type taskStep struct {
+	labelKey    string
+	optional    bool // the comment may be empty
+	needsDate   bool
+	needsPerson bool
+	send        func(f *taskForm) (code string)
+	// sendWithFiles is used instead of send for steps that accept attachments.
+	sendWithFiles func(text string, files []task.File) (code string)
+}
+
+// stepBuilder builds a step for the current user. The assigner, for example, need not give a reason.
+type stepBuilder func(v *taskPage) taskStep
+
+func reportStep(v *taskPage) taskStep {
+	return taskStep{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) string { return v.Steps.ReportOnTask(v.id, text, files...) }}
+}
+
+func submitStep(v *taskPage) taskStep {
+	return taskStep{labelKey: "task.do.hand_in", optional: true, sendWithFiles: func(text string, files []task.File) string {
+		return v.Steps.SubmitTaskResult(v.id, text, files...)
+	}}
+}
+
+func askStep(v *taskPage) taskStep {
+	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) string { return v.Steps.AskOnTask(v.id, f.comment()) }}
+}
+
+func answerStep(v *taskPage) taskStep {
+	word := "task.do.tell"
+	if !v.data.Row.Question.IsZero() {
+		word = "task.answer"
+	}
+	return taskStep{labelKey: word, send: func(f *taskForm) string { return v.Steps.AnswerOnTask(v.id, f.comment()) }}
+}
+
+func returnStep(v *taskPage) taskStep {
+	row := v.data.Row // the state that the user saw
+	return taskStep{labelKey: "task.return", send: func(f *taskForm) string { return v.Steps.ReturnTask(row, f.comment()) }}
+}
+
+func withdrawStep(v *taskPage) taskStep {
+	return taskStep{labelKey: "task.do.withdraw", send: func(f *taskForm) string { return v.Steps.WithdrawTask(v.id, f.comment()) }}
+}
+
+func dueDateStep(v *taskPage) taskStep {
+	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) string { return v.Steps.SetTaskDue(v.id, f.due, f.comment()) }}
+	if v.data.Row.IsApprover {
+		s.labelKey, s.optional = "task.do.set_due", true
+	}
+	return s
+}
+
+func reassignStep(v *taskPage) taskStep {
+	s := taskStep{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) string { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
+	if v.data.Row.IsApprover {
+		s.labelKey, s.optional = "task.do.change_lead", true
+	}
+	return s
+}
+
+// formOpener returns a button handler that opens the form of a step.
+func (v *taskPage) formOpener(of stepBuilder) func() { return func() { v.openForm(of(v)) } }
+
+func (v *taskPage) openForm(s taskStep) {
+	f := &taskForm{Area: v.Area, page: v, step: s, scroll: pane.NewScroll(), due: v.data.Row.Due}
+	v.Shell.Push(f)
+	if !s.needsDate && !s.needsPerson && !fyne.CurrentDevice().IsMobile() {
+		v.Shell.Window.Canvas().Focus(f.Field.Focusable())
+	}
+}
+
+// taskForm is the screen for filling in and sending a task step.
+type taskForm struct {
+	shell.BaseView
+	shell.DraftField
+	*Area
+	page              *taskPage
+	step              taskStep
+	scroll            *widget.Scroll
+	due               string
+	person            device.PersonRow
+	attachments       *pane.Component
+	waitingForUploads bool // the step is sent automatically when its uploads finish
+}
+
+// stepFieldLines is the height of a task text field in lines.
+const stepFieldLines = 4
+
+func (f *taskForm) Title() string { return i18n.T(f.step.labelKey) }
+
+// Model omits everything that changes during typing; the upload list updates itself.
+func (f *taskForm) Model() any {
+	if f.attachments != nil && f.Language == i18n.Current() {
+		f.showFiles()
+	}
+	return []any{i18n.Current(), theme.Scale(), f.person, f.due}
+}
+
+// draftKey returns the storage key of the step's draft and attachments.
+func (f *taskForm) draftKey() string { return stepDraftKey(f.page.id, f.step.labelKey) }
+
+func stepDraftKey(id task.ID, word string) string { return "task/" + string(id) + "/" + word }
+
+func (f *taskForm) comment() string { return strings.TrimSpace(f.Field.Text()) }
+
+func (f *taskForm) Draw() fyne.CanvasObject {
+	f.EnsureField(f.Shell, f.draftKey(), func() *input.TextField {
+		label := i18n.T("task.words")
+		if f.step.optional {
+			label = i18n.T("task.words_if_any")
+		}
+		text := input.NewTextArea(label, "", stepFieldLines)
+		text.OnSubmitted = func(string) { f.send() }
+		return text
+	})
+	f.Field.OnChanged = func(string) { f.onTextChanged() } // set afterwards, so that restoring the draft does not trigger it
+	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.data.Row.Task), widget.StyleStrong.Colored(theme.Secondary))}
+	if q := f.page.data.Row.Question; f.step.labelKey == "task.answer" && !q.IsZero() {
+		objects = append(objects, pane.Paragraphs(q.Text, widget.StyleLead))
+	}
+	if f.step.needsPerson {
+		objects = append(objects, f.personCard("task.lead", f.person, func(p device.PersonRow) {
+			f.person = p
+			f.Shell.Redraw()
+		}))
+	}
+	if f.step.needsDate {
+		objects = append(objects, f.dueDateCard(f.due, func(due string) {
+			f.due = due
+			f.Shell.Redraw()
+		}))
+	}
+	objects = append(objects, f.Field)
+	f.attachments = nil
+	if f.step.sendWithFiles != nil && f.Shell.Options.PickFiles != nil {
+		f.attachments = pane.NewComponent()
+		f.showFiles()
+		objects = append(objects, f.attachments.Object())
+	}
+	objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.cancel).WithHeight(widget.HeightLarge),
+		widget.NewButton(i18n.T("common.send"), widget.Filled, f.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), f.Shell.Pop, f.Title()), pane.ScrollBody(f.scroll, 640, objects...), nil)
+}
+
+// showFiles refreshes the list of attachments and the button that adds more.
+func (f *taskForm) showFiles() {
+	with := f.Steps.StepAttachments(f.draftKey())
+	for i := range with.Files {
+		display.QuantizeUpload(&with.Files[i])
+	}
+	if f.attachments.Show(with, func() fyne.CanvasObject { return f.files(with) }) {
+		f.scroll.Refresh()
+	}
+}
+
+func (f *taskForm) files(with tasks.Attachments) fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	for _, u := range with.Files {
+		detach := func(upload string) { f.Steps.DetachFromStep(f.draftKey(), upload) }
+		if u.Stage != admin.UploadDone {
+			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
+			continue
+		}
+		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
+		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Yes, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
+	}
+	if with.Waits {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
+	}
+	if len(with.Files) < task.MaxFiles {
+		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.Outlined, func() {
+			f.Shell.Options.PickFiles(f.Shell.Window, func(files []admin.File) {
+				for _, file := range files {
+					f.Steps.AttachToStep(f.draftKey(), file)
+				}
+				f.Shell.Update()
+			})
+		}).WithIcon(icons.Upload)))
+	}
+	return widget.Column(8, objects...)
+}
+
+func (f *taskForm) send() {
+	var why string
+	with := f.Steps.StepAttachments(f.draftKey())
+	switch {
+	case f.step.needsPerson && f.person.ID == "":
+		f.Shell.Toast(i18n.T("task.choose_person"))
+		return
+	case f.step.needsDate && f.due == f.page.data.Row.Due:
+		f.Shell.Toast(i18n.T("task.choose_day"))
+		return
+	case f.comment() == "" && !f.step.optional && len(with.Files) == 0:
+		why = i18n.T("desk.needed")
+	case len([]rune(f.comment())) > task.MaxText:
+		why = i18n.Refusal("too_long")
+	case f.step.sendWithFiles != nil:
+		waits, code := f.sendWithFiles()
+		if f.waitingForUploads = waits; waits {
+			f.Shell.Update()
+			return
+		}
+		why = refusalText(code)
+	default:
+		why = refusalText(f.step.send(f))
+	}
+	if why != "" {
+		f.Field.SetError(why)
+		f.scroll.Refresh() // the error text under the field changes the layout
+		return
+	}
+	f.Draft.Discard()
+	f.Shell.Pop()
+	f.page.handleResult("")
+}
+
+// onTextChanged cancels the automatic send of a step that waits for uploads, because the user is editing it again.
+func (f *taskForm) onTextChanged() {
+	if f.attachments != nil && f.Steps.StepAttachments(f.draftKey()).Waits {
+		f.Steps.CancelSendStep(f.draftKey())
+		f.showFiles()
+	}
+}
+
+// cancel closes the form without sending. The draft is kept.
+func (f *taskForm) cancel() {
+	f.Steps.CancelSendStep(f.draftKey())
+	f.Shell.Pop()
+}
+
+func refusalText(code string) string {
+	if code == "" {
+		return ""
+	}
+	return i18n.Refusal(code)
+}
+
+// sendWithFiles sends the step once its uploads have finished. The draft stays on the device until then.
+func (f *taskForm) sendWithFiles() (waits bool, code string) {
+	a, text, name := f.Area, f.comment(), f.draftKey()
+	return a.Steps.SendStep(name, func(files []task.File) string {
+		code := f.step.sendWithFiles(text, files)
+		if code == "" {
+			a.Shell.Drafts.SaveDraft(name, "")
+			mainthread.Do(f.onAutoSent)
+		}
+		return code
+	})
+}
+
+// onAutoSent closes the form after the step has been sent automatically.
+func (f *taskForm) onAutoSent() {
+	if !f.Shell.IsClosed() && f.Shell.Top() == shell.View(f) && f.waitingForUploads {
+		f.Draft.Discard()
+		f.Shell.Pop()
+		f.page.handleResult("")
+	}
+}

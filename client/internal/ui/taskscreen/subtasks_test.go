@@ -1,0 +1,102 @@
+package taskscreen
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/task"
+)
+
+// fakeWithSubtasks returns a fake in which the user has split one of their tasks into subtasks.
+func fakeWithSubtasks() *screentest.Fake {
+	f := fakeWithTasks()
+	going := &f.Board.Mine[3]
+	going.CanDivide = true
+	part := func(id, what, due string, lead task.Party, state task.State) tasks.Row {
+		return tasks.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.Monday, UpdatedAt: screentest.Monday}}
+	}
+	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
+	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", ha, task.Accepted)
+	late.Late, late.Days = true, 2
+	f.Board.Assigned = append(f.Board.Assigned, late,
+		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
+		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
+		part("p4", "Mời chuyên gia góp ý", "", ha, task.Confirmed))
+	f.History = f.History[2:]
+	return f
+}
+
+func subtaskScreens() map[string]taskScreen {
+	upright := fyne.NewSize(800, 1280)
+	give := func(s *screentest.Harness) {
+		area(s).openTask("going")
+		s.Top().(*taskPage).assignSubtask()
+		s.Window.Canvas().Unfocus()
+	}
+	return map[string]taskScreen{
+		"task-parts": {upright, screentest.ViOptions(1), fakeWithSubtasks, taskOpener("going")},
+		"task-parts-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
+			area(s).openTask("going")
+			scroll := s.Top().(*taskPage).scroll
+			scroll.Offset = fyne.NewPos(0, 580)
+			scroll.Refresh()
+		}},
+		"task-give-part":       {upright, screentest.ViOptions(1), fakeWithSubtasks, give},
+		"task-give-part-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithSubtasks, give},
+	}
+}
+
+func TestSubtaskScreenshots(t *testing.T) { assertScreenshots(t, subtaskScreens()) }
+
+func TestSubtaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, subtaskScreens()) }
+
+// An assignee can create a subtask even without the general right to assign tasks.
+func TestAssignSubtask(t *testing.T) {
+	f := fakeWithSubtasks()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).openTask("going")
+	if !s.Shows(i18n.T("task.parts_done", "1", "4")) {
+		t.Error("the progress of the subtasks is not shown")
+	}
+	s.Tap(i18n.T("common.more"))
+	s.Tap(i18n.T("task.do.part"))
+	s.TypeText("Sở Tài chính lập dự toán")
+	s.Tap(i18n.T("task.give_now"))
+	if want := (tasks.Draft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", Due: "2026-12-31", Parent: "going"}); len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.Draft{want}, sameTaskDraft) {
+		t.Fatalf("%+v", f.AssignedDrafts)
+	}
+	if _, back := s.Top().(*taskPage); !back {
+		t.Error("assigning does not return to the task")
+	}
+	s.Tap("Lập dự toán kinh phí chuyển đổi số")
+	s.Tap(i18n.T("task.whole"))
+	if at := s.Top().(*taskPage); at.id != "going" {
+		t.Errorf("the parent card opens %s", at.id)
+	}
+}
+
+// A subtask is never assigned to the parent's assigner, whatever the text says. A date in its text overrides the
+// parent's.
+func TestSubtaskCannotGoToAssigner(t *testing.T) {
+	f := fakeWithSubtasks()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	area(s).openTask("going")
+	s.Top().(*taskPage).assignSubtask()
+	v := s.Top().(*assignForm)
+	if v.canAssignTo("khoi") || v.canAssignTo(screentest.Hoa.ID) || !v.canAssignTo("nam") {
+		t.Errorf("candidates = %+v", v.candidates.People)
+	}
+	s.TypeText("Góp ý trước ngày 15/12")
+	if v.taskDraft.Due != "2026-12-15" {
+		t.Errorf("due date = %s", v.taskDraft.Due)
+	}
+}
+
+func sameTaskDraft(a, b tasks.Draft) bool {
+	return a.Description == b.Description && a.Assignee == b.Assignee && a.Due == b.Due && a.Assigner == b.Assigner && a.Parent == b.Parent
+}

@@ -1,0 +1,53 @@
+package taskscreen
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/shared/domain/task"
+)
+
+// fakeWithOrphanedTask returns a fake with a task that the user entered for a chair who has since left.
+func fakeWithOrphanedTask() *screentest.Fake {
+	f := fakeWithTasks()
+	gone := khoi
+	gone.RemovedAt = screentest.Monday
+	f.Board.Assigned = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, Days: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
+		Assigner: gone, Clerk: screentest.Hoa.ID, Assignee: ha, State: task.Accepted, AssignedAt: screentest.Monday.AddDate(0, 0, -9), UpdatedAt: screentest.Monday}}}, f.Board.Assigned...)
+	f.History = f.History[3:]
+	return f
+}
+
+func orphanedTaskScreens() map[string]taskScreen {
+	return map[string]taskScreen{
+		"task-left":       {fyne.NewSize(800, 1280), screentest.ViOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+		"task-left-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+	}
+}
+
+func TestOrphanedTaskScreenshots(t *testing.T) { assertScreenshots(t, orphanedTaskScreens()) }
+
+func TestOrphanedTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, orphanedTaskScreens()) }
+
+// A task whose assigner has left appears among a secretary's pending tasks, and one tap takes it over.
+func TestATaskIsTakenOver(t *testing.T) {
+	f := fakeWithOrphanedTask()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	openTaskList(s)
+	f.Commands = nil
+	if !s.Shows(i18n.T("task.no_giver")) {
+		t.Error("the list does not show that the assigner has left")
+	}
+	s.Tap(taskTitle(f.Board.Assigned[0].Task))
+	s.Tap(i18n.T("task.do.take_over"))
+	s.ExpectCommands("take over left")
+	f.Board.Assigned[0].CanTakeOver = false
+	s.Update()
+	if s.Shows(i18n.T("task.do.take_over")) {
+		t.Error("the takeover is still offered")
+	}
+}

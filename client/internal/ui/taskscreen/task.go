@@ -1,0 +1,253 @@
+package taskscreen
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/fileviewer"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/task"
+)
+
+// taskPage shows one task: its description, people, due date, pending decisions and history.
+type taskPage struct {
+	shell.BaseView
+	*Area
+	id     task.ID
+	data   taskModel
+	scroll *widget.Scroll
+}
+
+type taskModel struct {
+	Row      tasks.Row
+	Exists   bool
+	History  []tasks.HistoryEntry
+	Family   taskFamily
+	Origin   tasks.Origin
+	Status   agenda.Status
+	Language i18n.Language
+}
+
+func (a *Area) openTask(id task.ID) {
+	a.Shell.Push(&taskPage{Area: a, id: id, scroll: pane.NewScroll()})
+}
+
+func (v *taskPage) Title() string { return i18n.T("task.title") }
+
+func (v *taskPage) Model() any {
+	a := v.Area
+	row, exists := a.Tasks.Task(v.id)
+	if row.New && v.Shell.Top() == shell.View(v) {
+		a.Tasks.MarkTaskSeen(v.id)
+	}
+	row.New = false
+	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.family(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.Current()}
+	return v.data
+}
+
+func (v *taskPage) Draw() fyne.CanvasObject {
+	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
+	banners := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
+	if !v.data.Exists {
+		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
+		return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, gone), banners), nil)
+	}
+	r := v.data.Row
+	var objects []fyne.CanvasObject
+	if chips := taskChips(r); len(chips) > 0 {
+		all := make([]fyne.CanvasObject, len(chips))
+		for i, c := range chips {
+			all[i] = c
+		}
+		objects = append(objects, widget.Flow(8, all...))
+	}
+	asks := v.pendingDecisions()
+	asks = append(asks, v.takeoverPanel(len(asks) == 0)...)
+	objects = append(objects, pane.Paragraphs(r.Description, widget.StyleLead))
+	objects = append(append(objects, asks...), v.detailsPanel())
+	buttons, foot := v.buttons(len(asks) == 0), fyne.CanvasObject(nil)
+	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
+		objects = append(objects, buttons)
+	} else if buttons != nil {
+		foot = taskFooter(buttons)
+	}
+	objects = append(objects, v.subtaskSection()...)
+	if w := v.data.Family.Parent; w.ID != "" {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), Chevron: true}, func() { v.openTask(w.ID) }))
+	}
+	if o := v.data.Origin; o.Meeting != "" {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, Chevron: true}, func() {
+			v.OpenOrigin(o)
+		}))
+	}
+	objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleHeading)))
+	for _, p := range v.data.History {
+		objects = append(objects, v.historyRow(p))
+	}
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), banners), foot)
+}
+
+// detailsPanel shows the due date and the people involved.
+func (v *taskPage) detailsPanel() fyne.CanvasObject {
+	r := v.data.Row
+	var lines []fyne.CanvasObject
+	add := func(key, caption string) {
+		if caption != "" {
+			lines = append(lines, widget.Column(2, widget.NewText(i18n.T(key), widget.StyleSecondary), widget.NewText(caption, widget.StyleStrong)))
+		}
+	}
+	if r.Due != "" {
+		add("task.due_label", display.FormatDueDate(r.Due))
+	} else if !r.IsFinished() {
+		add("task.due_label", i18n.T("task.no_due"))
+	}
+	add("task.lead", partyText(r.Assignee))
+	helpers := ""
+	for i, p := range r.Helpers {
+		if i > 0 {
+			helpers += "\n"
+		}
+		helpers += partyText(p)
+	}
+	add("task.helpers", helpers)
+	add("task.giver", partyText(r.Assigner))
+	add("task.paper", v.data.Origin.Document)
+	if r.IsApprover && r.Rules != nil && !r.IsFinished() {
+		add("task.remind", reminderPresetLabel(r.Rules))
+	}
+	return widget.NewPanel(widget.Column(theme.Gap, lines...))
+}
+
+// partyText formats a person's name, position and unit. People who have left the roster are still named.
+func partyText(p task.Party) string {
+	left := ""
+	if !p.RemovedAt.IsZero() {
+		left = i18n.T("task.left")
+	}
+	return display.JoinWithDots(p.Name, p.Position, p.Unit, left)
+}
+
+// historyStyles maps each kind of task event to its icon and translation key.
+var historyStyles = map[string]struct {
+	icon icons.Name
+	word string
+}{
+	task.Assigned{}.Kind():           {icons.Send, "task.did.given"},
+	task.SubtaskAssigned{}.Kind():    {icons.Users, "task.did.part_given"},
+	task.TaskAccepted{}.Kind():       {icons.Check, "task.did.accepted"},
+	task.Reported{}.Kind():           {icons.FileText, "task.did.reported"},
+	task.Asked{}.Kind():              {icons.Info, "task.did.asked"},
+	task.Answered{}.Kind():           {icons.Info, "task.did.answered"},
+	task.ExtensionRequested{}.Kind(): {icons.Clock, "task.did.time_asked"},
+	task.DueSet{}.Kind():             {icons.Clock, "task.did.due_set"},
+	task.ReassignRequested{}.Kind():  {icons.Users, "task.did.pass_asked"},
+	task.Reassigned{}.Kind():         {icons.Users, "task.did.passed_on"},
+	task.Declined{}.Kind():           {icons.X, "task.did.declined"},
+	task.TaskSubmitted{}.Kind():      {icons.Send, "task.did.handed_in"},
+	task.TaskConfirmed{}.Kind():      {icons.Check, "task.did.confirmed"},
+	task.Returned{}.Kind():           {icons.Undo2, "task.did.returned"},
+	task.TaskWithdrawn{}.Kind():      {icons.X, "task.did.withdrawn"},
+	task.Amended{}.Kind():            {icons.Pencil, "task.did.amended"},
+	task.RemindersSet{}.Kind():       {icons.Bell, "task.did.rules_set"},
+	task.TakenOver{}.Kind():          {icons.Users, "task.did.taken_over"},
+	task.PersonRemoved{}.Kind():      {icons.LogOut, "task.did.person_left"},
+}
+
+// historyRow shows one history entry: who did what and when, with their comment and files.
+func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
+	style, known := historyStyles[p.Kind]
+	if !known { // an event kind from a newer server
+		style.icon, style.word = icons.Info, "task.did.other"
+	}
+	who := p.By
+	if p.For != "" {
+		who = i18n.T("task.for", p.By, p.For)
+	}
+	lines := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleStrong), widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary)}
+	about := p.To.Name
+	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
+		about = i18n.T("task.no_due")
+		if p.Due != "" {
+			about = i18n.T("task.due", display.FormatDueDate(p.Due))
+		}
+	}
+	if about != "" {
+		lines = append(lines, widget.NewText(about, widget.StyleBody))
+	}
+	if p.Text != "" {
+		lines = append(lines, pane.Paragraphs(p.Text, widget.StyleBody))
+	}
+	for _, f := range p.Files {
+		lines = append(lines, v.fileCard(f))
+	}
+	return widget.HangingIndent(10, widget.NewIcon(style.icon, theme.Secondary, 24), widget.Column(2, lines...))
+}
+
+// fileCard returns the card of an attached file; a tap opens it.
+func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
+	size := ""
+	if f.Pages > 0 {
+		size = i18n.N("task.pages", f.Pages)
+	}
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
+		fileviewer.Open(v.Shell, f.Name, func() (display.Document, string) { return v.LoadDocument(v.id, f.Hash) })
+	})
+}
+
+// taskFamily holds the parent and the subtasks of a task, as far as the user is involved in them.
+type taskFamily struct {
+	Parent   tasks.Row
+	Subtasks []tasks.Row
+}
+
+func (v *taskPage) family(r tasks.Row) taskFamily {
+	f := taskFamily{Subtasks: v.Tasks.Subtasks(v.id)}
+	if r.Parent != "" {
+		f.Parent, _ = v.Tasks.Task(r.Parent)
+	}
+	return f
+}
+
+// assignSubtask opens the form for assigning a subtask.
+func (v *taskPage) assignSubtask() { v.openAssignForm(v.Assign.NewSubtask(v.id)) }
+
+// subtaskSection lists the subtasks with their assignees and progress.
+func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
+	parts, done, all := v.data.Family.Subtasks, 0, 0
+	if len(parts) == 0 {
+		return nil
+	}
+	for _, r := range parts {
+		if r.State != task.Withdrawn {
+			all++
+		}
+		if r.State == task.Confirmed {
+			done++
+		}
+	}
+	out = append(out, widget.Inset(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleHeading),
+		widget.NewText(i18n.T("task.parts_done", i18n.Number(done), i18n.Number(all)), widget.StyleSecondary))))
+	for _, r := range parts {
+		out = append(out, v.subtaskCard(r))
+	}
+	if v.data.Row.CanDivide {
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.Outlined, v.assignSubtask).WithIcon(icons.Plus)))
+	}
+	return out
+}
+
+// subtaskCard builds the card of a subtask, which always shows a status.
+func (a *Area) subtaskCard(r tasks.Row) fyne.CanvasObject {
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueLabel(r)), Chips: taskChips(r), Chevron: true}
+	if len(data.Chips) == 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
+	}
+	return widget.NewCard(data, func() { a.openTask(r.ID) })
+}

@@ -1,0 +1,341 @@
+package taskscreen
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/tasks"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/minutesscreen"
+	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/task"
+)
+
+// area returns the Area that the harness runs.
+func area(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+
+var (
+	khoi = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
+	ha   = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
+	me   = task.Party{Person: screentest.Hoa.ID, Name: screentest.Hoa.Name, Position: screentest.Hoa.Position}
+)
+
+// fakeWithTasks returns a fake of a deputy chair who has tasks from the chair and has assigned others.
+func fakeWithTasks() *screentest.Fake {
+	f := screentest.SignedInFake()
+	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
+		return tasks.Row{IsAssignee: true, Late: late, Days: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: khoi, Assignee: me, State: state, AssignedAt: screentest.Monday.AddDate(0, 0, -20), UpdatedAt: screentest.Monday}}
+	}
+	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
+	fresh.NeedsAction, fresh.New = true, true
+	given := func(id, what, due string, state task.State) tasks.Row {
+		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: ha, State: state, AssignedAt: screentest.Monday.AddDate(0, 0, -9), UpdatedAt: screentest.Monday}}
+	}
+	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
+	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.Monday, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
+	asks.NeedsAction, asks.Days = true, 4
+	asks.Extension = task.Request{ID: "w1", By: "ha", At: screentest.Monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
+	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
+	theirs.Days = 19
+	f.Board = tasks.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
+		Mine: []tasks.Row{fresh,
+			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
+			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
+			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
+			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
+		Assigned: []tasks.Row{judge, asks, theirs}}
+	f.History = []tasks.HistoryEntry{
+		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.Hoa.ID, At: screentest.Monday, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, By: screentest.Hoa.Name},
+		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.Monday.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, By: ha.Name},
+		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.Hoa.ID, At: screentest.Monday.AddDate(0, 0, -2)}, By: screentest.Hoa.Name},
+		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.Monday.AddDate(0, 0, -3), To: me}, By: "Đỗ Thị Lan", For: khoi.Name}}
+	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
+	return f
+}
+
+func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(area(s))) }
+
+func taskOpener(id task.ID) func(*screentest.Harness) {
+	return func(s *screentest.Harness) { area(s).openTask(id) }
+}
+
+func stepFormOpener(id task.ID, of stepBuilder) func(*screentest.Harness) {
+	return func(s *screentest.Harness) {
+		area(s).openTask(id)
+		s.Top().(*taskPage).openForm(of(s.Top().(*taskPage)))
+		s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
+	}
+}
+
+type taskScreen struct {
+	size    fyne.Size
+	options shell.Options
+	fake    func() *screentest.Fake
+	setup   func(*screentest.Harness)
+}
+
+// taskScreens returns the cases that have a golden image.
+func taskScreens() map[string]taskScreen {
+	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	upright := fyne.NewSize(800, 1280)
+	nobody := func() *screentest.Fake {
+		f := screentest.SignedInFake()
+		f.Board, f.MayAssign = tasks.Board{Loaded: true}, true
+		return f
+	}
+	gives := func() *screentest.Fake {
+		f := fakeWithTasks()
+		f.MayAssign = true
+		return f
+	}
+	away := func() *screentest.Fake {
+		f := fakeWithTasks()
+		f.MeetingsView.Status.Link, f.MeetingsView.Status.Pending = session.Offline, 1
+		f.Board.Mine[0].State, f.Board.Mine[0].NeedsAction, f.Board.Mine[0].Unsent = task.Accepted, false, true
+		return f
+	}
+	return map[string]taskScreen{
+		"tasks-home-phone":     {screentest.Phone, screentest.ViOptions(1), gives, func(*screentest.Harness) {}},
+		"tasks":                {upright, screentest.ViOptions(1), fakeWithTasks, openTaskList},
+		"tasks-phone":          {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, openTaskList},
+		"tasks-dark":           {screentest.Tablet, dark, fakeWithTasks, openTaskList},
+		"tasks-200":            {screentest.Phone, screentest.ViOptions(2), fakeWithTasks, openTaskList},
+		"tasks-none":           {screentest.Tablet, screentest.EnOptions(theme.Light), nobody, openTaskList},
+		"task-new":             {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, taskOpener("new")},
+		"task-going-away":      {screentest.Tablet, screentest.ViOptions(1), away, taskOpener("new")},
+		"task-judge":           {upright, screentest.ViOptions(1), fakeWithTasks, taskOpener("judge")},
+		"task-more-time-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, taskOpener("asks")},
+		"task-200":             {screentest.Phone, screentest.ViOptions(2), fakeWithTasks, taskOpener("late")},
+		"task-give":            {upright, screentest.ViOptions(1), gives, func(s *screentest.Harness) { area(s).openAssignForm(tasks.Draft{}); s.Window.Canvas().Unfocus() }},
+		"task-give-phone": {screentest.Phone, screentest.ViOptions(1), gives, func(s *screentest.Harness) {
+			area(s).openAssignForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+		}},
+		"task-conclusion": {upright, screentest.ViOptions(1), func() *screentest.Fake {
+			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
+			f.MayAssign, f.Suggested = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+			return f
+		}, func(s *screentest.Harness) { screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
+		"task-write-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
+		"task-files": {screentest.Phone, screentest.ViOptions(1), func() *screentest.Fake {
+			f := fakeWithTasks()
+			f.Attachments = tasks.Attachments{Waits: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
+				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: admin.UploadSending}}}
+			return f
+		}, stepFormOpener("late", reportStep)},
+		"tasks-given": {upright, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) {
+			s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
+		}},
+		"tasks-given-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()}) }},
+		"task-day":          {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(area(s), "2026-11-27", func(string) {})) }},
+		"task-person": {screentest.Tablet, screentest.ViOptions(1), fakeWithTasks, func(s *screentest.Harness) {
+			area(s).pickPerson("task.lead", func(device.PersonRow) {})
+			s.Window.Canvas().Unfocus()
+		}},
+	}
+}
+
+// Assigning a task takes two taps and one sentence.
+func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
+	f := fakeWithTasks()
+	f.MayAssign = true
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+	s.Tap(i18n.T("task.give"))
+	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
+	s.Tap(i18n.T("task.give_now"))
+	if len(f.AssignedDrafts) != 1 || f.AssignedDrafts[0].Assignee != "ha" || f.AssignedDrafts[0].Due != "2026-12-15" || f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
+		t.Fatalf("%+v", f.AssignedDrafts)
+	}
+	if len(s.Views()) != 1 || len(f.Texts) != 0 {
+		t.Error("the form or its draft remains after assigning")
+	}
+	s.Tap(i18n.T("task.give"))
+	s.TypeText("Chuẩn bị hội nghị")
+	s.Tap(i18n.T("task.give_now"))
+	if len(f.AssignedDrafts) != 1 {
+		t.Error("a task was assigned without an assignee")
+	}
+	s.Tap(screentest.SamplePeople()[2].Name)
+	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
+	f.Code = "not_allowed"
+	s.Tap(i18n.T("task.give_now"))
+	if len(f.Texts) == 0 || len(s.Views()) != 2 {
+		t.Error("the input is lost after a refusal")
+	}
+	s = screentest.New(t, f, screentest.ViOptions(1), screentest.Phone) // simulate a restart
+	s.Tap(i18n.T("task.give"))
+	if got := s.Top().(*assignForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
+		t.Errorf("text after a restart = %q", got)
+	}
+}
+
+// A task suggested by a conclusion is prefilled, and one more tap assigns it on behalf of the chair.
+func TestAConclusionBecomesATask(t *testing.T) {
+	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
+	f.MayAssign, f.Suggested = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", Due: "2026-12-10", Assigner: "khoi"}}
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
+	s.Tap(f.Suggested[0].Description)
+	s.Tap(i18n.T("task.give_now"))
+	if len(f.AssignedDrafts) != 1 || !reflect.DeepEqual(f.AssignedDrafts[0], f.Suggested[0]) {
+		t.Errorf("%+v", f.AssignedDrafts)
+	}
+	f.MayAssign = false
+	s.Update()
+	if s.Shows(i18n.T("task.from_conclusion")) {
+		t.Error("a delegate is offered to assign tasks")
+	}
+}
+
+// typeComment focuses the field of the open step form, which tablets do not do automatically, and types text.
+func typeComment(s *screentest.Harness, text string) {
+	s.Window.Canvas().Focus(s.Top().(*taskForm).Field.Focusable())
+	s.TypeText(text)
+}
+
+// Covers every step of a task, as the assignee and as the assigner.
+func TestTaskLifecycle(t *testing.T) {
+	f := fakeWithTasks()
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	f.Commands = nil
+	s.Tap(i18n.T("task.mine"))
+	s.Tap(taskTitle(f.Board.Mine[0].Task))
+	s.Tap(i18n.T("task.do.accept"))
+	s.ExpectCommands("saw task new", "accept new")
+	s.Tap(i18n.T("task.do.ask"))
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands() // a question needs text
+	typeComment(s, "Có gồm trụ sở cấp xã không?")
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("ask on new: Có gồm trụ sở cấp xã không?")
+	s.Pop()
+	area(s).openTask("late")
+	s.Tap(i18n.T("common.more"))
+	s.Tap(i18n.T("task.do.more_time"))
+	typeComment(s, "Chờ số liệu")
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands() // the due date must change
+	s.Top().(*taskForm).due = "2026-12-01"
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("due of late: 2026-12-01, Chờ số liệu")
+	s.Tap(i18n.T("task.do.hand_in"))
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("hand in late: , 0 files")
+	s.Pop()
+	area(s).openTask("judge")
+	s.Tap(i18n.T("task.return"))
+	typeComment(s, "Thiếu phụ lục")
+	s.Tap(i18n.T("common.send"))
+	s.Tap(i18n.T("task.confirm"))
+	s.ExpectCommands("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
+	area(s).openTask("asks")
+	s.Tap(i18n.T("task.grant"))
+	s.ExpectCommands("due of asks: 2026-12-04, ")
+	s.Tap(i18n.T("task.decline"))
+	s.Tap(i18n.T("common.send"))
+	s.ExpectCommands("decline w1 of asks: ")
+	f.Board.Assigned = nil
+	s.Update()
+	if !s.Shows(i18n.T("task.gone")) {
+		t.Error("a task that is no longer visible is still shown")
+	}
+}
+
+// A step is sent automatically when its uploads finish. Its draft stays on the device until then.
+func TestAStepWaitsForItsFiles(t *testing.T) {
+	f := fakeWithTasks()
+	o := screentest.ViOptions(1)
+	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
+	s := screentest.New(t, f, o, screentest.Tablet)
+	area(s).openTask("late")
+	s.Tap(i18n.T("task.do.report"))
+	typeComment(s, "Đã làm việc")
+	s.Tap(i18n.T("task.add_file"))
+	s.Tap(i18n.T("common.send"))
+	if !s.Shows(i18n.T("task.waits_for_files")) || len(f.Texts) == 0 || len(f.Commands) > 0 {
+		t.Fatalf("commands: %q, drafts: %q", f.Commands, f.Texts)
+	}
+	typeComment(s, " mới") // typing again cancels the automatic send
+	if f.QueuedSend != nil || s.Shows(i18n.T("task.waits_for_files")) {
+		t.Error("editing does not cancel the automatic send")
+	}
+	s.Tap(i18n.T("common.send"))
+	f.Attachments.Files[0].Stage = admin.UploadDone
+	f.QueuedSend(make([]task.File, 1))
+	s.Drain()
+	s.ExpectCommands("report on late: Đã làm việc mới, 1 files")
+	if _, on := s.Top().(*taskPage); !on || len(f.Texts) != 0 {
+		t.Error("the form or its draft remains after sending")
+	}
+}
+
+// An update produces one toast and one system notification, delayed while a ballot is open.
+func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
+	f, o, reported := fakeWithTasks(), screentest.ViOptions(1), []string(nil)
+	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
+	s := screentest.New(t, f, o, screentest.Tablet)
+	f.Alerts.New = f.Board.Mine[:1]
+	s.Update()
+	s.Update()
+	if want := i18n.T("task.arrived", taskTitle(f.Board.Mine[0].Task)); len(reported) != 1 || reported[0] != want || !s.Shows(want) {
+		t.Errorf("notifications: %q", reported)
+	}
+	f.Alerts.Due = make([]tasks.Reminder, 3)
+	s.Update()
+	if len(reported) != 2 || reported[1] != i18n.N("task.morning", 3) {
+		t.Errorf("notifications after the morning reminder: %q", reported)
+	}
+}
+
+// Assigned tasks can be found by text, status and unit.
+func TestTaskBoardFilters(t *testing.T) {
+	s := screentest.New(t, fakeWithTasks(), screentest.ViOptions(1), screentest.Tablet)
+	s.Push(newTasksPage(area(s)))
+	s.Tap(i18n.T("task.given"))
+	v := s.Top().(*taskBoard)
+	v.searchField.SetText("ngân sách")
+	v.updateQuery(func(a *tasks.Query) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
+	if want := (tasks.Query{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.Shows("Sở Tài chính") {
+		t.Errorf("query = %+v", s.Fake.Query)
+	}
+}
+
+func TestTaskScreenshots(t *testing.T) { assertScreenshots(t, taskScreens()) }
+
+func assertScreenshots(t *testing.T, screens map[string]taskScreen) {
+	for name, c := range screens {
+		t.Run(name, func(t *testing.T) {
+			s := screentest.New(t, c.fake(), c.options, c.size)
+			c.setup(s)
+			s.AssertScreenshot(name)
+		})
+	}
+}
+
+func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreens()) }
+
+func assertNotClipped(t *testing.T, screens map[string]taskScreen) {
+	uitest.RequireScreenshots(t)
+	for name, c := range screens {
+		for _, d := range uitest.Devices {
+			t.Run(name+" "+d.String(), func(t *testing.T) {
+				o := c.options
+				o.Preferences.Language, o.Preferences.Scale = d.Language, d.Scale
+				s := screentest.New(t, c.fake(), o, d.Sizes[0])
+				c.setup(s)
+				d.CheckLayout(t, s.Window.Canvas(), s.Update)
+			})
+		}
+	}
+}

@@ -1,0 +1,155 @@
+package thumbgrid
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/screentest"
+)
+
+func longReader(t *testing.T, pages int) (*screentest.Harness, *Grid) {
+	f := screentest.SignedInFake()
+	f.Doc.PageCount, f.ReaderView.Pages, f.ReaderView.Page, f.ReaderView.Position.Place.Page = pages, pages, 500, 500
+	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
+	return s, openGrid(t, s)
+}
+
+// openGrid opens the reader's pages panel and returns its grid.
+func openGrid(t testing.TB, s *screentest.Harness) *Grid {
+	s.OpenReader("m")
+	s.TypeText("g")
+	cells := screentest.LaidOut[*thumb](s)
+	if len(cells) == 0 {
+		t.Fatal("the pages panel has no thumbnails")
+	}
+	return cells[0].grid
+}
+
+// Only visible cells exist, and memory stays bounded while scrolling through a long document.
+func TestThumbsOfAThousandPages(t *testing.T) {
+	s, g := longReader(t, 1000)
+	if g.bound[500] == nil {
+		g.ScrollTo(499)
+	}
+	limit := 0
+	for offset := float32(0); offset < 60_000; offset += 400 {
+		g.ScrollToOffset(offset)
+		limit = max(limit, len(g.bound))
+		s.Drain()
+		if len(g.cache) > maxCachedThumbs || len(g.recent) > maxCachedThumbs {
+			t.Fatalf("%d thumbnails are cached", len(g.cache))
+		}
+	}
+	if limit > maxBoundCells+1 {
+		t.Errorf("%d cells are bound", limit)
+	}
+	g.mu.Lock()
+	waiting := len(g.queue)
+	g.mu.Unlock()
+	if waiting > maxQueuedThumbs {
+		t.Errorf("%d thumbnails are queued", waiting)
+	}
+	// Once scrolling stops, the visible thumbnails load. Cells out of view keep their old page.
+	clear(g.bound)
+	g.Refresh()
+	if len(g.bound) < 6 {
+		t.Fatalf("%d cells are in view", len(g.bound))
+	}
+	for deadline := time.Now().Add(20 * time.Second); ; {
+		missing := 0
+		for page, place := range g.bound {
+			if place.page == page && g.cache[page] == nil {
+				missing++
+			}
+		}
+		if missing == 0 {
+			break
+		}
+		if time.Now().After(deadline) {
+			t.Fatalf("%d visible thumbnails never loaded", missing)
+		}
+		s.RunPending(30 * time.Millisecond)
+	}
+}
+
+func TestThumbsLeadToPages(t *testing.T) {
+	s, g := longReader(t, 1000)
+	g.ScrollTo(41)
+	place := g.bound[42]
+	if place == nil {
+		t.Fatal("page 42 is not in view")
+	}
+	before := g.GetScrollOffset()
+	place.Dragged(&fyne.DragEvent{Dragged: fyne.NewDelta(0, -120)})
+	if got := g.GetScrollOffset(); got != before+120 {
+		t.Errorf("dragged from %v to %v", before, got)
+	}
+	place = g.bound[45]
+	place.Tapped(nil)
+	if !s.HasCommand("page 45") {
+		t.Errorf("commands: %v", s.Fake.Commands)
+	}
+	s.Fake.ReaderView.Page = 900
+	s.Update()
+	if g.current != 900 || g.bound[900] == nil {
+		t.Errorf("the current page is %d, or is not in view", g.current)
+	}
+}
+
+// Only annotated pages have the badge, also after a change and in reused cells.
+func TestThumbsMarkAnnotatedPages(t *testing.T) {
+	s, g := longReader(t, 1000)
+	g.ScrollTo(499)
+	check := func(written ...int) {
+		t.Helper()
+		s.Fake.InkView.AnnotatedPages = written
+		s.Update()
+		seen := 0
+		for page, place := range g.bound {
+			if place.page != page {
+				continue
+			}
+			want := slices.Contains(written, page)
+			if place.pencil.Hidden == want || place.pencilBackground.Hidden == want {
+				t.Errorf("annotated pages %v: page %d has a badge = %t", written, page, !place.pencil.Hidden)
+			}
+			if want {
+				seen++
+			}
+		}
+		if len(written) > 0 && seen == 0 {
+			t.Errorf("none of the pages %v is in view", written)
+		}
+	}
+	check()
+	check(499, 501)
+	check(500, 501)
+	g.ScrollTo(41)
+	check(42, 500)
+	check()
+}
+
+// BenchmarkThumbs scrolls through 1,000 thumbnails, a third of a row at a time.
+func BenchmarkThumbs(b *testing.B) {
+	app := test.NewApp()
+	b.Cleanup(app.Quit)
+	b.Cleanup(mainthread.Replace(func(func()) {}))
+	doc := &screentest.FakeDocument{PageCount: 1000}
+	g := New(doc, 1, func(int) {})
+	b.Cleanup(g.Close)
+	w := test.NewWindow(g.GridWrap)
+	w.Resize(fyne.NewSize(340, 640))
+	offset := float32(0)
+	for b.Loop() {
+		if offset += 55; offset > 50_000 {
+			offset = 0
+		}
+		g.ScrollToOffset(offset)
+	}
+	b.ReportMetric(float64(len(g.bound)), "places")
+}
