@@ -94,7 +94,7 @@ func (s *Harness) TopType() string { return fmt.Sprintf("%T", s.Top()) }
 func (s *Harness) Drawn() fyne.CanvasObject {
 	o := s.Window.Content()
 	for range 3 { // the layers, the ballot layout, the content
-		o = o.(*fyne.Container).Objects[0] //nolint:errcheck // a panic fails the test
+		o = o.(*fyne.Container).Objects[0]
 	}
 	return o
 }
