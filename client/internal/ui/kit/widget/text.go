@@ -72,9 +72,9 @@ func (s Style) fontSize() float32 {
 	return theme.Size(s.size())
 }
 
-// baselineShift returns how far to raise text so that the glyphs, not the font's box, are centred. Otherwise text
+// BaselineShift returns how far to raise text so that the glyphs, not the font's box, are centred. Otherwise text
 // looks too low beside an icon.
-func (s Style) baselineShift() float32 { return s.fontSize() * 0.06 }
+func (s Style) BaselineShift() float32 { return s.fontSize() * 0.06 }
 
 // Text is a label that wraps at spaces and is never truncated. A word is broken only if it is wider than the line. The
 // height follows from the width it is given.
@@ -182,7 +182,7 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 		h := t.style.Measure("Ặg").Height
 		for i, words := range wrapped {
 			SetCanvasText(t.lines[i], words, t.style)
-			render.Place(t.lines[i], 0, float32(i)*h-t.style.baselineShift(), size.Width, h)
+			render.Place(t.lines[i], 0, float32(i)*h-t.style.BaselineShift(), size.Width, h)
 			d.Children = append(d.Children, t.lines[i])
 		}
 	}

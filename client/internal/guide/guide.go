@@ -1,0 +1,196 @@
+// Package guide loads the embedded user guides as a Guide of Blocks for the client's help.
+//
+// It parses only the Markdown that the guides use: headings, paragraphs, flat lists, tables, bold, code and links. A
+// full parser (goldmark) would add 1 MB to the browser client. A test compares the two on every guide.
+package guide
+
+import (
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"phonghop/docs"
+)
+
+// File names of the guides for each role.
+const (
+	Delegate  = "dai-bieu.md"
+	Chair     = "chu-tri.md"
+	Secretary = "thu-ky.md"
+	SignIn    = "dang-nhap.md"
+)
+
+// Guide is one parsed file. It is shared and must not be modified.
+type Guide struct {
+	File   string // name within docs/vi
+	Title  string
+	Blocks []Block
+}
+
+// Block is a heading, a paragraph, a list item or a table row.
+type Block struct {
+	Anchor string // set only for a heading: the fragment that links to it
+	Marker string // set only for a list item: "•" or a number such as "2."
+	Text   []Span // nil for a table row
+	Cells  []Cell // set only for a table row
+}
+
+// Cell is a table cell with the header of its column.
+type Cell struct {
+	Header string
+	Text   []Span
+}
+
+// Span is a piece of text in one style.
+type Span struct {
+	Text       string
+	Bold, Code bool
+	Link       Link // zero if the text is not a link
+}
+
+// Link is a position in a guide. An empty Anchor means the top.
+type Link struct{ File, Anchor string }
+
+var parsedGuides = sync.OnceValue(func() (guides []Guide) {
+	paths, _ := fs.Glob(docs.Guides, "vi/*.md") // the pattern is valid
+	for _, p := range paths {
+		source, _ := docs.Guides.ReadFile(p) // an embedded file is always readable
+		guides = append(guides, parse(path.Base(p), string(source)))
+	}
+	return guides
+})
+
+// All returns every guide: first those named, in that order, then the others by file name.
+func All(first ...string) []Guide {
+	rank := func(g Guide) int {
+		if i := slices.Index(first, g.File); i >= 0 {
+			return i
+		}
+		return len(first)
+	}
+	return slices.SortedStableFunc(slices.Values(parsedGuides()), func(a, b Guide) int { return rank(a) - rank(b) })
+}
+
+// Find returns the guide with the given file name, or the zero Guide if there is none.
+func Find(file string) Guide {
+	if g := All(file)[0]; g.File == file {
+		return g
+	}
+	return Guide{}
+}
+
+// parse converts Markdown to a Guide. It skips pictures, which must be on lines of their own.
+func parse(file, source string) Guide {
+	g := Guide{File: file}
+	var headers []string // of the current table
+	for _, line := range joinWrappedLines(source) {
+		marker, rest := cutMarker(line)
+		switch {
+		case line == "":
+			headers = nil
+		case marker == "#":
+			g.Title = rest
+		case strings.HasPrefix(marker, "#"):
+			g.Blocks = append(g.Blocks, Block{Anchor: anchorOf(rest), Text: parseSpans(file, rest)})
+		case strings.HasPrefix(line, "!["), strings.HasPrefix(line, "<img"), strings.HasPrefix(line, "|-"):
+		case line[0] != '|':
+			g.Blocks = append(g.Blocks, Block{Marker: strings.Replace(marker, "-", "•", 1), Text: parseSpans(file, rest)})
+		case headers == nil:
+			headers = splitRow(line)
+		default:
+			var row Block
+			for i, cell := range splitRow(line) {
+				if i < len(headers) {
+					row.Cells = append(row.Cells, Cell{headers[i], parseSpans(file, cell)})
+				}
+			}
+			g.Blocks = append(g.Blocks, row)
+		}
+	}
+	return g
+}
+
+// joinWrappedLines returns the trimmed lines of source, with each paragraph or list item on one line.
+func joinWrappedLines(source string) (lines []string) {
+	for line := range strings.Lines(source) {
+		line = strings.TrimSpace(line)
+		marker, _ := cutMarker(line)
+		if last := len(lines) - 1; line != "" && marker == "" && line[0] != '|' && last >= 0 && lines[last] != "" && lines[last][0] != '#' {
+			lines[last] += " " + line
+		} else {
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// cutMarker splits off the "##", "-" or "2." that starts a heading or list item. marker is empty for other lines.
+func cutMarker(line string) (marker, rest string) {
+	word, rest, _ := strings.Cut(line, " ")
+	if word == "-" || word != "" && strings.Trim(word, "#") == "" || strings.TrimLeft(word, "0123456789") == "." {
+		return word, rest
+	}
+	return "", line
+}
+
+func splitRow(line string) []string {
+	cells := strings.Split(strings.Trim(line, "|"), "|")
+	for i := range cells {
+		cells[i] = strings.TrimSpace(cells[i])
+	}
+	return cells
+}
+
+// anchorOf returns the fragment that GitHub gives to a heading.
+func anchorOf(heading string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == ' ':
+			return '-'
+		case r == '-' || r == '_' || unicode.IsLetter(r) || unicode.IsNumber(r):
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, heading)
+}
+
+// parseSpans splits one line of the given file at its bold text, code and links.
+func parseSpans(file, line string) (spans []Span) {
+	for bold := false; line != ""; {
+		span := Span{Bold: bold}
+		switch {
+		case strings.HasPrefix(line, "**"):
+			bold, line = !bold, line[2:]
+			continue
+		case line[0] == '`':
+			span.Code = true
+			span.Text, line, _ = strings.Cut(line[1:], "`")
+		case line[0] == '[':
+			label, rest, _ := strings.Cut(line[1:], "](")
+			target, rest, _ := strings.Cut(rest, ")")
+			span.Text, span.Link = resolveLink(file, label, target)
+			line = rest
+		default:
+			end := 1 + strings.IndexAny(line[1:]+"*", "*`[")
+			span.Text, line = line[:end], line[end:]
+		}
+		spans = append(spans, span)
+	}
+	return spans
+}
+
+// resolveLink returns the text and target of a link in the given file. Only other guides can be opened, so the
+// location of any other page is appended to the text.
+func resolveLink(file, label, target string) (string, Link) {
+	name, anchor, _ := strings.Cut(target, "#")
+	switch {
+	case name == "":
+		name = file
+	case strings.Contains(name, "/"):
+		return label + " (" + strings.Replace(name, "../", "docs/", 1) + ")", Link{}
+	}
+	return label, Link{name, anchor}
+}

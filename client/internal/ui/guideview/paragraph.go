@@ -1,0 +1,135 @@
+package guideview
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/guide"
+	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// paragraph is wrapping text in several styles. Fyne's RichText cannot be used in a widget.Column, because it does not
+// report its height for a given width.
+type paragraph struct {
+	fynewidget.BaseWidget
+	words [][]run // a word has several runs if its style changes, as before a comma
+	// runs caches the result of wrap for width and lineHeight.
+	runs              []run
+	width, lineHeight float32
+}
+
+// run is text in one style on one line.
+type run struct {
+	text  string
+	style widget.Style
+	x, y  float32
+}
+
+func (r run) width() float32 { return r.style.Measure(r.text).Width }
+
+func newParagraph(spans []guide.Span) *paragraph {
+	p := &paragraph{words: [][]run{nil}}
+	for _, s := range spans {
+		style := widget.Style{Bold: s.Bold}
+		if s.Code {
+			style.Color = theme.Notice
+		}
+		for i, text := range strings.Split(s.Text, " ") {
+			if i > 0 {
+				p.words = append(p.words, nil)
+			}
+			if last := len(p.words) - 1; text != "" {
+				p.words[last] = append(p.words[last], run{text: text, style: style})
+			}
+		}
+	}
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// wrap positions the text within width. It breaks lines at spaces, and within a word only if that is wider than a line.
+func (p *paragraph) wrap(width float32) []run {
+	lineHeight := widget.StyleBody.Measure("Ặg").Height
+	if width == p.width && lineHeight == p.lineHeight {
+		return p.runs
+	}
+	p.runs, p.width, p.lineHeight = nil, width, lineHeight
+	var x, y float32
+	place := func(parts []run, space string) {
+		gap := widget.StyleBody.Measure(space).Width
+		if x > 0 && x+gap+totalWidth(parts) > width {
+			x, y, gap = 0, y+lineHeight, 0
+		}
+		for _, part := range parts {
+			if last := len(p.runs) - 1; x > 0 && p.runs[last].style == part.style {
+				p.runs[last].text += space + part.text
+			} else {
+				if x > 0 {
+					x = p.runs[last].x + p.runs[last].width() // kerning makes the sum of word widths inexact
+				} else {
+					gap = 0
+				}
+				p.runs = append(p.runs, run{part.text, part.style, x + gap, y})
+			}
+			x, gap, space = x+gap+part.width(), 0, ""
+		}
+	}
+	for _, word := range p.words {
+		if totalWidth(word) <= width {
+			place(word, " ")
+			continue
+		}
+		space := " "
+		for _, part := range word {
+			for _, r := range part.text {
+				place([]run{{text: string(r), style: part.style}}, space)
+				space = ""
+			}
+		}
+	}
+	return p.runs
+}
+
+func totalWidth(runs []run) (width float32) {
+	for _, r := range runs {
+		width += r.width()
+	}
+	return width
+}
+
+// HeightFor implements widget.Wrapping.
+func (p *paragraph) HeightFor(width float32) float32 {
+	if runs := p.wrap(width); len(runs) > 0 {
+		return runs[len(runs)-1].y + p.lineHeight
+	}
+	return 0
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *paragraph) CreateRenderer() fyne.WidgetRenderer {
+	r := &render.Renderer{Size: p.Size, OnRefresh: func() {}}
+	r.OnLayout = func(size fyne.Size) {
+		runs := p.wrap(size.Width)
+		for len(r.Children) < len(runs) {
+			r.Children = append(r.Children, &canvas.Text{})
+		}
+		r.Children = r.Children[:len(runs)]
+		for i, run := range runs {
+			text := r.Children[i].(*canvas.Text)
+			widget.SetCanvasText(text, run.text, run.style)
+			render.Place(text, run.x, run.y-run.style.BaselineShift(), run.width(), p.lineHeight)
+		}
+	}
+	r.OnMinSize = func() fyne.Size {
+		if p.Size().Width == 0 {
+			return fyne.Size{}
+		}
+		return fyne.NewSize(0, p.HeightFor(p.Size().Width))
+	}
+	return r.Init()
+}

@@ -1,0 +1,132 @@
+package guideview
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/guide"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/uitest"
+)
+
+var (
+	phone  = fyne.NewSize(360, 720)
+	tablet = fyne.NewSize(1024, 768)
+	light  = theme.Options{Mode: theme.Light}
+)
+
+func show(t *testing.T, at guide.Link, o theme.Options, size fyne.Size, onOpen func(guide.Link)) (*View, fyne.Canvas) {
+	t.Helper()
+	theme.Apply(test.NewTempApp(t), o)
+	w := test.NewTempWindow(t, nil)
+	w.SetPadded(false)
+	w.Resize(size)
+	v := New(at, onOpen)
+	w.SetContent(v)
+	return v, w.Canvas()
+}
+
+func visibleLines(c fyne.Canvas) (lines []string) {
+	for _, e := range uitest.VisibleElements(c) {
+		if e.Kind == "line" {
+			lines = append(lines, e.Text)
+		}
+	}
+	return lines
+}
+
+// Each guide is shown in a window tall enough for all of it, at the narrowest width and the largest text.
+func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
+	squeeze := func(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), "")) }
+	for _, g := range guide.All() {
+		t.Run(g.File, func(t *testing.T) {
+			_, c := show(t, guide.Link{File: g.File}, theme.Options{Scale: 2}, fyne.NewSize(320, 100_000), nil)
+			for _, problem := range uitest.LayoutProblems(c) {
+				t.Error(problem)
+			}
+			shown := squeeze(strings.Join(visibleLines(c), ""))
+			for _, markup := range []string{"**", "`", "](", "![", "<", "|", "#", ".png"} {
+				if strings.Contains(shown, markup) {
+					t.Errorf("%q is visible", markup)
+				}
+			}
+			for _, b := range g.Blocks {
+				spans := append([]guide.Span{{Text: b.Marker}}, b.Text...)
+				for _, cell := range b.Cells {
+					spans = slices.Concat(spans, []guide.Span{{Text: cell.Header}}, cell.Text)
+				}
+				for _, s := range spans {
+					if !strings.Contains(shown, squeeze(strings.Trim(s.Text, " ·,.()"))) {
+						t.Errorf("%q is not visible", s.Text)
+					}
+				}
+			}
+		})
+	}
+}
+
+func tap(t *testing.T, c fyne.Canvas, label string) {
+	t.Helper()
+	for _, e := range uitest.VisibleElements(c) {
+		if e.Kind == "widget.Button" && e.Text == label {
+			test.TapCanvas(c, fyne.NewPos(float32(e.X+e.W/2), float32(e.Y+e.H/2)))
+			return
+		}
+	}
+	t.Fatalf("no button %q among %q", label, visibleLines(c))
+}
+
+func TestLinks(t *testing.T) {
+	var opened []guide.Link
+	_, c := show(t, guide.Link{File: guide.Secretary}, light, phone, func(to guide.Link) { opened = append(opened, to) })
+	tap(t, c, "Hướng dẫn quản trị")
+	want := guide.Link{File: "quan-tri.md", Anchor: "cán-bộ-và-mã-pin"}
+	tap(t, c, "Biểu quyết")
+	if !slices.Equal(opened, []guide.Link{want}) {
+		t.Errorf("opened %v, want only %v", opened, want)
+	}
+	if top := visibleLines(c)[:2]; !slices.Contains(top, "Chuẩn bị biểu quyết") {
+		t.Errorf("a link within the guide scrolled to %q", top)
+	}
+	_, c = show(t, want, light, phone, nil)
+	if top := visibleLines(c)[:2]; !slices.Contains(top, "Cán bộ và mã PIN") {
+		t.Errorf("the other guide starts at %q", top)
+	}
+}
+
+func TestKeysScroll(t *testing.T) {
+	v, _ := show(t, guide.Link{File: guide.Chair}, light, phone, nil)
+	for _, step := range []struct {
+		key  fyne.KeyName
+		want float32
+	}{{fyne.KeyDown, 48}, {fyne.KeyA, 48}, {fyne.KeyEnd, v.scroll.Content.Size().Height - phone.Height}, {fyne.KeyHome, 0}, {fyne.KeyPageDown, 648}} {
+		v.HandleKey(&fyne.KeyEvent{Name: step.key})
+		if got := v.scroll.Offset.Y; max(got-step.want, step.want-got) > 0.5 {
+			t.Errorf("%s: offset %v, want %v", step.key, got, step.want)
+		}
+	}
+}
+
+func TestScreenshots(t *testing.T) {
+	for _, s := range []struct {
+		name    string
+		at      guide.Link
+		options theme.Options
+		size    fyne.Size
+	}{
+		{"delegate-phone", guide.Link{File: guide.Delegate}, light, phone},
+		{"steps-phone-200", guide.Link{File: guide.Delegate, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phone},
+		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phone},
+		{"secretary-tablet", guide.Link{File: guide.Secretary}, light, tablet},
+	} {
+		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+			_, c := show(t, s.at, o, size, nil)
+			return c
+		})
+	}
+}

@@ -1,0 +1,9 @@
+// Package docs embeds the Vietnamese user guides, so that the client's help shows the same files as the documentation.
+package docs
+
+import "embed"
+
+// Guides holds the files vi/*.md. Their pictures are left out, because every browser downloads the whole client.
+//
+//go:embed vi/*.md
+var Guides embed.FS
