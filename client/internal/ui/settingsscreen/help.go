@@ -8,6 +8,8 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/guide"
+	"phonghop/client/internal/ui/guideview"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -16,7 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// helpPage summarizes what each role can do and lists the keyboard shortcuts.
+// helpPage lists the user guides, quick tips for each role and the keyboard shortcuts.
 type helpPage struct {
 	shell.BaseView
 	*Area
@@ -25,7 +27,8 @@ type helpPage struct {
 
 // OpenHelp shows the help, unless it is already shown.
 func (a *Area) OpenHelp() {
-	if _, open := a.Shell.Top().(*helpPage); open {
+	switch a.Shell.Top().(type) {
+	case *helpPage, *guidePage:
 		return
 	}
 	a.Shell.Push(&helpPage{Area: a, scroll: pane.NewScroll()})
@@ -78,12 +81,35 @@ func (v *helpPage) Title() string { return i18n.T("help.inside") }
 func (v *helpPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, i18n.T("help.inside"))
 	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
+		sections := append(v.guideSection(), v.roleSections()...)
 		if wide {
 			keys := widget.NewScroll(widget.Inset(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
-			return pane.WithSidebar(pane.ScrollBody(v.scroll, pane.ListWidth, v.roleSections()...), keys, 440)
+			return pane.WithSidebar(pane.ScrollBody(v.scroll, pane.ListWidth, sections...), keys, 440)
 		}
-		return pane.ScrollBody(v.scroll, pane.ListWidth, append(v.roleSections(), v.shortcutSection()...)...)
+		return pane.ScrollBody(v.scroll, pane.ListWidth, append(sections, v.shortcutSection()...)...)
 	}), nil)
+}
+
+// guideSection lists all guides, starting with those for the user's roles.
+func (v *helpPage) guideSection() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("help.guides"), widget.StyleHeading)}
+	if i18n.Current() != i18n.Vietnamese {
+		out = append(out, widget.NewText(i18n.T("help.guides_language"), widget.StyleBody))
+	}
+	var first []string
+	roles := v.roles()
+	if slices.Contains(roles, "role.chair") {
+		first = append(first, guide.Chair)
+	}
+	if slices.Contains(roles, "role.secretary") {
+		first = append(first, guide.Secretary)
+	}
+	for _, g := range guide.All(append(first, guide.Delegate, guide.SignIn)...) {
+		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, Chevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })
+		card.OnFocus(func() { v.scroll.Reveal(card) })
+		out = append(out, card)
+	}
+	return out
 }
 
 func (v *helpPage) roleSections() []fyne.CanvasObject {
@@ -103,4 +129,25 @@ func (v *helpPage) shortcutSection() []fyne.CanvasObject {
 		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(i18n.T(k[1]), widget.StyleSecondary)))
 	}
 	return out
+}
+
+// guidePage shows one user guide. It keeps its view, so that Back returns to the same position.
+type guidePage struct {
+	shell.BaseView
+	*Area
+	view *guideview.View
+}
+
+func (a *Area) openGuide(at guide.Link) {
+	a.Shell.Push(&guidePage{Area: a, view: guideview.New(at, a.openGuide)})
+}
+
+func (v *guidePage) Model() any { return i18n.Current() }
+
+func (v *guidePage) Title() string { return i18n.T("help.inside") }
+
+func (v *guidePage) TypedKey(e *fyne.KeyEvent) { v.view.HandleKey(e) }
+
+func (v *guidePage) Draw() fyne.CanvasObject {
+	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.view, nil)
 }

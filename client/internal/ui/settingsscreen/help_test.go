@@ -1,11 +1,19 @@
 package settingsscreen
 
 import (
+	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/guide"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestHelp(t *testing.T) {
@@ -29,4 +37,49 @@ func TestHelp(t *testing.T) {
 	if got := (&helpPage{Area: area(s)}).roles(); len(got) != 2 {
 		t.Errorf("a delegate's roles: %v", got)
 	}
+}
+
+func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
+	for role, want := range map[meeting.Role]string{meeting.Chair: guide.Chair, meeting.Secretary: guide.Secretary, "": guide.Delegate} {
+		f := screentest.SignedInFake()
+		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Functions: []meeting.Role{role}}}}
+		s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
+		area(s).OpenHelp()
+		if got := screentest.LaidOut[*widget.Card](s)[0].Data().Title; got != guide.Find(want).Title {
+			t.Errorf("role %q: the first guide is %q, want %s", role, got, want)
+		}
+	}
+}
+
+func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
+	s := screentest.New(t, &screentest.Fake{CurrentStage: device.StageRooms}, screentest.EnOptions(theme.Light), screentest.Phone)
+	s.OpenSettings()
+	s.Tap("Help")
+	if !s.Shows("in Vietnamese") {
+		t.Error("the language of the guides is not mentioned")
+	}
+	for _, g := range guide.All() {
+		s.Tap(g.Title)
+		if _, ok := s.Top().(*guidePage); !ok || !s.Shows(g.Title) {
+			t.Fatalf("%s did not open; top view = %T", g.File, s.Top())
+		}
+		s.PressKey(fyne.KeyF1) // must not open a second help
+		s.PressKey(fyne.KeyEscape)
+	}
+}
+
+func TestBackFromALinkedGuideKeepsThePosition(t *testing.T) {
+	s := screentest.New(t, screentest.SignedInFake(), screentest.ViOptions(1), screentest.Phone)
+	area(s).openGuide(guide.Link{File: guide.Chair, Anchor: "kết-luận-và-giao-việc"})
+	expectHeading := func(text string) {
+		t.Helper()
+		if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == text }) {
+			t.Errorf("heading %q is not visible", text)
+		}
+	}
+	expectHeading("Kết luận và giao việc")
+	s.Tap("Các bước")
+	expectHeading("Giao việc và theo dõi")
+	s.PressKey(fyne.KeyEscape)
+	expectHeading("Kết luận và giao việc")
 }

@@ -65,8 +65,11 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	if v.Shell.Options.ToggleFullScreen != nil {
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.Outlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
-	if v.me.ID != "" {
-		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("help.inside"), widget.Outlined, v.OpenHelp).WithIcon(icons.Info),
+	help := widget.NewButton(i18n.T("help.inside"), widget.Outlined, v.OpenHelp).WithIcon(icons.Info)
+	if v.me.ID == "" {
+		objects = append(objects, widget.Flow(theme.Gap, help))
+	} else {
+		objects = append(objects, widget.Flow(theme.Gap, help,
 			widget.NewButton(i18n.T("signin.change_pin"), widget.Outlined, func() { v.Shell.Push(newChangePINPage(v.Area)) }).WithIcon(icons.KeyRound)))
 		out := widget.NewButton(i18n.T("signin.sign_out"), widget.Danger, v.confirmSignOut).WithIcon(icons.LogOut)
 		objects = append(objects, widget.Inset(0, 8, widget.Divider()), widget.Flow(theme.Gap, out))

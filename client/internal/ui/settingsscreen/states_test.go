@@ -3,6 +3,7 @@ package settingsscreen
 import (
 	"testing"
 
+	"phonghop/client/internal/guide"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -21,6 +22,7 @@ func screenCases() []screentest.Case {
 	return []screentest.Case{
 		{"help-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { area(s).OpenHelp() }},
 		{"help-en-phone", screentest.SignedInFake, screentest.EnOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { area(s).OpenHelp() }},
+		{"guide-vi-phone", screentest.SignedInFake, screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) { area(s).openGuide(guide.Link{File: guide.Delegate}) }},
 		{"settings-vi-phone", screentest.SignedInFake, screentest.ViOptions(1), screentest.Phone, func(s *screentest.Harness) { s.OpenSettings() }},
 		{"own-pin-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newChangePINPage(area(s))) }},
 		{"own-pin-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone, func(s *screentest.Harness) { s.Push(newChangePINPage(area(s))) }},
