@@ -16,23 +16,23 @@ const unfitPeriod = 5 * time.Minute
 // It counts only time in which its own heartbeats succeeded. After a database outage or
 // a pause of this node, every other node therefore has a full lease to reconnect.
 type detector struct {
-	timeouts Timeouts
-	last     time.Time                // of the previous view
-	uptime   time.Duration            // counted time since the first view
-	members  map[string]observation   // by Member.ID
-	orphans  map[string]orphan        // by room name
-	unfit    map[string]time.Duration // by Member.ID: the uptime when it was marked
+	timeouts   Timeouts
+	lastViewAt time.Time                // of the previous view
+	uptime     time.Duration            // counted time since the first view
+	members    map[string]observation   // by Member.ID
+	orphans    map[string]orphan        // by room name
+	unfit      map[string]time.Duration // by Member.ID: the uptime when it was marked
 }
 
 // observation is what the detector knows about one run of a node.
 type observation struct {
 	heartbeats int64         // 0 if the node owns rooms but has no Member entry
 	lease      time.Duration // that node's setting, not ours
-	silent     time.Duration // at most the real time since heartbeats was first seen
+	silentFor  time.Duration // at most the real time since heartbeats was first seen
 	firstSeen  time.Duration // the uptime then
 }
 
-func (o observation) expired() bool { return o.silent >= o.lease }
+func (o observation) expired() bool { return o.silentFor >= o.lease }
 
 // orphan is how long a room has had no live owner in one term.
 type orphan struct {
@@ -42,13 +42,13 @@ type orphan struct {
 
 // observe records a view. now must not be earlier than the view's arrival.
 func (d *detector) observe(v View, now time.Time) {
-	if d.last.IsZero() {
-		d.last, d.orphans, d.unfit = now, map[string]orphan{}, map[string]time.Duration{}
+	if d.lastViewAt.IsZero() {
+		d.lastViewAt, d.orphans, d.unfit = now, map[string]orphan{}, map[string]time.Duration{}
 	}
-	elapsed := now.Sub(d.last)
+	elapsed := now.Sub(d.lastViewAt)
 	outage := elapsed > d.timeouts.Request+d.timeouts.Heartbeat/2
 	elapsed = min(elapsed, 2*d.timeouts.Heartbeat)
-	d.last = now
+	d.lastViewAt = now
 	d.uptime += elapsed
 	maps.DeleteFunc(d.unfit, func(_ string, at time.Duration) bool { return d.uptime-at > unfitPeriod })
 	d.observeMembers(v, elapsed, outage)
@@ -81,7 +81,7 @@ func (d *detector) observeMembers(v View, elapsed time.Duration, outage bool) {
 			o.firstSeen = before.firstSeen
 		}
 		if known && before.heartbeats == o.heartbeats && (!outage || before.expired()) {
-			o.silent = before.silent + elapsed
+			o.silentFor = before.silentFor + elapsed
 		}
 		current[id] = o
 	}
@@ -126,13 +126,13 @@ func (d *detector) plan(v View, self string) (wanted []Room, overloaded bool) {
 		}
 	}
 	for _, r := range free {
-		to := leastLoaded(load)
-		load[to]++
+		planned := leastLoaded(load)
+		load[planned]++
 		abandoned := d.orphans[r.Name].duration >= d.timeouts.Lease
-		if abandoned && to != self && d.settled(to) {
-			d.unfit[to] = d.uptime
+		if abandoned && planned != self && d.settled(planned) {
+			d.unfit[planned] = d.uptime
 		}
-		if abandoned || to == self {
+		if abandoned || planned == self {
 			wanted = append(wanted, r)
 		}
 	}

@@ -58,8 +58,8 @@ func (c *fleet) heartbeat(id string) {
 }
 
 // step advances the time. Every running node that is not paused sends a heartbeat.
-func (c *fleet) step(passed time.Duration, paused func(id string) bool) {
-	c.now = c.now.Add(passed)
+func (c *fleet) step(elapsed time.Duration, paused func(id string) bool) {
+	c.now = c.now.Add(elapsed)
 	for id := range c.detectors {
 		if !paused(id) {
 			c.heartbeat(id)
@@ -94,13 +94,13 @@ func (c *fleet) acquire() map[string]int {
 	return wantedBy
 }
 
-func none(string) bool { return false }
+func neverPaused(string) bool { return false }
 
 // settle runs without faults for two leases, and sums the results of acquire.
 func (c *fleet) settle() map[string]int {
 	wantedBy := map[string]int{}
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
-		c.step(testTimeouts.Heartbeat, none)
+		c.step(testTimeouts.Heartbeat, neverPaused)
 		for name, n := range c.acquire() {
 			wantedBy[name] += n
 		}
@@ -123,7 +123,7 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 			case 2:
 				c.view.Members = nil // as after the upgrade from an unlogged table
 			case 3:
-				c.step(time.Duration(rapid.IntRange(0, 10_000).Draw(t, "away"))*time.Millisecond, none)
+				c.step(time.Duration(rapid.IntRange(0, 10_000).Draw(t, "away"))*time.Millisecond, neverPaused)
 			default:
 				c.step(testTimeouts.Heartbeat, func(id string) bool { return addressOf(id) == address(one) })
 				c.acquire()
@@ -186,13 +186,13 @@ func TestOutageMovesNoRooms(t *testing.T) {
 			for long := time.Duration(0); long < testTimeouts.Request; long += testTimeouts.Heartbeat {
 				steps = append(steps, testTimeouts.Heartbeat)
 			}
-			for _, passed := range steps {
-				c.step(passed, isLate)
+			for _, elapsed := range steps {
+				c.step(elapsed, isLate)
 				if n := len(c.acquire()); n > 0 {
 					t.Fatalf("%d rooms are taken", n)
 				}
 			}
-			c.step(testTimeouts.Heartbeat, none)
+			c.step(testTimeouts.Heartbeat, neverPaused)
 		}
 	})
 }
@@ -200,7 +200,7 @@ func TestOutageMovesNoRooms(t *testing.T) {
 func TestAbandonedRoomIsOfferedToAll(t *testing.T) {
 	c := newFleet(3, 1)
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
-		c.step(testTimeouts.Heartbeat, none)
+		c.step(testTimeouts.Heartbeat, neverPaused)
 	}
 	if n := c.acquire()["r0"]; n != 3 {
 		t.Errorf("%d nodes want it", n)

@@ -125,17 +125,17 @@ func (n *Node) servePeer(ctx context.Context, raw net.Conn) {
 
 // splice copies in both directions until both have ended, and closes a and b.
 func splice(a, b net.Conn) {
-	var both sync.WaitGroup
-	pass := func(to, from net.Conn) {
+	var wg sync.WaitGroup
+	copyTo := func(to, from net.Conn) {
 		if _, err := io.Copy(to, from); err != nil {
 			_, _ = a.Close(), b.Close()
 			return
 		}
 		_ = closeWrite(to) // it may be closed already
 	}
-	both.Go(func() { pass(a, b) })
-	both.Go(func() { pass(b, a) })
-	both.Wait()
+	wg.Go(func() { copyTo(a, b) })
+	wg.Go(func() { copyTo(b, a) })
+	wg.Wait()
 	_, _ = a.Close(), b.Close()
 }
 

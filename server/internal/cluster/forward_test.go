@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// pair returns both ends of a loopback TCP connection.
-func pair(t *testing.T) (near, far *net.TCPConn) {
+// tcpPair returns both ends of a loopback TCP connection.
+func tcpPair(t *testing.T) (near, far *net.TCPConn) {
 	t.Helper()
 	var lc net.ListenConfig
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -31,8 +31,8 @@ func pair(t *testing.T) (near, far *net.TCPConn) {
 
 // A forwarded connection keeps the client's address and supports half-close.
 func TestForwardedConnection(t *testing.T) {
-	client, accepted := pair(t)
-	out, in := pair(t)
+	client, accepted := tcpPair(t)
+	out, in := tcpPair(t)
 	if err := writeHeader("secret", accepted, out, "xa_1"); err != nil {
 		t.Fatal(err)
 	}
@@ -62,24 +62,24 @@ func TestForwardedConnection(t *testing.T) {
 }
 
 func TestPeerPortRejectsOutsiders(t *testing.T) {
-	connect := func(with, here string) error {
-		out, in := pair(t)
-		if with == "" {
+	connect := func(sentSecret, localSecret string) error {
+		out, in := tcpPair(t)
+		if sentSecret == "" {
 			if _, err := out.Write([]byte("\x16\x03\x01 a ClientHello")); err != nil {
 				t.Fatal(err)
 			}
-		} else if err := writeHeader(with, out, out, "xa_1"); err != nil {
+		} else if err := writeHeader(sentSecret, out, out, "xa_1"); err != nil {
 			t.Fatal(err)
 		}
-		_, _, err := readHeader(here, in)
+		_, _, err := readHeader(localSecret, in)
 		return err
 	}
 	if err := connect("secret", "secret"); err != nil {
 		t.Errorf("a peer: %v", err)
 	}
-	for _, with := range []string{"", "guessed"} {
-		if err := connect(with, "secret"); !errors.Is(err, errNotPeer) {
-			t.Errorf("an outsider with %q: %v", with, err)
+	for _, sentSecret := range []string{"", "guessed"} {
+		if err := connect(sentSecret, "secret"); !errors.Is(err, errNotPeer) {
+			t.Errorf("an outsider with %q: %v", sentSecret, err)
 		}
 	}
 	if err := connect("", ""); !errors.Is(err, errNotPeer) {

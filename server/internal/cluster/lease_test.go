@@ -17,8 +17,8 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 	simulate(t, 1, func(t *testing.T, s *sim) {
 		a, b := s.ownerAndPeer()
 		socket := s.connect(1, 0)
-		if who := socket.state(); who != a.Address {
-			t.Fatalf("%q answers", who)
+		if servedBy := socket.state(); servedBy != a.Address {
+			t.Fatalf("%q answers", servedBy)
 		}
 		a.registry.cut.Store(true)
 		_ = b.PeerListener.Close()
@@ -27,14 +27,14 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 			t.Errorf("the idle socket ended after %s: %v", time.Since(cut), err)
 		}
 		time.Sleep(time.Minute)
-		if who := s.connect(2, 0).state(); who != b.Address {
-			t.Errorf("the owner is %q", who)
+		if servedBy := s.connect(2, 0).state(); servedBy != b.Address {
+			t.Errorf("the owner is %q", servedBy)
 		}
-		if who := s.connect(1, 0).state(); who != "" {
-			t.Errorf("stale state from %q", who)
+		if servedBy := s.connect(1, 0).state(); servedBy != "" {
+			t.Errorf("stale state from %q", servedBy)
 		}
-		if who := s.connect(1, 0).ask("document"); who != a.Address {
-			t.Errorf("a document comes from %q", who)
+		if servedBy := s.connect(1, 0).ask("document"); servedBy != a.Address {
+			t.Errorf("a document comes from %q", servedBy)
 		}
 	})
 }
@@ -105,12 +105,12 @@ func TestOwnersLeaseSettingApplies(t *testing.T) {
 		a, b := s.ownerAndPeer(longLease)
 		defer a.registry.pause()()
 		time.Sleep(9 * time.Second)
-		if who := s.connect(2, 0).state(); who != a.Address {
-			t.Errorf("%q answers during the owner's lease", who)
+		if servedBy := s.connect(2, 0).state(); servedBy != a.Address {
+			t.Errorf("%q answers during the owner's lease", servedBy)
 		}
 		time.Sleep(2 * time.Second)
-		if who := s.connect(2, 0).state(); who != b.Address {
-			t.Errorf("%q answers after the owner's lease", who)
+		if servedBy := s.connect(2, 0).state(); servedBy != b.Address {
+			t.Errorf("%q answers after the owner's lease", servedBy)
 		}
 	})
 }
@@ -134,8 +134,8 @@ func TestDatabaseOutage(t *testing.T) {
 		time.Sleep(time.Second)
 		a.registry.silent.Store(false)
 		back := time.Now()
-		if who := s.retry(2, 0); who != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
-			t.Errorf("%q answers after %s", who, time.Since(back))
+		if servedBy := s.retry(2, 0); servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
+			t.Errorf("%q answers after %s", servedBy, time.Since(back))
 		}
 		time.Sleep(5 * time.Second)
 		if counts, acquisitions := s.distribution(); !slices.Equal(counts, []int{1, 0}) || acquisitions != 1 {
@@ -152,14 +152,14 @@ func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
 		a.registry.cut.Store(true)
 		time.Sleep(5 * time.Second)
 		for room := range 2 { // one of them needs a second hop
-			if who := s.connect(1, room).state(); who == "" || who == a.Address || who != s.connect(2, room).state() {
-				t.Errorf("room %d: %q answers", room, who)
+			if servedBy := s.connect(1, room).state(); servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).state() {
+				t.Errorf("room %d: %q answers", room, servedBy)
 			}
 		}
 		a.registry.cut.Store(false)
 		time.Sleep(time.Second)
-		if who := s.connect(1, 0).state(); who == "" || len(a.Rooms()) != 0 {
-			t.Errorf("after the repair %q answers, and the node has %v", who, a.Rooms())
+		if servedBy := s.connect(1, 0).state(); servedBy == "" || len(a.Rooms()) != 0 {
+			t.Errorf("after the repair %q answers, and the node has %v", servedBy, a.Rooms())
 		}
 	})
 }

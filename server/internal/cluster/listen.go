@@ -55,7 +55,7 @@ func (n *Node) updateRoutes(ctx context.Context, d *detector, rooms []Room) {
 
 var errNoSharedPort = errors.New("a room has a host name, but --listen has no port; set for example --listen :8443")
 
-// openPort requires n.mu.
+// openPort starts listening for clients on port, unless it already does or failed recently. The caller must hold n.mu.
 func (n *Node) openPort(ctx context.Context, port int) {
 	if n.listeners[port] != nil || time.Now().Before(n.listenAfter[port]) {
 		return
@@ -135,8 +135,8 @@ func (n *Node) Misdirected(room string, r *http.Request) bool {
 	if !ok || local.Port != n.SharedPort {
 		return false
 	}
-	to := n.lookup(local.Port, withoutPort(r.Host))
-	return to != nil && to.room != room
+	addressed := n.lookup(local.Port, withoutPort(r.Host))
+	return addressed != nil && addressed.room != room
 }
 
 func withoutPort(host string) string {
@@ -155,35 +155,35 @@ const (
 // request. The returned connection replays what was read. host is "" if the client sent
 // no name; ok is false if it speaks neither protocol.
 func peekHost(c net.Conn) (replay net.Conn, host string, ok bool) {
-	var seen bytes.Buffer
+	var consumed bytes.Buffer
 	_ = c.SetReadDeadline(time.Now().Add(headerTimeout)) // if this fails, so does the read
-	in := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeek), &seen))
-	if first, err := in.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
+	reader := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeek), &consumed))
+	if first, err := reader.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
 		config := &tls.Config{MinVersion: tls.VersionTLS12, GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 			host, ok = hello.ServerName, true
 			return nil, io.EOF // the room's owner does the handshake
 		}}
-		_ = tls.Server(readOnlyConn{replayConn{c, in}}, config).HandshakeContext(context.Background())
-	} else if r, err := http.ReadRequest(in); err == nil {
+		_ = tls.Server(readOnlyConn{replayConn{c, reader}}, config).HandshakeContext(context.Background())
+	} else if r, err := http.ReadRequest(reader); err == nil {
 		host, ok = withoutPort(r.Host), true
 	}
 	_ = c.SetReadDeadline(time.Time{})
-	return replayConn{c, io.MultiReader(&seen, c)}, host, ok
+	return replayConn{c, io.MultiReader(&consumed, c)}, host, ok
 }
 
-// replayConn reads from in instead of the connection.
+// replayConn reads from reader instead of the connection.
 type replayConn struct {
 	net.Conn
-	in io.Reader
+	reader io.Reader
 }
 
 // Read implements net.Conn.
-func (c replayConn) Read(p []byte) (int, error) { return c.in.Read(p) }
+func (c replayConn) Read(p []byte) (int, error) { return c.reader.Read(p) }
 
 // CloseWrite lets splice half-close the connection.
 func (c replayConn) CloseWrite() error { return closeWrite(c.Conn) }
 
-// readOnlyConn keeps the alert of the aborted handshake from the client.
+// readOnlyConn discards writes, so that the client does not get the alert of the aborted handshake.
 type readOnlyConn struct{ net.Conn }
 
 // Write implements net.Conn.

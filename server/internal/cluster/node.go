@@ -52,20 +52,20 @@ type Node struct {
 	running     sync.WaitGroup // tenants
 	background  sync.WaitGroup // accept loops and probes
 
-	mu            sync.Mutex
-	lastHeartbeat time.Time     // when the last successful heartbeat was sent
-	heartbeatDone chan struct{} // closed at the next successful heartbeat
-	partitioned   time.Time     // since when only other nodes reach the database, or zero
-	relay         string        // address of the peer that gets all clients meanwhile, or ""
-	draining      bool
-	secret        string
-	peers         []Member             // live, and not draining
-	listeners     map[int]net.Listener // by port
-	listenAfter   map[int]time.Time    // retry times of ports that could not be opened
-	endpoints     map[endpoint]*route
-	routes        map[string]*route    // by room name
-	tenants       map[string]*tenant   // by room name
-	openAfter     map[string]time.Time // earliest time to acquire a room again
+	mu               sync.Mutex
+	lastHeartbeat    time.Time     // when the last successful heartbeat was sent
+	heartbeatDone    chan struct{} // closed at the next successful heartbeat
+	partitionedSince time.Time     // since when only other nodes reach the database, or zero
+	relay            string        // address of the peer that gets all clients meanwhile, or ""
+	draining         bool
+	secret           string
+	peers            []Member             // live, and not draining
+	listeners        map[int]net.Listener // by port
+	listenAfter      map[int]time.Time    // retry times of ports that could not be opened
+	endpoints        map[endpoint]*route
+	routes           map[string]*route    // by room name
+	tenants          map[string]*tenant   // by room name
+	openAfter        map[string]time.Time // earliest time to acquire a room again
 }
 
 // New returns a Node that does nothing until Run is called.
@@ -126,11 +126,11 @@ func (n *Node) Run(ctx context.Context) error {
 func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) error {
 	tick := time.NewTicker(n.Timeouts.Heartbeat)
 	defer tick.Stop()
-	drained, failing, me := make(chan struct{}), false, n.self
-	me.Joining = true
+	drained, failing, self := make(chan struct{}), false, n.self
+	self.Joining = true
 	for {
-		me.Heartbeats++ // also after an error: that attempt may have been committed and seen
-		err := n.heartbeat(ctx, me)
+		self.Heartbeats++ // also after an error: that attempt may have been committed and seen
+		err := n.heartbeat(ctx, self)
 		switch {
 		case errors.Is(err, ErrReplaced):
 			n.updateLeases(nil, time.Time{})
@@ -142,10 +142,10 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 			n.Log.Info("cluster heartbeat succeeds again")
 		}
 		failing = err != nil
-		me.Joining = me.Joining && failing
+		self.Joining = self.Joining && failing
 		select {
 		case <-shutdown:
-			shutdown, me.Draining = nil, true
+			shutdown, self.Draining = nil, true
 			go func() { n.drain(); close(drained) }()
 		case <-drained:
 			n.deregister(ctx)
@@ -155,11 +155,11 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 	}
 }
 
-func (n *Node) heartbeat(ctx context.Context, me Member) error {
-	call, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
+func (n *Node) heartbeat(ctx context.Context, self Member) error {
+	callCtx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
 	defer cancel()
 	sent := time.Now()
-	v, err := n.Registry.Heartbeat(call, me)
+	v, err := n.Registry.Heartbeat(callCtx, self)
 	if err != nil {
 		n.checkPartition(ctx)
 		return err

@@ -24,8 +24,8 @@ func TestNodesShareRoomsAndForward(t *testing.T) {
 			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
 		}
 		for room := range 7 {
-			who := s.connect(1, room).state()
-			if who == "" || s.connect(2, room).state() != who || s.connect(3, room).state() != who {
+			servedBy := s.connect(1, room).state()
+			if servedBy == "" || s.connect(2, room).state() != servedBy || s.connect(3, room).state() != servedBy {
 				t.Errorf("room %d does not have one owner", room)
 			}
 		}
@@ -42,22 +42,22 @@ func TestPausedNodeLosesItsRooms(t *testing.T) {
 		resume := a.registry.pause()
 		defer resume()
 		time.Sleep(testTimeouts.Lease + 2*testTimeouts.Heartbeat)
-		if who := s.connect(2, 0).state(); who != b.Address {
-			t.Errorf("the owner is %q", who)
+		if servedBy := s.connect(2, 0).state(); servedBy != b.Address {
+			t.Errorf("the owner is %q", servedBy)
 		}
-		if who := forwarded.ask("document"); who != "" {
-			t.Errorf("a client is still forwarded to %q", who)
+		if servedBy := forwarded.ask("document"); servedBy != "" {
+			t.Errorf("a client is still forwarded to %q", servedBy)
 		}
-		if who := s.connect(1, 0).state(); who != "" {
-			t.Errorf("stale state from %q", who)
+		if servedBy := s.connect(1, 0).state(); servedBy != "" {
+			t.Errorf("stale state from %q", servedBy)
 		}
 		resume()
 		time.Sleep(time.Second)
-		if who := direct.ask("document"); who != "" {
-			t.Errorf("%q keeps a connection to a room that it knows it has lost", who)
+		if servedBy := direct.ask("document"); servedBy != "" {
+			t.Errorf("%q keeps a connection to a room that it knows it has lost", servedBy)
 		}
-		if who := s.retry(1, 0); who != b.Address {
-			t.Errorf("the old owner routes to %q", who)
+		if servedBy := s.retry(1, 0); servedBy != b.Address {
+			t.Errorf("the old owner routes to %q", servedBy)
 		}
 	})
 }
@@ -71,8 +71,8 @@ func TestShortPauseKeepsConnections(t *testing.T) {
 			time.Sleep(time.Second)
 			resume()
 			time.Sleep(testTimeouts.Heartbeat)
-			if who := c.state(); who != a.Address {
-				t.Fatalf("%q answers", who)
+			if servedBy := c.state(); servedBy != a.Address {
+				t.Fatalf("%q answers", servedBy)
 			}
 		}
 	})
@@ -100,8 +100,8 @@ func TestAnotherNodeOpensARoomThatFailed(t *testing.T) {
 		s.start(1, busy, func(n *simNode) { n.failOpen = "r0" })
 		b := s.start(2, busy)
 		time.Sleep(6 * time.Second)
-		if who := s.retry(1, 0); who != b.Address {
-			t.Errorf("the owner is %q", who)
+		if servedBy := s.retry(1, 0); servedBy != b.Address {
+			t.Errorf("the owner is %q", servedBy)
 		}
 	})
 }
@@ -133,8 +133,8 @@ func TestRebalanceAndGracefulShutdown(t *testing.T) {
 		}
 		stopped := time.Now()
 		for room := range 6 {
-			if who := s.retry(2, room); who != b.Address {
-				t.Errorf("room %d: %q", room, who)
+			if servedBy := s.retry(2, room); servedBy != b.Address {
+				t.Errorf("room %d: %q", room, servedBy)
 			}
 		}
 		if gap := time.Since(stopped); gap > time.Second {

@@ -18,7 +18,7 @@ const probeOK = '1'
 func (n *Node) recordHeartbeat(sent time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.lastHeartbeat, n.partitioned = sent, time.Time{}
+	n.lastHeartbeat, n.partitionedSince = sent, time.Time{}
 	n.setRelay("")
 	close(n.heartbeatDone)
 	n.heartbeatDone = make(chan struct{})
@@ -38,17 +38,17 @@ func (n *Node) checkPartition(ctx context.Context) {
 		switch {
 		case n.lastHeartbeat.After(started):
 		case peer == "":
-			n.partitioned = time.Time{}
+			n.partitionedSince = time.Time{}
 			n.setRelay("")
-		case n.partitioned.IsZero():
-			n.partitioned = time.Now()
-		case time.Since(n.partitioned) >= n.Timeouts.Lease: // after a failover, nodes reconnect one by one
+		case n.partitionedSince.IsZero():
+			n.partitionedSince = time.Now()
+		case time.Since(n.partitionedSince) >= n.Timeouts.Lease: // after a failover, nodes reconnect one by one
 			n.setRelay(peer)
 		}
 	})
 }
 
-// setRelay requires n.mu.
+// setRelay sends all clients through peer, or stops relaying if it is "". The caller must hold n.mu.
 func (n *Node) setRelay(peer string) {
 	if peer == n.relay {
 		return
@@ -110,11 +110,11 @@ func (n *Node) probe(ctx context.Context, address string) bool {
 func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
 	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Lease)
 	defer cancel()
-	for asked := time.Now(); ; {
+	for probedAt := time.Now(); ; {
 		n.mu.Lock()
 		last, done := n.lastHeartbeat, n.heartbeatDone
 		n.mu.Unlock()
-		if last.After(asked) {
+		if last.After(probedAt) {
 			_, _ = c.Write([]byte{probeOK}) // the peer may have given up
 			return
 		}

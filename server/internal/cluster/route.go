@@ -108,7 +108,7 @@ func (r *route) forward(c, upstream net.Conn, from source, peer string) {
 	go func() { splice(c, upstream); close(done) }()
 	for {
 		t, changed := r.current()
-		if now, _ := t.nextHop(from); now != peer {
+		if nextHop, _ := t.nextHop(from); nextHop != peer {
 			_, _ = c.Close(), upstream.Close()
 			return
 		}

@@ -370,8 +370,8 @@ func (c *simClient) state() string { return c.ask("state") }
 // retry reconnects, as clients do, until a node sends meeting state.
 func (s *sim) retry(node, room int) string {
 	for range 300 {
-		if who := s.connect(node, room).state(); who != "" {
-			return who
+		if servedBy := s.connect(node, room).state(); servedBy != "" {
+			return servedBy
 		}
 		time.Sleep(retryDelay)
 	}

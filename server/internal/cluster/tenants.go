@@ -18,7 +18,7 @@ type tenant struct {
 	lease    *Lease
 	listener *tenantListener
 	opened   Tenant        // nil while the room is opening; guarded by Node.mu
-	released chan struct{} // closed at the end
+	released chan struct{} // closed after the room is released
 }
 
 // reconcileLoop acts on each view until n.views is closed. It is separate from the
@@ -68,22 +68,22 @@ func (n *Node) updatePeers(d *detector, v View) {
 func (n *Node) acquire(ctx context.Context, r Room, lastSeen Member) error {
 	n.mu.Lock()
 	isOpen := n.tenants[r.Name] != nil
-	able := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openAfter[r.Name])
+	canOpen := n.listeners[cmp.Or(r.Port, n.SharedPort)] != nil && !n.draining && !time.Now().Before(n.openAfter[r.Name])
 	// The other nodes count from the last heartbeat, not from the acquisition.
 	until := n.Timeouts.expiry(n.lastHeartbeat)
 	n.mu.Unlock()
-	ours := r.Owner == n.self.ID()
+	isOwner := r.Owner == n.self.ID()
 	switch {
-	case isOpen, !able && !ours:
+	case isOpen, !canOpen && !isOwner:
 		return nil
-	case !able:
+	case !canOpen:
 		return n.release(ctx, r)
-	case ours:
+	case isOwner:
 		lastSeen = Member{} // its own heartbeats must not stop it
 	}
-	call, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
+	callCtx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
 	defer cancel()
-	if acquired, err := n.Registry.Acquire(call, r, lastSeen, n.self); err != nil || !acquired {
+	if acquired, err := n.Registry.Acquire(callCtx, r, lastSeen, n.self); err != nil || !acquired {
 		return err
 	}
 	r.Owner, r.Term, r.Lease = n.self.ID(), r.Term+1, n.self.Lease

@@ -19,40 +19,40 @@ type committedState struct {
 }
 
 // set must be called before the commit is published.
-func (d *committedState) set(s meeting.State) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.state = s
+func (c *committedState) set(s meeting.State) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.state = s
 }
 
-func (d *committedState) get() meeting.State {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return d.state
+func (c *committedState) get() meeting.State {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state
 }
 
 // state returns a meeting's committed state without waiting for pending commits. An unknown meeting is empty, so it
 // looks like one the person may not see.
-func (h *Registry) state(ctx context.Context, id string) (meeting.State, error) {
-	l, err := h.getOrStart(ctx, id, false)
+func (reg *Registry) state(ctx context.Context, id string) (meeting.State, error) {
+	actor, err := reg.getOrStart(ctx, id, false)
 	if errors.Is(err, errNotFound) {
 		return meeting.State{}, nil
 	}
 	if err != nil {
 		return meeting.State{}, err
 	}
-	l.idle.used.Store(true)
-	s := l.committed.get()
-	s.RoomProjectors = h.opt.projectors()
+	actor.idle.used.Store(true)
+	s := actor.committed.get()
+	s.RoomProjectors = reg.opt.projectors()
 	return s, nil
 }
 
 // VisibleState returns the meeting as person's device would hold it, without annotation layers and the personal inbox.
 // ok is false if they may not see the meeting.
-func (h *Registry) VisibleState(ctx context.Context, person, id string) (seen meeting.State, ok bool, err error) {
-	s, err := h.state(ctx, id)
+func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visible meeting.State, ok bool, err error) {
+	s, err := reg.state(ctx, id)
 	if err != nil {
-		return seen, false, err
+		return visible, false, err
 	}
 	for _, name := range readableStreams(s, id, meeting.PersonID(person)) {
 		if name.Person != "" {
@@ -60,31 +60,31 @@ func (h *Registry) VisibleState(ctx context.Context, person, id string) (seen me
 		}
 		snapshot, err := snapshotOf(s, name.String())
 		if err == nil {
-			seen, err = restoreSnapshot(seen, name, false, snapshot)
+			visible, err = restoreSnapshot(visible, name, false, snapshot)
 		}
 		if err != nil {
 			return meeting.State{}, false, fmt.Errorf("%s: %w", name, err)
 		}
 		ok = true
 	}
-	return seen, ok, nil
+	return visible, ok, nil
 }
 
 // MayRead reports whether person may read a file, and returns its name. The file must be a document version of an item
 // they may see, or a submission made by or to them.
-func (h *Registry) MayRead(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
-	s, err := h.state(ctx, id)
+func (reg *Registry) MayRead(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
+	s, err := reg.state(ctx, id)
 	if err != nil {
 		return "", false, err
 	}
-	who, at := meeting.PersonID(person), meeting.ItemID(item)
-	if s.MaySee(who, at) {
-		if v := findVersion(s.Contents[at], hash); v.Hash != "" {
+	who, itemID := meeting.PersonID(person), meeting.ItemID(item)
+	if s.MaySee(who, itemID) {
+		if v := findVersion(s.Contents[itemID], hash); v.Hash != "" {
 			return v.Name, true, nil
 		}
 	}
-	if p, ok := s.FindSubmission(who, at, hash); ok && p.Hash != "" {
-		return p.Name, true, nil
+	if submission, ok := s.FindSubmission(who, itemID, hash); ok && submission.Hash != "" {
+		return submission.Name, true, nil
 	}
 	return "", false, nil
 }
@@ -112,14 +112,14 @@ type ReadableFile struct {
 // ReadableFiles lists the newest version of each document that person may read, in agenda order and without duplicate
 // files. A non-empty hash selects that file, even in an older version; a non-empty item selects that item. ok is false
 // if they may not see the meeting, item or file.
-func (h *Registry) ReadableFiles(ctx context.Context, person, id, item, hash string) (all []ReadableFile, ok bool, err error) {
-	s, err := h.state(ctx, id)
+func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
+	s, err := reg.state(ctx, id)
 	who := meeting.PersonID(person)
 	if err != nil || !s.MaySeeMeeting(who) || item != "" && !s.MaySee(who, meeting.ItemID(item)) {
 		return nil, false, err
 	}
-	all = readableFiles(s, who, meeting.ItemID(item), hash)
-	return all, hash == "" || len(all) > 0, nil
+	files = readableFiles(s, who, meeting.ItemID(item), hash)
+	return files, hash == "" || len(files) > 0, nil
 }
 
 func readableFiles(s meeting.State, who meeting.PersonID, item meeting.ItemID, hash string) (out []ReadableFile) {

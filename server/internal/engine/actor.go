@@ -42,7 +42,7 @@ type MeetingActor struct {
 	epoch           *Epoch
 	state           meeting.State
 	stateVersion    uint64        // changes with every committed batch; 0 after loading
-	lastAt          time.Time     // of the newest event
+	lastEventAt     time.Time     // of the newest event
 	clockOffset     time.Duration // compensates for a clock that was set back
 	feeds           map[string]*feed
 	receipts        *receiptCache
@@ -55,7 +55,7 @@ type MeetingActor struct {
 	summaryStale    bool // the summary may have changed without an event
 	presence        presence
 	votes           voteScheduler
-	sizes           map[string][][2]float64 // page sizes by file hash
+	pageSizeCache   map[string][][2]float64 // page sizes by file hash
 	batch           pendingBatch
 }
 
@@ -64,73 +64,73 @@ type request interface{ handle(*MeetingActor) }
 
 // startActor loads a meeting and starts its goroutine. The state is empty if the meeting does not exist yet.
 func startActor(ctx context.Context, id string, epoch *Epoch, opt Options) (*MeetingActor, error) {
-	l, err := loadActor(ctx, id, epoch, opt)
+	actor, err := loadActor(ctx, id, epoch, opt)
 	if err != nil {
 		return nil, err
 	}
-	l.summary, l.summaryStale = opt.storedSummary(id), true
-	if len(l.state.UnmigratedReasons()) > 0 {
-		l.issueServerCommand(fmt.Sprintf("reasons-%d", l.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.MigrateReasons{})
-		l.commit() // if it fails, it is tried again at the next load
+	actor.summary, actor.summaryStale = opt.storedSummary(id), true
+	if len(actor.state.UnmigratedReasons()) > 0 {
+		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.MigrateReasons{})
+		actor.commit() // if it fails, it is tried again at the next load
 	}
-	go l.run()
-	return l, nil
+	go actor.run()
+	return actor, nil
 }
 
 // loadActor loads a meeting from the log without starting it.
 func loadActor(ctx context.Context, id string, epoch *Epoch, opt Options) (*MeetingActor, error) {
-	l := &MeetingActor{
-		id: id, owner: ownerOf(id), opt: opt, encoder: frameEncoder{opt.Prepare},
+	actor := &MeetingActor{
+		id: id, owner: logOwnerOf(id), opt: opt, encoder: frameEncoder{opt.Prepare},
 		inbox: make(chan request, inboxSize), quit: make(chan struct{}), done: make(chan struct{}),
 		epoch: epoch, feeds: map[string]*feed{}, receipts: newReceiptCache(),
 	}
-	l.saver.done = make(chan struct{}, 1)
-	l.idle.timer = time.NewTimer(idleCheckInterval)
-	l.presence.init()
-	l.ballots.init()
-	l.votes.init()
-	saved, err := opt.Log.Load(ctx, l.owner, meeting.ReducerVersion)
+	actor.saver.done = make(chan struct{}, 1)
+	actor.idle.timer = time.NewTimer(idleCheckInterval)
+	actor.presence.init()
+	actor.ballots.init()
+	actor.votes.init()
+	saved, err := opt.Log.Load(ctx, actor.owner, meeting.ReducerVersion)
 	if err != nil {
-		return nil, fmt.Errorf("load %s: %w", l.owner, err)
+		return nil, fmt.Errorf("load %s: %w", actor.owner, err)
 	}
-	if err := l.restore(saved); err != nil {
-		return nil, fmt.Errorf("load %s: %w", l.owner, err)
+	if err := actor.restore(saved); err != nil {
+		return nil, fmt.Errorf("load %s: %w", actor.owner, err)
 	}
-	return l, nil
+	return actor, nil
 }
 
-func ownerOf(id string) string { return protocol.MeetingStream(id) }
+func logOwnerOf(id string) string { return protocol.MeetingStream(id) }
 
-func (l *MeetingActor) restore(saved LoadResult) error {
+func (a *MeetingActor) restore(saved LoadResult) error {
 	for _, s := range saved.Snapshots {
 		name, sealed, ok := parseLogStream(s.Stream)
 		if !ok {
 			return fmt.Errorf("snapshot of unknown stream %q", s.Stream)
 		}
 		var err error
-		if l.state, err = restoreSnapshot(l.state, name, sealed, s.State); err != nil {
+		if a.state, err = restoreSnapshot(a.state, name, sealed, s.State); err != nil {
 			return fmt.Errorf("snapshot of %s: %w", s.Stream, err)
 		}
-		f := newFeed(s.Stream, l.epoch, s.Seq)
+		f := newFeed(s.Stream, a.epoch, s.Seq)
 		f.stored.seq = s.Seq
 		f.size.Store(int64(len(s.State)))
-		l.feeds[s.Stream] = f
+		a.feeds[s.Stream] = f
 	}
 	for _, e := range saved.Entries {
 		event, err := decodeEntry(e)
 		if err != nil {
 			return err
 		}
-		f := l.feed(e.Stream)
+		f := a.feed(e.Stream)
 		if e.Seq != f.seq+1 {
 			return fmt.Errorf("%s: sequence number %d follows %d", e.Stream, e.Seq, f.seq)
 		}
-		l.state = meeting.Apply(l.state, event)
-		l.recordEntry(f, e, event)
+		a.state = meeting.Apply(a.state, event)
+		a.recordEntry(f, e, event)
 	}
-	l.committed.set(l.state)
-	l.saver.unsaved = len(saved.Entries)
-	l.lastAt = latest(l.lastAt, saved.Last)
+	a.committed.set(a.state)
+	a.saver.unsaved = len(saved.Entries)
+	a.lastEventAt = latest(a.lastEventAt, saved.Last)
 	return nil
 }
 
@@ -149,126 +149,126 @@ func decodeEntry(e Entry) (meeting.Event, error) {
 	}, nil
 }
 
-func (l *MeetingActor) feed(name string) *feed {
-	f, ok := l.feeds[name]
+func (a *MeetingActor) feed(name string) *feed {
+	f, ok := a.feeds[name]
 	if !ok {
-		f = newFeed(name, l.epoch, 0)
-		l.feeds[name] = f
+		f = newFeed(name, a.epoch, 0)
+		a.feeds[name] = f
 	}
 	return f
 }
 
 // recordEntry records an entry for resuming subscribers. Resuming never replays the period before an item became
 // restricted, or the period when a layer was hidden.
-func (l *MeetingActor) recordEntry(f *feed, e Entry, event meeting.Event) {
-	f.stored.bytes += int64(len(e.Body))
+func (a *MeetingActor) recordEntry(f *feed, e Entry, event meeting.Event) {
+	f.stored.bytesSince += int64(len(e.Body))
 	if event.Sealed {
 		f.setSeq(e.Seq) // sealed streams have no subscribers
 	} else {
 		f.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
-	l.votes.stale = l.votes.stale || affectsVoteScheduler(event.Body)
-	if a, ok := event.Body.(meeting.AudienceSet); ok && a.Restricted {
+	a.votes.stale = a.votes.stale || affectsVoteScheduler(event.Body)
+	if body, ok := event.Body.(meeting.AudienceSet); ok && body.Restricted {
 		f.minResumeSeq = e.Seq
 	}
-	if a, ok := event.Body.(meeting.RSVPGiven); ok && a.Reason != "" {
+	if body, ok := event.Body.(meeting.RSVPGiven); ok && body.Reason != "" {
 		f.minResumeSeq = e.Seq // an earlier version wrote a private reason into it
 	}
-	if h, ok := event.Body.(ink.LayerHidden); ok && !h.On {
+	if hidden, ok := event.Body.(ink.LayerHidden); ok && !hidden.On {
 		f.minResumeSeq = e.Seq // strokes added and erased while hidden must not be replayed
 	}
-	l.lastAt = latest(l.lastAt, e.At)
+	a.lastEventAt = latest(a.lastEventAt, e.At)
 }
 
-func (l *MeetingActor) run() {
-	defer close(l.done)
+func (a *MeetingActor) run() {
+	defer close(a.done)
 	for {
-		if l.votes.stale {
-			l.checkVotes()
+		if a.votes.stale {
+			a.checkVotes()
 		}
 		select {
-		case r := <-l.inbox:
-			l.drain(r)
-		case <-l.votes.due():
-			l.checkVotes()
-		case <-l.presence.due():
-			l.flushPresence()
-		case <-l.ballots.timer.C:
-			l.onBallotTimer()
-		case <-l.saver.done:
-			l.onSnapshotsSaved()
-		case <-l.idle.timer.C:
-			if l.tryEvict() {
-				l.stopEvicted()
+		case r := <-a.inbox:
+			a.drain(r)
+		case <-a.votes.due():
+			a.checkVotes()
+		case <-a.presence.due():
+			a.flushPresence()
+		case <-a.ballots.timer.C:
+			a.onBallotTimer()
+		case <-a.saver.done:
+			a.onSnapshotsSaved()
+		case <-a.idle.timer.C:
+			if a.tryEvict() {
+				a.stopEvicted()
 				return
 			}
-		case <-l.quit:
-			l.finish()
+		case <-a.quit:
+			a.finish()
 			return
 		}
 	}
 }
 
 // drain handles the queued requests as one batch.
-func (l *MeetingActor) drain(first request) {
-	l.refreshProjectors()
-	l.dispatch(first)
+func (a *MeetingActor) drain(first request) {
+	a.refreshProjectors()
+	a.dispatch(first)
 	for range batchSize - 1 {
 		select {
-		case r := <-l.inbox:
-			l.dispatch(r)
+		case r := <-a.inbox:
+			a.dispatch(r)
 			continue
 		default:
 		}
 		break
 	}
-	l.commit()
-	l.saveSnapshots()
+	a.commit()
+	a.saveSnapshots()
 }
 
 // finish answers the remaining requests and saves snapshots.
-func (l *MeetingActor) finish() {
+func (a *MeetingActor) finish() {
 	for {
 		select {
-		case r := <-l.inbox:
-			r.handle(l)
+		case r := <-a.inbox:
+			r.handle(a)
 			continue
 		default:
 		}
 		break
 	}
-	l.commit()
-	l.flushBallots()
-	l.ballots.timer.Stop()
-	l.flushReceipts()
-	l.saveAllSnapshots()
-	l.setCountdown(false)
-	l.presence.stop()
-	l.idle.timer.Stop()
+	a.commit()
+	a.flushBallots()
+	a.ballots.timer.Stop()
+	a.flushReceipts()
+	a.saveAllSnapshots()
+	a.setCountdown(false)
+	a.presence.stop()
+	a.idle.timer.Stop()
 }
 
 // close stops the goroutine and waits for it. Queued requests are still handled; new ones are rejected.
-func (l *MeetingActor) close() {
-	l.inboxMu.Lock()
-	l.closed = true
-	l.inboxMu.Unlock()
-	close(l.quit)
-	<-l.done
-	l.votes.stop()
+func (a *MeetingActor) close() {
+	a.inboxMu.Lock()
+	a.closed = true
+	a.inboxMu.Unlock()
+	close(a.quit)
+	<-a.done
+	a.votes.stop()
 }
 
 // send queues a request. If it returns nil, the request will be handled.
-func (l *MeetingActor) send(ctx context.Context, r request) error {
-	l.inboxMu.RLock()
-	defer l.inboxMu.RUnlock()
-	if l.evicted {
+func (a *MeetingActor) send(ctx context.Context, r request) error {
+	a.inboxMu.RLock()
+	defer a.inboxMu.RUnlock()
+	if a.evicted {
 		return errEvicted
 	}
-	if l.closed {
+	if a.closed {
 		return ErrClosed
 	}
 	select {
-	case l.inbox <- r:
+	case a.inbox <- r:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -276,9 +276,9 @@ func (l *MeetingActor) send(ctx context.Context, r request) error {
 }
 
 // call runs f on the actor's goroutine, after committing all earlier commands, and waits for it.
-func (l *MeetingActor) call(ctx context.Context, f func()) error {
+func (a *MeetingActor) call(ctx context.Context, f func()) error {
 	answered := make(chan struct{})
-	err := l.send(ctx, funcRequest(func() { f(); close(answered) }))
+	err := a.send(ctx, funcRequest(func() { f(); close(answered) }))
 	if err != nil {
 		return err
 	}
@@ -292,7 +292,7 @@ func (l *MeetingActor) call(ctx context.Context, f func()) error {
 
 type funcRequest func()
 
-func (q funcRequest) handle(l *MeetingActor) {
-	l.commit()
+func (q funcRequest) handle(actor *MeetingActor) {
+	actor.commit()
 	q()
 }

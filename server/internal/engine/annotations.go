@@ -9,28 +9,28 @@ import (
 
 // PageBounds returns the page counts and sizes of a document's versions, and whether person may see the meeting. A
 // document they may not see looks like a missing one.
-func (h *Registry) PageBounds(ctx context.Context, person, id, item, document string) (on ink.PageBounds, takesPart bool, err error) {
+func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document string) (bounds ink.PageBounds, isParticipant bool, err error) {
 	var versions []meeting.Version
-	var part bool
+	var canSeeMeeting bool
 	sizes := map[int][][2]float64{}
-	err = h.query(ctx, id, func(l *MeetingActor) {
-		part = l.state.MaySeeMeeting(meeting.PersonID(person))
-		if !l.state.MaySee(meeting.PersonID(person), meeting.ItemID(item)) {
+	err = reg.query(ctx, id, func(actor *MeetingActor) {
+		canSeeMeeting = actor.state.MaySeeMeeting(meeting.PersonID(person))
+		if !actor.state.MaySee(meeting.PersonID(person), meeting.ItemID(item)) {
 			return
 		}
-		doc, _ := l.state.Contents[meeting.ItemID(item)].Document(meeting.DocumentID(document))
+		doc, _ := actor.state.Contents[meeting.ItemID(item)].Document(meeting.DocumentID(document))
 		versions = doc.Versions // immutable
 		for _, v := range versions {
-			sizes[v.Number] = l.pageSizes(v.Hash)
+			sizes[v.Number] = actor.pageSizes(v.Hash)
 		}
 	})
 	if err != nil {
-		return on, false, err
+		return bounds, false, err
 	}
 	if len(versions) == 0 {
-		return on, part, nil
+		return bounds, canSeeMeeting, nil
 	}
-	on.Pages = func(version int) (int, bool) {
+	bounds.Pages = func(version int) (int, bool) {
 		for _, v := range versions {
 			if v.Number == version {
 				return v.Pages, true
@@ -38,13 +38,13 @@ func (h *Registry) PageBounds(ctx context.Context, person, id, item, document st
 		}
 		return 0, false
 	}
-	on.Size = func(version, page int) (float64, float64) {
-		if all := sizes[version]; page >= 1 && page <= len(all) {
-			return all[page-1][0], all[page-1][1]
+	bounds.Size = func(version, page int) (float64, float64) {
+		if pageSizes := sizes[version]; page >= 1 && page <= len(pageSizes) {
+			return pageSizes[page-1][0], pageSizes[page-1][1]
 		}
 		return 0, 0
 	}
-	return on, part, nil
+	return bounds, canSeeMeeting, nil
 }
 
 // SharedAnnotations holds the shared annotations on a file, for export.
@@ -57,8 +57,8 @@ type SharedAnnotations struct {
 }
 
 // SharedAnnotations returns the shared annotations on a file of an item. ok is false if person may not see the file.
-func (h *Registry) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
-	s, err := h.state(ctx, id)
+func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
+	s, err := reg.state(ctx, id)
 	who := meeting.PersonID(person)
 	if err != nil || !s.MaySee(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err

@@ -14,60 +14,60 @@ import (
 var everybody = []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall", "outsider", "nobody"}
 
 // allowedReaders lists the people who may subscribe to a stream.
-func (p *fixture) allowedReaders(stream string) (who []string) {
-	p.t.Helper()
+func (fx *fixture) allowedReaders(stream string) (who []string) {
+	fx.t.Helper()
 	for _, w := range everybody {
-		r := p.join(w, stream)
-		m := r.take(p.t)[0]
+		r := fx.join(w, stream)
+		m := r.take(fx.t)[0]
 		if m.Code == "" {
 			who = append(who, w)
 		} else if m.Code != protocol.CodeNotFound || m.Snapshot != nil || m.Events != nil || m.Seq != 0 {
-			p.t.Errorf("%s is refused with %+v", w, m)
+			fx.t.Errorf("%s is refused with %+v", w, m)
 		}
-		p.registry.UnsubscribeAll(r)
+		fx.registry.UnsubscribeAll(r)
 	}
 	return who
 }
 
 func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		assertEqual(t, "the meeting", p.allowedReaders("meeting/m1"), []string{"desk", "clerk"})
-		assertEqual(t, "an item", p.allowedReaders("item/m1/i1"), []string{"desk", "clerk"})
-		if v := p.view("head", "m1"); len(v) != 0 {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		assertEqual(t, "the meeting", fx.allowedReaders("meeting/m1"), []string{"desk", "clerk"})
+		assertEqual(t, "an item", fx.allowedReaders("item/m1/i1"), []string{"desk", "clerk"})
+		if v := fx.view("head", "m1"); len(v) != 0 {
 			t.Errorf("the head's view of a draft: %v", v)
 		}
-		if _, ok, err := p.registry.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
+		if _, ok, err := fx.registry.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
-		p.mustDo("desk", "m1", meeting.Publish{})
-		assertEqual(t, "published", p.allowedReaders("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
+		fx.mustDo("desk", "m1", meeting.Publish{})
+		assertEqual(t, "published", fx.allowedReaders("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
 	})
 }
 
 func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
 		all := []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"}
 		for stream, want := range map[string][]string{
 			"meeting/m1": all, "item/m1/i1": all, "item/m1/i2": {"desk", "deputy"}, "item/m1/i3": slices.DeleteFunc(slices.Clone(all), func(w string) bool { return w == "guest" }),
 			"item/m1/i9": nil, "desk/m1": {"desk", "clerk"}, "desk/m1/i1": {"desk", "clerk"}, "desk/m1/i2": {"desk"}, "desk/m1/i9": nil, "box/m1/member": {"member"}, "box/m1/wall": nil, "box/m1/nobody": nil, "desk/m9": nil, "meeting/m9": nil, "item/m9/i1": nil, "meeting/": nil, "document/m1": nil, "": nil,
 		} {
-			assertEqual(t, stream, p.allowedReaders(stream), want)
+			assertEqual(t, stream, fx.allowedReaders(stream), want)
 		}
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
-			name, ok, err := p.registry.MayRead(context.Background(), who, "m1", "i2", hash("b"))
+			name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", hash("b"))
 			if ok != want || err != nil || ok && name != "kin.pdf" {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}
 		for _, c := range [][3]string{{"m1", "i1", hash("b")}, {"m1", "i9", hash("a")}} {
-			if _, ok, err := p.registry.MayRead(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
+			if _, ok, err := fx.registry.MayRead(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}
 		// The meeting stream reveals nothing about the restricted item.
-		if s := string(p.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "Kín") || strings.Contains(s, "kin.pdf") {
+		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "Kín") || strings.Contains(s, "kin.pdf") {
 			t.Errorf("the meeting reads %s", s)
 		}
 	})
@@ -75,7 +75,7 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 
 func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 	for name, c := range map[string]struct {
-		wish    meeting.Command
+		cmd     meeting.Command
 		by      string
 		dropped []string // of the readers below
 	}{
@@ -88,22 +88,22 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 		"now a guest":        {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}}, "desk", []string{"member"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.openSitting()
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.openSitting()
 				readers := map[string]*fakeSubscriber{}
 				for _, who := range []string{"head", "deputy", "member", "guest", "wall"} {
-					readers[who] = p.join(who, "item/m1/i1")
+					readers[who] = fx.join(who, "item/m1/i1")
 					readers[who].take(t)
 				}
-				p.mustDo(c.by, "m1", c.wish)
-				p.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused where it is closed
+				fx.mustDo(c.by, "m1", c.cmd)
+				fx.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused where it is closed
 				for who, r := range readers {
 					got := withoutPresence(r.take(t))
 					if slices.Contains(c.dropped, who) {
 						expect(t, who, got, "dropped item/m1/i1 "+protocol.CodeNotFound)
 						continue
 					}
-					if _, last := c.wish.(meeting.Close); !last {
+					if _, last := c.cmd.(meeting.Close); !last {
 						expect(t, who, got[max(0, len(got)-1):], "event item/m1/i1 document.retitled")
 					} else {
 						expect(t, who, got)
@@ -115,16 +115,16 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 }
 
 func TestExcludedSubscriberGetsNothingFromSameBatch(t *testing.T) { // [A6]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "meeting/m1", "item/m1/i3")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "meeting/m1", "item/m1/i3")
 		r.take(t)
-		release := p.log.hold()
-		p.send(p.key("head"), "m1", show(2))
+		release := fx.log.hold()
+		fx.send(fx.key("head"), "m1", showPage(2))
 		synctest.Wait()
-		p.send(p.key("desk"), "m1", meeting.SetAudience{ID: "i3", Restricted: true})
-		p.send(p.key("desk"), "m1", meeting.AttachDocument{Item: "i3", Document: "d7", Hash: hash("a"), Name: "mật.pdf"})
-		last := p.send(p.key("desk"), "m1", meeting.RemoveParticipant{Person: "member"})
+		fx.send(fx.key("desk"), "m1", meeting.SetAudience{ID: "i3", Restricted: true})
+		fx.send(fx.key("desk"), "m1", meeting.AttachDocument{Item: "i3", Document: "d7", Hash: hash("a"), Name: "mật.pdf"})
+		last := fx.send(fx.key("desk"), "m1", meeting.RemoveParticipant{Person: "member"})
 		release()
 		<-last
 		got := describe(withoutPresence(r.take(t)))

@@ -15,51 +15,51 @@ import (
 func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult} {
 		t.Run(string(mode), func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				people := p.openWithVoters(100)
-				p.openVote(mode, nil)
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				people := fx.openWithVoters(100)
+				fx.openVote(mode, nil)
 				const stream = "item/m1/i1"
-				joins := func(who string, revision int) *fakeSubscriber {
+				subscribe := func(who string, revision int) *fakeSubscriber {
 					r := &fakeSubscriber{who: who, revision: revision}
-					p.subscribe(r, protocol.Position{Stream: stream})
+					fx.subscribe(r, protocol.Position{Stream: stream})
 					return r
 				}
-				now, older := joins("member", protocol.Revision), joins("member", 0)
+				newClient, oldClient := subscribe("member", protocol.Revision), subscribe("member", 0)
 				var voters []*fakeSubscriber
 				for _, who := range people {
-					voters = append(voters, joins(who, protocol.Revision))
+					voters = append(voters, subscribe(who, protocol.Revision))
 				}
-				begun := p.view("member", "m1")[stream].Seq
+				startSeq := fx.view("member", "m1")[stream].Seq
 				for i, who := range people {
-					p.cast(who, i%2)
-					heard := events(voters[i].take(t))
-					if len(heard) == 0 || heard[len(heard)-1].By != who {
+					fx.cast(who, i%2)
+					received := eventsOf(voters[i].take(t))
+					if len(received) == 0 || received[len(received)-1].By != who {
 						t.Fatalf("%s has his answer, and of his ballot he has not heard", who)
 					}
 					time.Sleep(10 * time.Millisecond)
 				}
-				p.mustDo("head", "m1", show(2)) // at once, and after the ballots
+				fx.mustDo("head", "m1", showPage(2)) // at once, and after the ballots
 
-				got := withoutPresence(now.take(t))
+				got := withoutPresence(newClient.take(t))
 				if n := len(got) - 1; n > 25 {
 					t.Errorf("%d messages for %d ballots in a second", n, len(people))
 				}
-				all := events(got)
-				if n := len(events(older.take(t))); n != len(all) || n != len(people)+1 {
+				all := eventsOf(got)
+				if n := len(eventsOf(oldClient.take(t))); n != len(all) || n != len(people)+1 {
 					t.Errorf("%d events, and %d for an older program", len(all), n)
 				}
 				s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
 				must(t, err)
 				for i, e := range all {
-					if e.Seq != begun+uint64(i)+1 {
+					if e.Seq != startSeq+uint64(i)+1 {
 						t.Fatalf("event %d comes as number %d", e.Seq, i)
 					}
-					s = meeting.Apply(s, event(t, protocol.Message{Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}))
+					s = meeting.Apply(s, decodeEvent(t, protocol.Message{Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}))
 				}
-				held, err := s.ItemSnapshot("i1")
+				snapshot, err := s.ItemSnapshot("i1")
 				must(t, err)
-				if want := p.view("member", "m1")[stream].Snapshot; string(held) != string(want) {
-					t.Errorf("folded %s\nserver %s", held, want)
+				if want := fx.view("member", "m1")[stream].Snapshot; string(snapshot) != string(want) {
+					t.Errorf("folded %s\nserver %s", snapshot, want)
 				}
 			})
 		})
@@ -67,41 +67,41 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 }
 
 func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		people := p.openWithVoters(100)
-		p.openVote(poll.NamedLive, nil)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		people := fx.openWithVoters(100)
+		fx.openVote(poll.NamedLive, nil)
 		var r *fakeSubscriber
 		for range 1000 {
 			r = &fakeSubscriber{who: "member", revision: protocol.Revision}
-			p.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
+			fx.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
 		}
 		r.take(t)
 		for _, who := range people {
-			p.cast(who, 0)
+			fx.cast(who, 0)
 			time.Sleep(10 * time.Millisecond)
 		}
 		time.Sleep(201 * time.Millisecond)
-		if got := withoutPresence(r.take(t)); len(got) > 7 || len(events(got)) != len(people) {
-			t.Errorf("%d ballots of a second came in %d messages", len(events(got)), len(got))
+		if got := withoutPresence(r.take(t)); len(got) > 7 || len(eventsOf(got)) != len(people) {
+			t.Errorf("%d ballots of a second came in %d messages", len(eventsOf(got)), len(got))
 		}
 	})
 }
 
 func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		people := p.openWithVoters(3)
-		p.openVote(poll.NamedLive, nil)
-		first := p.join("member", "item/m1/i1")
-		p.cast(people[0], 0)
-		p.cast(people[1], 0)
-		late := p.join("member", "item/m1/i1")
-		p.cast(people[2], 0)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		people := fx.openWithVoters(3)
+		fx.openVote(poll.NamedLive, nil)
+		first := fx.join("member", "item/m1/i1")
+		fx.cast(people[0], 0)
+		fx.cast(people[1], 0)
+		late := fx.join("member", "item/m1/i1")
+		fx.cast(people[2], 0)
 		time.Sleep(time.Second)
-		if n := len(events(first.take(t))); n != 3 {
+		if n := len(eventsOf(first.take(t))); n != 3 {
 			t.Errorf("who was there heard of %d ballots", n)
 		}
 		got := withoutPresence(late.take(t))
-		all := slices.DeleteFunc(events(got), func(e protocol.Event) bool { return e.Seq <= got[0].Seq })
+		all := slices.DeleteFunc(eventsOf(got), func(e protocol.Event) bool { return e.Seq <= got[0].Seq })
 		if len(all) != 1 || all[0].Seq != got[0].Seq+1 {
 			t.Errorf("who came later has %d and got %+v", got[0].Seq, all)
 		}
@@ -110,15 +110,15 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 
 // Old clients take one event per message and have a bounded queue, so their ballots are not buffered.
 func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		people := p.openWithVoters(20)
-		p.openVote(poll.NamedLive, nil)
-		voter, other := p.join(people[3], "item/m1/i1"), p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		people := fx.openWithVoters(20)
+		fx.openVote(poll.NamedLive, nil)
+		voter, other := fx.join(people[3], "item/m1/i1"), fx.join("member", "item/m1/i1")
 		for _, r := range []*fakeSubscriber{voter, other} {
 			r.take(t)
 		}
 		for _, who := range people { // within a moment
-			p.cast(who, 0)
+			fx.cast(who, 0)
 			expect(t, "the voter", voter.take(t), "event item/m1/i1 vote.cast")
 			expect(t, "who has not voted", other.take(t), "event item/m1/i1 vote.cast")
 		}
@@ -128,8 +128,8 @@ func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 	})
 }
 
-// events extracts the events from messages, in order.
-func events(all []protocol.Message) (out []protocol.Event) {
+// eventsOf extracts the events from messages, in order.
+func eventsOf(all []protocol.Message) (out []protocol.Event) {
 	for _, m := range all {
 		switch m.Type {
 		case protocol.TypeEvent:

@@ -11,13 +11,13 @@ import (
 )
 
 // openWithVoters opens the meeting with n additional voters.
-func (p *fixture) openWithVoters(n int) (people []string) {
-	p.t.Helper()
-	p.openSitting()
+func (fx *fixture) openWithVoters(n int) (people []string) {
+	fx.t.Helper()
+	fx.openSitting()
 	for i := range n {
 		who := roster.Person{ID: roster.PersonID(fmt.Sprint("voter", i)), Name: fmt.Sprint("Đại biểu ", i), Position: "Phó Giám đốc Sở"}
-		must(p.t, p.registry.Roster().Do(context.Background(), owner, roster.SetPerson{Person: who}))
-		p.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
+		must(fx.t, fx.registry.Roster().Do(context.Background(), owner, roster.SetPerson{Person: who}))
+		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: who.ID, Member: true}})
 		people = append(people, string(who.ID))
 	}
 	return people
@@ -27,12 +27,12 @@ func (p *fixture) openWithVoters(n int) (people []string) {
 func BenchmarkCommand(b *testing.B) {
 	for _, n := range []int{10, 1000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			p := newFixture(b)
-			defer func() { p.registry.Close() }()
-			p.openWithVoters(n)
+			fx := newFixture(b)
+			defer func() { fx.registry.Close() }()
+			fx.openWithVoters(n)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
-				p.mustDo("head", "m1", show(2+i%2))
+				fx.mustDo("head", "m1", showPage(2+i%2))
 			}
 		})
 	}
@@ -42,29 +42,29 @@ func BenchmarkCommand(b *testing.B) {
 func BenchmarkBallots(b *testing.B) {
 	for _, live := range []bool{true, false} {
 		b.Run(map[bool]string{true: "live", false: "after"}[live], func(b *testing.B) {
-			p := newFixture(b)
-			defer func() { p.registry.Close() }()
-			people := p.openWithVoters(1000)
+			fx := newFixture(b)
+			defer func() { fx.registry.Close() }()
+			people := fx.openWithVoters(1000)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
 				b.StopTimer()
 				vote := meeting.VoteID(fmt.Sprint("v", i))
-				p.mustDo("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: plan(live, true)})
-				p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
+				fx.mustDo("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: namedVotePlan(live, true)})
+				fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
 				b.StartTimer()
-				var answers []<-chan engine.Result
+				var results []<-chan engine.Result
 				for _, who := range people {
-					answers = append(answers, p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
+					results = append(results, fx.send(fx.key(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
 				}
-				for _, a := range answers {
+				for _, a := range results {
 					if r := <-a; r.Code != "" {
 						b.Fatal(r)
 					}
 				}
 				b.StopTimer()
-				p.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
-				p.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
-				p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+				fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
+				fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})
+				fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 				b.StartTimer()
 			}
 		})

@@ -62,14 +62,14 @@ type ballotBuffer struct {
 	armed bool // ballots were broadcast recently
 }
 
-func (u *ballotBuffer) init() {
-	u.timer = time.NewTimer(minBallotInterval)
-	u.timer.Stop()
+func (b *ballotBuffer) init() {
+	b.timer = time.NewTimer(minBallotInterval)
+	b.timer.Stop()
 }
 
 // onlyBallots reports whether all events are ballot events or sealed.
-func onlyBallots(all []meeting.Event) bool {
-	return !slices.ContainsFunc(all, func(e meeting.Event) bool {
+func onlyBallots(events []meeting.Event) bool {
+	return !slices.ContainsFunc(events, func(e meeting.Event) bool {
 		switch e.Body.(type) {
 		case meeting.VoterParticipated, meeting.VoteCast, meeting.VoterAdmitted:
 			return false
@@ -80,69 +80,69 @@ func onlyBallots(all []meeting.Event) bool {
 
 // broadcastBallots sends g to the voters of the newest events, and to everyone else unless ballots were broadcast
 // recently.
-func (l *MeetingActor) broadcastBallots(g eventGroup, now []meeting.Event) {
-	if !l.ballots.armed {
-		l.broadcast(g, nil)
-		l.ballots.armed = true
-		l.ballots.timer.Reset(g.ballotDelay())
+func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
+	if !a.ballots.armed {
+		a.broadcast(g, nil)
+		a.ballots.armed = true
+		a.ballots.timer.Reset(g.ballotDelay())
 		return
 	}
 	voters := map[string]bool{}
-	for _, e := range now {
+	for _, e := range newest {
 		voters[string(e.By)] = true
 	}
-	l.broadcast(g, voters)
+	a.broadcast(g, voters)
 	g.sentSingly = len(g.events)
-	l.ballots.eventGroup = g
+	a.ballots.eventGroup = g
 }
 
 // flushBallots sends the buffered ballots to all subscribers.
-func (l *MeetingActor) flushBallots() {
-	l.broadcast(l.ballots.eventGroup, nil)
-	l.ballots.eventGroup = eventGroup{}
+func (a *MeetingActor) flushBallots() {
+	a.broadcast(a.ballots.eventGroup, nil)
+	a.ballots.eventGroup = eventGroup{}
 }
 
 // onBallotTimer flushes the ballots buffered since the last broadcast.
-func (l *MeetingActor) onBallotTimer() {
-	if l.ballots.armed = len(l.ballots.events) > 0; l.ballots.armed {
-		l.ballots.timer.Reset(l.ballots.ballotDelay())
-		l.flushBallots()
+func (a *MeetingActor) onBallotTimer() {
+	if a.ballots.armed = len(a.ballots.events) > 0; a.ballots.armed {
+		a.ballots.timer.Reset(a.ballots.ballotDelay())
+		a.flushBallots()
 	}
 }
 
 // broadcast sends a group to its stream's subscribers: as one message, or event by event to old clients. If only is
 // set, it sends just to those people and to old clients; those people later get the events again and skip the
 // duplicates.
-func (l *MeetingActor) broadcast(g eventGroup, only map[string]bool) {
+func (a *MeetingActor) broadcast(g eventGroup, only map[string]bool) {
 	if len(g.events) == 0 {
 		return
 	}
 	name, _ := protocol.ParseStream(g.feed.name)
-	var together, single []*Frame
-	for r := range g.feed.subscribers.all() {
-		older := r.Revision() < protocol.RevisionEvents
-		if only != nil && !only[r.Person()] && !older {
+	var batchedFrames, singleFrames []*Frame
+	for sub := range g.feed.subscribers.all() {
+		isOldClient := sub.Revision() < protocol.RevisionEvents
+		if only != nil && !only[sub.Person()] && !isOldClient {
 			continue
 		}
-		if !g.hidesLayer && name.Document != "" && l.isLayerHiddenFrom(meeting.PersonID(r.Person()), name) {
+		if !g.hidesLayer && name.Document != "" && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
 			continue
 		}
-		all := &together
-		if older || len(g.events) == 1 && g.sentSingly == 0 {
-			all = &single
+		frames := &batchedFrames
+		if isOldClient || len(g.events) == 1 && g.sentSingly == 0 {
+			frames = &singleFrames
 		}
-		if *all == nil {
-			*all = l.encodeGroup(g, all == &together)
+		if *frames == nil {
+			*frames = a.encodeGroup(g, frames == &batchedFrames)
 		}
-		for _, fr := range *all {
-			r.Deliver(fr)
+		for _, frame := range *frames {
+			sub.Deliver(frame)
 		}
 	}
 }
 
-func (l *MeetingActor) encodeGroup(g eventGroup, together bool) []*Frame {
+func (a *MeetingActor) encodeGroup(g eventGroup, batched bool) []*Frame {
 	messages := []protocol.Message{{Type: protocol.TypeEvents, Stream: g.feed.name, Events: g.events}}
-	if !together {
+	if !batched {
 		messages = messages[:0]
 		for _, e := range g.events[g.sentSingly:] {
 			messages = append(messages, protocol.Message{
@@ -152,12 +152,12 @@ func (l *MeetingActor) encodeGroup(g eventGroup, together bool) []*Frame {
 	}
 	out := make([]*Frame, 0, len(messages))
 	for _, m := range messages {
-		fr, err := l.encoder.frame(m)
+		frame, err := a.encoder.frame(m)
 		if err != nil {
 			slog.Error("cannot encode event message", "stream", m.Stream, "err", err) // clients detect the gap at the next event
 			continue
 		}
-		out = append(out, fr)
+		out = append(out, frame)
 	}
 	return out
 }

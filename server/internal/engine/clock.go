@@ -11,24 +11,24 @@ type clock struct {
 	system  func() time.Time
 	started time.Time // base for monotonic time
 
-	mu      sync.Mutex
-	at      time.Time     // system time at the last sync
-	since   time.Duration // monotonic time of the last sync
-	freezes int           // number of meetings with a running countdown
+	mu            sync.Mutex
+	syncedAt      time.Time     // system time at the last sync
+	syncedElapsed time.Duration // monotonic time of the last sync
+	freezes       int           // number of meetings with a running countdown
 }
 
-func newClock(machine func() time.Time) *clock {
-	return &clock{system: machine, started: time.Now(), at: machine().Round(0)}
+func newClock(system func() time.Time) *clock {
+	return &clock{system: system, started: time.Now(), syncedAt: system().Round(0)}
 }
 
 func (c *clock) now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	passed := time.Since(c.started)
+	elapsed := time.Since(c.started)
 	if c.freezes == 0 {
-		c.at, c.since = c.system().Round(0), passed // Round strips the monotonic reading
+		c.syncedAt, c.syncedElapsed = c.system().Round(0), elapsed // Round strips the monotonic reading
 	}
-	return c.at.Add(passed - c.since)
+	return c.syncedAt.Add(elapsed - c.syncedElapsed)
 }
 
 // freezeOffset stops (true) or resumes (false) following the system clock. Calls nest.

@@ -17,26 +17,26 @@ import (
 )
 
 func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		release := p.log.hold()
-		var answers []<-chan engine.Result
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		release := fx.log.hold()
+		var results []<-chan engine.Result
 		for page := 2; page < 9; page++ {
-			answers = append(answers, p.send(p.key("head"), "m1", show(page)))
+			results = append(results, fx.send(fx.key("head"), "m1", showPage(page)))
 		}
 		closed := make(chan struct{})
-		go func() { p.registry.Close(); close(closed) }()
+		go func() { fx.registry.Close(); close(closed) }()
 		synctest.Wait()
 		release()
 		<-closed
-		for i, a := range answers {
-			if r, ok := answered(a); !ok || r.Code != "" {
+		for i, a := range results {
+			if r, ok := resultIfReady(a); !ok || r.Code != "" {
 				t.Errorf("command %d: %+v, answered %v", i, r, ok)
 			}
 		}
-		p.open()
+		fx.open()
 		var c meeting.Content
-		decode(t, p.view("head", "m1")["item/m1/i1"].Snapshot, &c)
+		decode(t, fx.view("head", "m1")["item/m1/i1"].Snapshot, &c)
 		if c.Shown.Page != 8 {
 			t.Errorf("page %d after a restart", c.Shown.Page)
 		}
@@ -44,47 +44,47 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 }
 
 func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "item/m1/i1")
 		r.take(t)
-		release := p.log.hold()
-		answer := p.send(p.key("head"), "m1", show(2))
-		hall, closed, left := p.registry, make(chan struct{}), make(chan []protocol.Message, 1)
-		go func() { hall.Close(); close(closed) }()
+		release := fx.log.hold()
+		result := fx.send(fx.key("head"), "m1", showPage(2))
+		registry, closed, left := fx.registry, make(chan struct{}), make(chan []protocol.Message, 1)
+		go func() { registry.Close(); close(closed) }()
 		synctest.Wait()
 		go func() {
-			hall.UnsubscribeAll(r)
+			registry.UnsubscribeAll(r)
 			left <- r.take(t)
 		}()
 		synctest.Wait()
 		release()
-		<-answer
+		<-result
 		<-closed
 		<-left
 		synctest.Wait()
 		expect(t, "after leaving", r.take(t))
-		p.open()
+		fx.open()
 	})
 }
 
 func TestAfterClose(t *testing.T) { // [C10]
-	withFixture(t, func(t *testing.T, p *fixture) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
-		p.openSitting()
-		r := p.join("head", "room", "meeting/m1", "item/m1/i1")
-		closed := p.registry
+		fx.openSitting()
+		r := fx.join("head", "room", "meeting/m1", "item/m1/i1")
+		closed := fx.registry
 		closed.Close()
 		closed.Close()
 		r.take(t)
-		answer := func(engine.Result) { t.Error("answered after the close") }
+		result := func(engine.Result) { t.Error("answered after the close") }
 		_, view := closed.View(ctx, "head", "m1")
 		_, _, read := closed.MayRead(ctx, "head", "m1", "i1", hash("a"))
 		for name, err := range map[string]error{
-			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: p.key("head"), Actor: meeting.Actor{Person: "head"}, Payload: show(2), OnResult: answer}),
+			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: fx.key("head"), Actor: meeting.Actor{Person: "head"}, Payload: showPage(2), OnResult: result}),
 			"subscribe": closed.Subscribe(ctx, r, protocol.Position{Stream: "meeting/m1"}),
 			"the room":  closed.Subscribe(ctx, r, protocol.Position{Stream: "room"}),
-			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", reading(true)),
+			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", readingPresence(true)),
 			"roster":    closed.Roster().Do(ctx, owner, roster.SetRoomName{Name: "x"}),
 			"view":      view,
 			"read":      read,
@@ -95,28 +95,28 @@ func TestAfterClose(t *testing.T) { // [C10]
 		}
 		closed.UnsubscribeAll(r)
 		expect(t, "the reader", r.take(t))
-		p.open()
+		fx.open()
 	})
 }
 
 // A command submitted during shutdown is either rejected or answered exactly once, and answered commands are durable.
 func TestCloseUnderLoad(t *testing.T) { // [C10]
 	for range 20 {
-		p := newFixture(t)
-		p.openSitting()
-		var answers, taken atomic.Int64
+		fx := newFixture(t)
+		fx.openSitting()
+		var results, taken atomic.Int64
 		var done sync.WaitGroup
 		for i := range 8 {
 			done.Go(func() {
 				for n := 0; ; n++ {
-					err := p.registry.Submit(context.Background(), "m1", engine.Command{
+					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
 						Key:   engine.CommandKey{Person: "head", Client: fmt.Sprint("c", i), Command: fmt.Sprint("k", n)},
 						Actor: meeting.Actor{Person: "head"}, Payload: meeting.RecallFollowers{Item: "i1"},
 						OnResult: func(r engine.Result) {
 							if r.Code != "" {
 								t.Errorf("%+v", r)
 							}
-							answers.Add(1)
+							results.Add(1)
 						},
 					})
 					if err != nil {
@@ -132,20 +132,20 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 		for taken.Load() < 500 {
 			time.Sleep(time.Microsecond)
 		}
-		p.registry.Close()
-		if n := answers.Load(); n < 500 {
+		fx.registry.Close()
+		if n := results.Load(); n < 500 {
 			t.Errorf("%d answers", n)
 		}
 		done.Wait()
-		if a, n := answers.Load(), taken.Load(); a != n {
+		if a, n := results.Load(), taken.Load(); a != n {
 			t.Fatalf("%d commands were taken, %d answered", n, a)
 		}
-		p.open()
+		fx.open()
 		var c meeting.Content
-		decode(t, p.view("head", "m1")["item/m1/i1"].Snapshot, &c)
-		if int64(c.Recalls) != answers.Load() {
-			t.Fatalf("%d were carried out, %d are there", answers.Load(), c.Recalls)
+		decode(t, fx.view("head", "m1")["item/m1/i1"].Snapshot, &c)
+		if int64(c.Recalls) != results.Load() {
+			t.Fatalf("%d were carried out, %d are there", results.Load(), c.Recalls)
 		}
-		p.registry.Close()
+		fx.registry.Close()
 	}
 }

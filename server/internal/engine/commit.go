@@ -49,90 +49,90 @@ type pendingBatch struct {
 	seqs      map[string]uint64
 }
 
-func (c *Command) handle(l *MeetingActor) {
-	b := &l.batch
+func (c *Command) handle(actor *MeetingActor) {
+	b := &actor.batch
 	if !b.started {
-		b.started, b.state = true, l.state
+		b.started, b.state = true, actor.state
 		b.seqs = map[string]uint64{}
 	}
 	if !c.Actor.Server {
-		l.extendVotesAfterStall()
+		actor.extendVotesAfterStall()
 	}
-	if !l.checkReceipts && l.tryFastPath(c) {
+	if !actor.checkReceipts && actor.tryFastPath(c) {
 		return
 	}
-	if done, ok, err := l.receipt(c.Key); err != nil {
-		slog.Error("cannot read command receipt", "owner", l.owner, "err", err)
+	if receipt, ok, err := actor.receipt(c.Key); err != nil {
+		slog.Error("cannot read command receipt", "owner", actor.owner, "err", err)
 		c.OnResult(Result{Code: protocol.CodeUnavailable})
 		return
 	} else if ok {
-		l.replyFromReceipt(c, done)
+		actor.replyFromReceipt(c, receipt)
 		return
 	}
-	if l.isOutOfOrder(c) {
+	if actor.isOutOfOrder(c) {
 		c.OnResult(Result{Code: protocol.CodeUnavailable, What: "after"})
 		return
 	}
-	at := l.eventTime()
-	if why := l.checkFacts(c, at); why != nil {
+	at := actor.eventTime()
+	if why := actor.checkFacts(c, at); why != nil {
 		if protocol.IsTransient(string(why.Code)) {
 			c.OnResult(Result{Code: string(why.Code), What: why.What})
 		} else {
-			l.refuse(c, why)
+			actor.refuse(c, why)
 		}
 		return
 	}
-	c.Actor.Room = l.opt.roomName()
+	c.Actor.Room = actor.opt.roomName()
 	events, err := meeting.Decide(b.state, c.Actor, c.Payload, at)
 	if err != nil {
 		var refusal *meeting.Refusal
 		if errors.As(err, &refusal) {
-			l.refuse(c, refusal)
+			actor.refuse(c, refusal)
 		} else {
-			l.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
+			actor.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
 		}
 		return
 	}
-	l.stageEvents(c, events)
+	actor.stageEvents(c, events)
 }
 
 // tryFastPath executes a state-changing command without looking up its receipt in the log, and reports whether it did.
 // If the command is a duplicate, storing the receipt conflicts and the whole batch is decided again; see
 // retryWithReceipts.
-func (l *MeetingActor) tryFastPath(c *Command) bool {
-	if _, ok := l.recentReceipt(c.Key); ok || l.isOutOfOrder(c) {
+func (a *MeetingActor) tryFastPath(c *Command) bool {
+	if _, ok := a.recentReceipt(c.Key); ok || a.isOutOfOrder(c) {
 		return false
 	}
-	at := l.eventTime()
-	if l.checkFacts(c, at) != nil {
+	at := a.eventTime()
+	if a.checkFacts(c, at) != nil {
 		return false
 	}
-	c.Actor.Room = l.opt.roomName()
-	events, err := meeting.Decide(l.batch.state, c.Actor, c.Payload, at)
+	c.Actor.Room = a.opt.roomName()
+	events, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	if err != nil || len(events) == 0 {
 		return false
 	}
-	l.stageEvents(c, events)
+	a.stageEvents(c, events)
 	return true
 }
 
 // retryWithReceipts decides a batch again after a receipt conflict, this time looking up the receipt of every command.
-func (l *MeetingActor) retryWithReceipts(all []*Command) {
-	l.checkReceipts = true
-	defer func() { l.checkReceipts = false }()
-	for _, c := range all {
-		c.handle(l)
+func (a *MeetingActor) retryWithReceipts(commands []*Command) {
+	a.checkReceipts = true
+	defer func() { a.checkReceipts = false }()
+	for _, c := range commands {
+		c.handle(a)
 	}
-	l.commit()
+	a.commit()
 }
 
 // stageEvents adds the events of a command to the pending batch.
-func (l *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
-	b := &l.batch
-	entries, err := l.encodeEvents(c.Key.Command, events)
+func (a *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
+	b := &a.batch
+	entries, err := a.encodeEvents(c.Key.Command, events)
 	if err != nil {
 		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
-		l.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
+		a.replyAfterCommit(c, Result{Code: protocol.CodeUnavailable})
 		return
 	}
 	receipt := Receipt{CommandKey: c.Key}
@@ -147,65 +147,65 @@ func (l *MeetingActor) stageEvents(c *Command, events []meeting.Event) {
 	if len(events) > 0 || !c.Actor.Server {
 		b.receipts = append(b.receipts, receipt)
 	}
-	l.replyAfterCommit(c, receipt.result(l.epoch.Name()))
+	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
 }
 
 // checkFacts refuses a command that contradicts server-side facts, such as a missing file or a point outside the page.
 // Permission errors take precedence, so that the facts do not leak.
-func (l *MeetingActor) checkFacts(c *Command, at time.Time) *meeting.Refusal {
-	why := c.refusal
-	if why == nil {
-		why = l.checkVoteKey(c.Payload)
+func (a *MeetingActor) checkFacts(c *Command, at time.Time) *meeting.Refusal {
+	refusal := c.refusal
+	if refusal == nil {
+		refusal = a.checkVoteKey(c.Payload)
 	}
-	if why == nil && !c.file.isValid(l.batch.state, c.Actor.Person) {
-		why = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
+	if refusal == nil && !c.file.isValid(a.batch.state, c.Actor.Person) {
+		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
 	}
-	if why == nil {
-		return l.checkStrokeBounds(c.Actor.Person, c.Payload)
+	if refusal == nil {
+		return a.checkStrokeBounds(c.Actor.Person, c.Payload)
 	}
 	var earlier *meeting.Refusal
-	_, err := meeting.Decide(l.batch.state, c.Actor, c.Payload, at)
+	_, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	if errors.As(err, &earlier) && earlier.Code != meeting.Invalid { // ignore validation of client-supplied facts
 		return earlier
 	}
-	return why
+	return refusal
 }
 
 // replyFromReceipt answers a duplicate command in order. If the original is in the same batch, the result is valid
 // only once that batch is durable.
-func (l *MeetingActor) replyFromReceipt(c *Command, done Receipt) {
-	r := done.result(l.epoch.Name())
-	l.replyAfterCommit(c, r)
-	if !slices.ContainsFunc(l.batch.receipts, func(x Receipt) bool { return x.CommandKey == c.Key }) {
-		l.batch.onFailure[len(l.batch.onFailure)-1] = func(Result) { c.OnResult(r) }
+func (a *MeetingActor) replyFromReceipt(c *Command, receipt Receipt) {
+	r := receipt.result(a.epoch.Name())
+	a.replyAfterCommit(c, r)
+	if !slices.ContainsFunc(a.batch.receipts, func(x Receipt) bool { return x.CommandKey == c.Key }) {
+		a.batch.onFailure[len(a.batch.onFailure)-1] = func(Result) { c.OnResult(r) }
 	}
 }
 
 // refuse answers with a refusal and records it for retries. Refusals of the server's own commands are not recorded, so
 // they can be tried again.
-func (l *MeetingActor) refuse(c *Command, why *meeting.Refusal) {
-	r := Receipt{CommandKey: c.Key, Code: string(why.Code), What: why.What}
+func (a *MeetingActor) refuse(c *Command, refusal *meeting.Refusal) {
+	r := Receipt{CommandKey: c.Key, Code: string(refusal.Code), What: refusal.What}
 	if !c.Actor.Server {
-		l.batch.receipts = append(l.batch.receipts, r)
+		a.batch.receipts = append(a.batch.receipts, r)
 	}
-	l.replyAfterCommit(c, r.result(l.epoch.Name()))
+	a.replyAfterCommit(c, r.result(a.epoch.Name()))
 }
 
 // replyAfterCommit queues r for when the batch is durable. If the commit fails, the command gets that failure instead.
-func (l *MeetingActor) replyAfterCommit(c *Command, r Result) {
-	l.batch.onSuccess = append(l.batch.onSuccess, func() { c.OnResult(r) })
-	l.batch.onFailure = append(l.batch.onFailure, c.OnResult)
-	l.batch.commands = append(l.batch.commands, c)
+func (a *MeetingActor) replyAfterCommit(c *Command, r Result) {
+	a.batch.onSuccess = append(a.batch.onSuccess, func() { c.OnResult(r) })
+	a.batch.onFailure = append(a.batch.onFailure, c.OnResult)
+	a.batch.commands = append(a.batch.commands, c)
 }
 
 // eventTime returns the current time at millisecond precision, never earlier than the last logged event. If the clock
 // was set back, the result stays constant until the clock catches up, except during a vote countdown.
-func (l *MeetingActor) eventTime() time.Time {
-	now := l.opt.clock.now().UTC().Truncate(time.Millisecond)
-	if !l.votes.inCountdown {
-		l.clockOffset = max(0, l.lastAt.Sub(now))
+func (a *MeetingActor) eventTime() time.Time {
+	now := a.opt.clock.now().UTC().Truncate(time.Millisecond)
+	if !a.votes.inCountdown {
+		a.clockOffset = max(0, a.lastEventAt.Sub(now))
 	}
-	return latest(now.Add(l.clockOffset), l.lastAt)
+	return latest(now.Add(a.clockOffset), a.lastEventAt)
 }
 
 func latest(a, b time.Time) time.Time {
@@ -216,13 +216,13 @@ func latest(a, b time.Time) time.Time {
 }
 
 // encodeEvents encodes the events of one command, all or nothing.
-func (l *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]Entry, error) {
-	before := maps.Clone(l.batch.seqs)
+func (a *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]Entry, error) {
+	before := maps.Clone(a.batch.seqs)
 	out := make([]Entry, 0, len(events))
 	for _, e := range events {
-		entry, err := l.encodeEvent(command, e)
+		entry, err := a.encodeEvent(command, e)
 		if err != nil {
-			l.batch.seqs = before
+			a.batch.seqs = before
 			return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 		}
 		out = append(out, entry)
@@ -230,49 +230,49 @@ func (l *MeetingActor) encodeEvents(command string, events []meeting.Event) ([]E
 	return out, nil
 }
 
-func (l *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, error) {
+func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (Entry, error) {
 	body, err := meeting.EncodeBody(e.Body)
 	if err != nil {
 		return Entry{}, err
 	}
-	stream := protocol.MeetingStream(l.id)
+	stream := protocol.MeetingStream(a.id)
 	if e.Sealed {
-		stream = sealedStream(l.id, string(e.Item))
+		stream = sealedStream(a.id, string(e.Item))
 	} else if e.To != "" {
-		stream = protocol.InboxStream(l.id, string(e.To))
+		stream = protocol.InboxStream(a.id, string(e.To))
 	} else if e.Absence {
-		stream = protocol.AbsenceStream(l.id)
+		stream = protocol.AbsenceStream(a.id)
 	} else if e.Secretariat {
-		stream = protocol.SecretariatStream(l.id, string(e.Item))
+		stream = protocol.SecretariatStream(a.id, string(e.Item))
 	} else if e.Document != "" {
-		stream = protocol.InkStream(l.id, string(e.Item), string(e.Document))
+		stream = protocol.InkStream(a.id, string(e.Item), string(e.Document))
 	} else if e.Item != "" {
-		stream = protocol.ItemStream(l.id, string(e.Item))
+		stream = protocol.ItemStream(a.id, string(e.Item))
 	}
-	seq, ok := l.batch.seqs[stream]
+	seq, ok := a.batch.seqs[stream]
 	if !ok {
-		if f, old := l.feeds[stream]; old { // a new feed is created only after the commit
+		if f, exists := a.feeds[stream]; exists { // a new feed is created only after the commit
 			seq = f.seq
 		}
 	}
 	seq++
-	l.batch.seqs[stream] = seq
-	l.lastAt = latest(l.lastAt, e.At)
+	a.batch.seqs[stream] = seq
+	a.lastEventAt = latest(a.lastEventAt, e.At)
 	return Entry{Stream: stream, Seq: seq, Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
 }
 
 // commit persists the pending batch, then delivers its events, then its results. If the write fails, the batch has no
 // effect and its commands get the error.
-func (l *MeetingActor) commit() {
-	b := l.batch
-	l.batch = pendingBatch{}
+func (a *MeetingActor) commit() {
+	b := a.batch
+	a.batch = pendingBatch{}
 	if !b.started {
 		return
 	}
 	if len(b.entries) > 0 {
-		err := l.append(b)
-		if errors.Is(err, ErrConflict) && !l.checkReceipts {
-			l.retryWithReceipts(b.commands)
+		err := a.append(b)
+		if errors.Is(err, ErrConflict) && !a.checkReceipts {
+			a.retryWithReceipts(b.commands)
 			return
 		}
 		if err != nil {
@@ -280,91 +280,91 @@ func (l *MeetingActor) commit() {
 			if errors.Is(err, ErrStorageFull) {
 				code = protocol.CodeStorageFull
 			}
-			slog.Error("not kept", "owner", l.owner, "events", len(b.entries), "err", err)
-			for i, answer := range b.onFailure {
+			slog.Error("cannot commit events", "owner", a.owner, "events", len(b.entries), "err", err)
+			for i, reply := range b.onFailure {
 				res := Result{Code: code}
-				if done, ok, err := l.receipt(b.commands[i].Key); ok && err == nil {
-					res = done.result(l.epoch.Name()) // already executed earlier
+				if receipt, ok, err := a.receipt(b.commands[i].Key); ok && err == nil {
+					res = receipt.result(a.epoch.Name()) // already executed earlier
 				}
-				answer(res)
+				reply(res)
 			}
 			return
 		}
-		l.publish(b)
+		a.publish(b)
 	} else {
-		l.deferReceipts(b.receipts)
+		a.deferReceipts(b.receipts)
 	}
-	for _, answer := range b.onSuccess {
-		answer()
+	for _, reply := range b.onSuccess {
+		reply()
 	}
 }
 
-func (l *MeetingActor) append(b pendingBatch) error {
+func (a *MeetingActor) append(b pendingBatch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	out := Batch{Owner: l.owner, Entries: b.entries, Receipts: slices.Concat(l.unsavedReceipts, b.receipts)}
-	summary, changed := l.summary, false
-	if l.summaryStale || slices.ContainsFunc(b.events, affectsSummary) {
+	out := Batch{Owner: a.owner, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
+	summary, changed := a.summary, false
+	if a.summaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
-		if summary, err = summaryOf(l.id, b.state); err != nil {
+		if summary, err = summaryOf(a.id, b.state); err != nil {
 			return err
 		}
-		changed = string(summary) != string(l.summary)
+		changed = string(summary) != string(a.summary)
 	}
 	if changed {
-		out.Summary = &Summary{Meeting: l.id, Changed: b.entries[len(b.entries)-1].At, Body: summary}
+		out.Summary = &Summary{Meeting: a.id, Changed: b.entries[len(b.entries)-1].At, Body: summary}
 	}
-	if err := l.opt.Log.Append(ctx, out); err != nil {
+	if err := a.opt.Log.Append(ctx, out); err != nil {
 		return err
 	}
-	l.unsavedReceipts, l.summaryStale = nil, false
+	a.unsavedReceipts, a.summaryStale = nil, false
 	for _, r := range b.receipts {
-		l.receipts.put(r)
+		a.receipts.put(r)
 	}
 	if changed {
-		l.summary = summary
-		l.opt.onSummary(*out.Summary)
+		a.summary = summary
+		a.opt.onSummary(*out.Summary)
 	}
 	return nil
 }
 
 // publish delivers a committed batch to subscribers. Those who lost access in this batch are dropped first, so they
 // receive no later event.
-func (l *MeetingActor) publish(b pendingBatch) {
-	l.state = b.state
-	l.committed.set(b.state)
-	l.stateVersion = l.opt.stateVersions.Add(1)
-	l.saver.unsaved += len(b.entries)
-	l.opt.Stats.Events.Add(int64(len(b.entries)))
+func (a *MeetingActor) publish(b pendingBatch) {
+	a.state = b.state
+	a.committed.set(b.state)
+	a.stateVersion = a.opt.stateVersions.Add(1)
+	a.saver.unsaved += len(b.entries)
+	a.opt.Stats.Events.Add(int64(len(b.entries)))
 	ballots := onlyBallots(b.events)
 	if !ballots {
-		l.flushBallots()
+		a.flushBallots()
 	}
 	for _, e := range b.events {
 		if changesAudience(e.Body) {
-			l.dropExcluded()
+			a.dropExcluded()
 			break
 		}
 	}
-	g := l.ballots.eventGroup
+	g := a.ballots.eventGroup
 	for i, e := range b.entries {
-		f := l.feed(e.Stream)
-		l.recordEntry(f, e, b.events[i])
+		f := a.feed(e.Stream)
+		a.recordEntry(f, e, b.events[i])
 		if f.subscribers.len() == 0 {
 			continue
 		}
 		if !g.accepts(f, e, b.events[i]) {
-			l.broadcast(g, nil)
+			a.broadcast(g, nil)
 			g = eventGroup{}
 		}
 		g.add(f, e, b.events[i])
 	}
 	if ballots {
-		l.broadcastBallots(g, b.events)
+		a.broadcastBallots(g, b.events)
 	} else {
-		l.broadcast(g, nil)
+		a.broadcast(g, nil)
 	}
-	l.presence.stateChanged(l.state)
+	a.presence.stateChanged(a.state)
 }
 
 func changesAudience(b meeting.Body) bool {
@@ -376,12 +376,12 @@ func changesAudience(b meeting.Body) bool {
 	return false
 }
 
-func setPosition(all []protocol.Position, stream string, seq uint64) []protocol.Position {
-	for i := range all {
-		if all[i].Stream == stream {
-			all[i].Seq = seq
-			return all
+func setPosition(positions []protocol.Position, stream string, seq uint64) []protocol.Position {
+	for i := range positions {
+		if positions[i].Stream == stream {
+			positions[i].Seq = seq
+			return positions
 		}
 	}
-	return append(all, protocol.Position{Stream: stream, Seq: seq})
+	return append(positions, protocol.Position{Stream: stream, Seq: seq})
 }

@@ -30,41 +30,41 @@ func hasCountdown(s meeting.State) bool {
 }
 
 // setCountdown keeps the clock monotonic while a countdown runs in this meeting.
-func (l *MeetingActor) setCountdown(on bool) {
-	if l.votes.inCountdown != on {
-		l.votes.inCountdown = on
-		l.opt.clock.freezeOffset(on)
+func (a *MeetingActor) setCountdown(on bool) {
+	if a.votes.inCountdown != on {
+		a.votes.inCountdown = on
+		a.opt.clock.freezeOffset(on)
 	}
 }
 
 // extendVotesAfterStall runs before any decision. After a stall (system sleep, hung disk, restart) it extends open
 // votes so that devices can deliver the ballots cast meanwhile. It reports whether it extended a vote.
-func (l *MeetingActor) extendVotesAfterStall() (waits bool) {
-	t, now := &l.votes, l.opt.Now()
+func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
+	scheduler, now := &a.votes, a.opt.Now()
 	// System sleep may stop either the monotonic or the wall clock.
-	if !t.nextCheck.IsZero() && max(now.Sub(t.nextCheck), now.Round(0).Sub(t.nextCheck.Round(0))) >= stallThreshold {
-		t.nextCheck, t.chairAbsentSince, t.resumedAt = time.Time{}, time.Time{}, l.eventTime()
-		clear(t.waitingSince)
+	if !scheduler.nextCheck.IsZero() && max(now.Sub(scheduler.nextCheck), now.Round(0).Sub(scheduler.nextCheck.Round(0))) >= stallThreshold {
+		scheduler.nextCheck, scheduler.chairAbsentSince, scheduler.resumedAt = time.Time{}, time.Time{}, a.eventTime()
+		clear(scheduler.waitingSince)
 	}
-	soon, at := t.resumedAt.Add(reconnectGrace), l.eventTime()
-	if t.resumedAt.IsZero() || !at.Before(soon) {
+	graceEnd, at := scheduler.resumedAt.Add(reconnectGrace), a.eventTime()
+	if scheduler.resumedAt.IsZero() || !at.Before(graceEnd) {
 		return false
 	}
-	s := l.state
-	if l.batch.started {
-		s = l.batch.state
+	s := a.state
+	if a.batch.started {
+		s = a.batch.state
 	}
 	for item, c := range s.Contents {
 		v, ok := c.ActiveVote()
-		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(soon) || !v.Opened.Before(t.resumedAt) {
+		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(graceEnd) || !v.Opened.Before(scheduler.resumedAt) {
 			continue
 		}
-		until := soon
+		until := graceEnd
 		if v.Plan.InAdvance {
-			until = t.resumedAt.Add(writtenOpinionGrace)
+			until = scheduler.resumedAt.Add(writtenOpinionGrace)
 		}
-		l.issueVoteCommand("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
-		waits = true
+		a.issueVoteCommand("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
+		extended = true
 	}
-	return waits
+	return extended
 }

@@ -13,16 +13,16 @@ import (
 )
 
 // checkTimeMonotonic checks that no event of the meeting is earlier than the one before it.
-func (p *fixture) checkTimeMonotonic() {
-	p.t.Helper()
-	saved, err := p.log.Load(context.Background(), protocol.MeetingStream("m1"), -1)
+func (fx *fixture) checkTimeMonotonic() {
+	fx.t.Helper()
+	saved, err := fx.log.Load(context.Background(), protocol.MeetingStream("m1"), -1)
 	if err != nil || len(saved.Entries) == 0 {
-		p.t.Fatalf("%d events, %v", len(saved.Entries), err)
+		fx.t.Fatalf("%d events, %v", len(saved.Entries), err)
 	}
 	last := saved.Entries[0].At
 	for _, e := range saved.Entries {
 		if e.At.Before(last) {
-			p.t.Errorf("%s %d at %v, after %v", e.Stream, e.Seq, e.At, last)
+			fx.t.Errorf("%s %d at %v, after %v", e.Stream, e.Seq, e.At, last)
 		}
 		last = e.At
 	}
@@ -33,32 +33,32 @@ func (p *fixture) checkTimeMonotonic() {
 func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 	for name, by := range map[string]time.Duration{"forward": 3 * time.Hour, "back": -3 * time.Hour} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.openSitting()
-				p.openVote(poll.NamedLive, minute)
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.openSitting()
+				fx.openVote(poll.NamedLive, withOneMinuteLimit)
 				time.Sleep(20 * time.Second)
 				synctest.Wait()
-				p.clockOffset.Store(int64(by))
+				fx.clockOffset.Store(int64(by))
 				time.Sleep(39 * time.Second)
 				synctest.Wait()
-				p.cast("member", 0)
-				s := p.voteView("head")
-				if left := s.Voting.Deadline.Sub(p.registry.Now()); s.Voting.State != meeting.Polling || left != time.Second {
+				fx.cast("member", 0)
+				s := fx.voteView("head")
+				if left := s.Voting.Deadline.Sub(fx.registry.Now()); s.Voting.State != meeting.Polling || left != time.Second {
 					t.Fatalf("%s after 59 seconds, with %v left", s.Voting.State, left)
 				}
 				time.Sleep(time.Second)
 				synctest.Wait()
-				s = p.voteView("head")
+				s = fx.voteView("head")
 				if s.Voting.State != meeting.Tallied || s.Voting.Closed.Sub(s.Voting.Opened) != time.Minute {
 					t.Errorf("%s, closed %v after its opening", s.Voting.State, s.Voting.Closed.Sub(s.Voting.Opened))
 				}
-				if d := time.Until(p.registry.Now()); d != by {
+				if d := time.Until(fx.registry.Now()); d != by {
 					t.Errorf("after the vote the room is %v from the machine's clock, not %v", d, by)
 				}
-				p.clockOffset.Store(-int64(time.Hour))
-				p.reopen()
-				p.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
-				p.checkTimeMonotonic()
+				fx.clockOffset.Store(-int64(time.Hour))
+				fx.reopen()
+				fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+				fx.checkTimeMonotonic()
 			})
 		})
 	}
@@ -66,36 +66,36 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 
 // A vote opened after the clock was set back still lasts one minute.
 func TestVoteAfterTheClockWasSetBack(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.clockOffset.Store(int64(-time.Hour))
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.clockOffset.Store(int64(-time.Hour))
 		time.Sleep(time.Minute)
-		p.openVote(poll.NamedLive, minute)
+		fx.openVote(poll.NamedLive, withOneMinuteLimit)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
-		p.cast("member", 0)
+		fx.cast("member", 0)
 		time.Sleep(time.Second)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
 			t.Errorf("%s after a minute", s.Voting.State)
 		}
-		p.checkTimeMonotonic()
+		fx.checkTimeMonotonic()
 	})
 }
 
 // The disk hangs past a vote's deadline. Ballots cast meanwhile count, even from devices that must reconnect first.
 func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.NamedLive, minute)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.NamedLive, withOneMinuteLimit)
 		time.Sleep(55 * time.Second)
 		cast := func(who string) <-chan engine.Result {
-			return p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
+			return fx.send(fx.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
 		for range 2 { // the first attempt to save the extension fails too
-			p.log.FailNext(errBroken)
+			fx.log.FailNext(errBroken)
 		}
-		release := p.log.hold()
+		release := fx.log.hold()
 		first := cast("head")
 		time.Sleep(3 * time.Second)
 		second := cast("deputy")
@@ -106,13 +106,13 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 				t.Errorf("refused for good: %s %s", r.Code, r.What)
 			}
 		}
-		p.cast("head", 0)
-		p.cast("deputy", 0)
+		fx.cast("head", 0)
+		fx.cast("deputy", 0)
 		time.Sleep(8 * time.Second)
-		p.cast("member", 0)
+		fx.cast("member", 0)
 		time.Sleep(3 * time.Second)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
 	})
@@ -127,33 +127,33 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 		open      time.Duration // after its date
 	}{
 		"as it comes":              {func(*fixture) { time.Sleep(day) }, 0},
-		"the server was off":       {func(p *fixture) { p.registry.Close(); time.Sleep(day); p.open() }, writtenOpinionGrace},
-		"the clock was set beyond": {func(p *fixture) { p.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
+		"the server was off":       {func(fx *fixture) { fx.registry.Close(); time.Sleep(day); fx.open() }, writtenOpinionGrace},
+		"the clock was set beyond": {func(fx *fixture) { fx.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.createDraft()
-				p.mustDo("desk", "m1", meeting.Publish{})
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.createDraft()
+				fx.mustDo("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.SetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
 					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
-				p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-				p.mustDo("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+				fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+				fx.mustDo("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()
-				c.meanwhile(p)
+				c.meanwhile(fx)
 				synctest.Wait()
 				if c.open > 0 {
-					p.cast("member", 0)
+					fx.cast("member", 0)
 					time.Sleep(c.open - time.Minute)
 					synctest.Wait()
-					p.cast("deputy", 0)
+					fx.cast("deputy", 0)
 					time.Sleep(time.Minute + 2*maxDeadlineWait)
 					synctest.Wait()
 				}
-				if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
+				if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
 					t.Errorf("%s, until %v", s.Voting.State, s.Voting.Deadline)
 				}
-				p.checkTimeMonotonic()
+				fx.checkTimeMonotonic()
 			})
 		})
 	}

@@ -12,63 +12,63 @@ import (
 
 // Refusals must not reveal restricted versions, prepared votes, uploaded files or drafts.
 func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.files[hash("b")] = engine.FileInfo{Pages: 1, Bytes: 400, Sizes: [][2]float64{{100, 100}}}
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.files[hash("b")] = engine.FileInfo{Pages: 1, Bytes: 400, Sizes: [][2]float64{{100, 100}}}
+		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.SetCommittee)
-		p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
+		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}})
-		off := func(item meeting.ItemID) meeting.AddStroke {
+		offPageStroke := func(item meeting.ItemID) meeting.AddStroke {
 			return meeting.AddStroke{Item: item, Document: "d1", Stroke: ink.Stroke{ID: "s1", Page: 1, Version: 1, Tool: ink.Pen,
-				Ink: packed(t, ink.Point{X: 3000, Y: 3000})}}
+				Ink: packPoints(t, ink.Point{X: 3000, Y: 3000})}}
 		}
 		for name, c := range map[string]struct {
-			who  string
-			wish meeting.Command
-			like meeting.Command // must get the same response as this command, whose target does not exist
-			in   string          // the meeting for like; m1 if empty
+			who       string
+			cmd       meeting.Command
+			sameAs    meeting.Command // must get the same response as this command, whose target does not exist
+			meetingID string          // the meeting for like; m1 if empty
 		}{
-			"a stroke":             {"member", off("i2"), off("i9"), ""},
-			"strokes":              {"member", meeting.ReplaceStrokes{Item: "i2", Document: "d1", Strokes: []ink.Stroke{off("i2").Stroke}}, meeting.ReplaceStrokes{Item: "i9", Document: "d1", Strokes: []ink.Stroke{off("i2").Stroke}}, ""},
+			"a stroke":             {"member", offPageStroke("i2"), offPageStroke("i9"), ""},
+			"strokes":              {"member", meeting.ReplaceStrokes{Item: "i2", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}}, meeting.ReplaceStrokes{Item: "i9", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}}, ""},
 			"a vote":               {"head", meeting.OpenVote{Item: "i2", Vote: "v1"}, meeting.OpenVote{Item: "i9", Vote: "v1"}, ""},
 			"a file":               {"member", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b")}, ""},
 			"a version":            {"member", meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: hash("c")}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: hash("b")}, ""},
 			"a meeting, by a file": {"outsider", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}, "m9"},
 			"a meeting, by a name": {"outsider", meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}}, meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}}, "m9"},
 		} {
-			in := c.in
-			if in == "" {
-				in = "m1"
+			meetingID := c.meetingID
+			if meetingID == "" {
+				meetingID = "m1"
 			}
-			if got, want := p.do(c.who, "m1", c.wish), p.do(c.who, in, c.like); got.Code != want.Code || got.What != want.What || got.Code == "" {
+			if got, want := fx.do(c.who, "m1", c.cmd), fx.do(c.who, meetingID, c.sameAs); got.Code != want.Code || got.What != want.What || got.Code == "" {
 				t.Errorf("%s: %s gets %s %q, and where there is nothing %s %q", name, c.who, got.Code, got.What, want.Code, want.What)
 			}
 		}
 		// A user who prepares the meeting gets the real reason.
-		if r := p.do("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}); r.Code != string(meeting.NotFound) || r.What != "hash" {
+		if r := fx.do("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("c")}); r.Code != string(meeting.NotFound) || r.What != "hash" {
 			t.Errorf("the clerk: %s %q", r.Code, r.What)
 		}
 	})
 }
 
 func TestHiddenDraftLooksMissing(t *testing.T) { // [H4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
 		ctx := context.Background()
 		for _, id := range []string{"m1", "m9", "no id"} {
-			if v, err := p.registry.View(ctx, "head", id); len(v) != 0 || err != nil {
+			if v, err := fx.registry.View(ctx, "head", id); len(v) != 0 || err != nil {
 				t.Errorf("view of %s: %v %v", id, v, err)
 			}
-			if _, ok, err := p.registry.MayRead(ctx, "head", id, "i1", hash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.MayRead(ctx, "head", id, "i1", hash("a")); ok || err != nil {
 				t.Errorf("a document of %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := p.registry.ReadableFiles(ctx, "head", id, "", ""); ok || err != nil {
+			if _, ok, err := fx.registry.ReadableFiles(ctx, "head", id, "", ""); ok || err != nil {
 				t.Errorf("a search in %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := p.registry.SharedAnnotations(ctx, "head", id, "i1", hash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.SharedAnnotations(ctx, "head", id, "i1", hash("a")); ok || err != nil {
 				t.Errorf("the ink of %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := p.registry.PageBounds(ctx, "head", id, "i1", "d1"); ok || err != nil {
+			if _, ok, err := fx.registry.PageBounds(ctx, "head", id, "i1", "d1"); ok || err != nil {
 				t.Errorf("a sheet of %s: %v %v", id, ok, err)
 			}
 		}

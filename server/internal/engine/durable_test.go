@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// answered returns the result if it has already arrived, without blocking.
-func answered(c <-chan engine.Result) (engine.Result, bool) {
+// resultIfReady returns the result if it has already arrived, without blocking.
+func resultIfReady(c <-chan engine.Result) (engine.Result, bool) {
 	select {
 	case r := <-c:
 		return r, true
@@ -23,23 +23,23 @@ func answered(c <-chan engine.Result) (engine.Result, bool) {
 }
 
 func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "item/m1/i1")
 		synctest.Wait()
 		r.take(t)
-		release := p.log.hold()
-		answer := p.send(p.key("head"), "m1", show(2))
+		release := fx.log.hold()
+		result := fx.send(fx.key("head"), "m1", showPage(2))
 		synctest.Wait()
-		if _, ok := answered(answer); ok {
+		if _, ok := resultIfReady(result); ok {
 			t.Error("answered while the disk is still writing")
 		}
 		expect(t, "while the disk is writing", r.take(t))
 		release()
-		got := <-answer
+		got := <-result
 		synctest.Wait()
 		expect(t, "afterwards", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
-		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: p.view("head", "m1")["item/m1/i1"].Seq}}
+		want := []protocol.Position{{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: fx.view("head", "m1")["item/m1/i1"].Seq}}
 		assertEqual(t, "positions", got, engine.Result{Positions: want})
 	})
 }
@@ -47,58 +47,58 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 // While a commit is pending, reads use the committed permissions. New permissions apply once the command is
 // acknowledged.
 func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
 		reads := func() [4]bool {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 			defer cancel()
-			_, page, err := p.registry.MayRead(ctx, "member", "m1", "i1", hash("a"))
+			_, page, err := fx.registry.MayRead(ctx, "member", "m1", "i1", hash("a"))
 			must(t, err)
-			_, search, err := p.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
+			_, search, err := fx.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
 			must(t, err)
-			_, home, err := p.registry.SharedAnnotations(ctx, "member", "m1", "i1", hash("a"))
+			_, annotations, err := fx.registry.SharedAnnotations(ctx, "member", "m1", "i1", hash("a"))
 			must(t, err)
-			seen, _, err := p.registry.VisibleState(ctx, "member", "m1")
+			seen, _, err := fx.registry.VisibleState(ctx, "member", "m1")
 			must(t, err)
-			return [4]bool{page, search, home, len(seen.Contents["i1"].Documents) > 0}
+			return [4]bool{page, search, annotations, len(seen.Contents["i1"].Documents) > 0}
 		}
-		release := p.log.hold()
-		answer := p.send(p.key("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
+		release := fx.log.hold()
+		result := fx.send(fx.key("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
 		synctest.Wait()
 		assertEqual(t, "while it is written", reads(), [4]bool{true, true, true, true})
 		release()
-		assertEqual(t, "refusal", (<-answer).Code, "")
+		assertEqual(t, "refusal", (<-result).Code, "")
 		assertEqual(t, "once it is answered", reads(), [4]bool{})
 	})
 }
 
 func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 	for name, c := range map[string]struct {
-		fail func(p *fixture)
+		fail func(fx *fixture)
 		code string
 	}{
-		"the log fails":    {func(p *fixture) { p.log.FailNext(errors.New("broken")) }, protocol.CodeUnavailable},
-		"the disk is full": {func(p *fixture) { p.log.FailNext(engine.ErrStorageFull) }, protocol.CodeStorageFull},
-		"the disk hangs": {func(p *fixture) {
-			release := p.log.hold()
+		"the log fails":    {func(fx *fixture) { fx.log.FailNext(errors.New("broken")) }, protocol.CodeUnavailable},
+		"the disk is full": {func(fx *fixture) { fx.log.FailNext(engine.ErrStorageFull) }, protocol.CodeStorageFull},
+		"the disk hangs": {func(fx *fixture) {
+			release := fx.log.hold()
 			go func() { time.Sleep(15 * time.Second); release() }()
 		}, protocol.CodeUnavailable},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.openSitting()
-				r := p.join("member", "meeting/m1", "item/m1/i1")
-				before, list := p.view("desk", "m1"), p.registry.Meetings("desk")
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.openSitting()
+				r := fx.join("member", "meeting/m1", "item/m1/i1")
+				before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
 				r.take(t)
-				c.fail(p)
-				key := p.key("head")
-				assertEqual(t, "answer", <-p.send(key, "m1", show(2)), engine.Result{Code: c.code})
+				c.fail(fx)
+				key := fx.key("head")
+				assertEqual(t, "answer", <-fx.send(key, "m1", showPage(2)), engine.Result{Code: c.code})
 				expect(t, "the reader", withoutPresence(r.take(t)))
-				assertEqual(t, "state", p.view("desk", "m1"), before)
-				assertEqual(t, "list", p.registry.Meetings("desk"), list)
+				assertEqual(t, "state", fx.view("desk", "m1"), before)
+				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
 				// The command can be retried with the same ID.
-				if again := <-p.send(key, "m1", show(2)); again.Code != "" {
+				if again := <-fx.send(key, "m1", showPage(2)); again.Code != "" {
 					t.Errorf("again: %+v", again)
 				}
 			})
@@ -107,62 +107,62 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 }
 
 func TestBatchFailsAtomically(t *testing.T) { // [C6]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		release := p.log.hold()
-		first := p.send(p.key("head"), "m1", show(2))
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		release := fx.log.hold()
+		first := fx.send(fx.key("head"), "m1", showPage(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
-		var answers []<-chan engine.Result
-		for _, c := range []meeting.Command{show(3), meeting.Close{}, show(4)} {
-			answers = append(answers, p.send(p.key("head"), "m1", c))
+		var results []<-chan engine.Result
+		for _, c := range []meeting.Command{showPage(3), meeting.Close{}, showPage(4)} {
+			results = append(results, fx.send(fx.key("head"), "m1", c))
 		}
-		before := p.log.Appends()
-		p.log.FailNext(errors.New("broken"))
-		p.log.FailNext(errors.New("broken"))
+		before := fx.log.Appends()
+		fx.log.FailNext(errors.New("broken"))
+		fx.log.FailNext(errors.New("broken"))
 		release()
-		for _, a := range append(answers, first) {
+		for _, a := range append(results, first) {
 			// Nobody gets a "meeting closed" error, because the close was not committed.
 			assertEqual(t, "answer", <-a, engine.Result{Code: protocol.CodeUnavailable})
 		}
-		if n := p.log.Appends() - before; n != 0 {
+		if n := fx.log.Appends() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
 		}
-		p.mustDo("head", "m1", show(4))
+		fx.mustDo("head", "m1", showPage(4))
 	})
 }
 
 func TestAddItemAfterFailedCommit(t *testing.T) { // [C6]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
 		add := meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Chín"}}
-		p.log.FailNext(errors.New("broken"))
-		if r := p.do("desk", "m1", add); r.Code != protocol.CodeUnavailable {
+		fx.log.FailNext(errors.New("broken"))
+		if r := fx.do("desk", "m1", add); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("%+v", r)
 		}
-		p.reopen()
-		p.mustDo("desk", "m1", add)
+		fx.reopen()
+		fx.mustDo("desk", "m1", add)
 	})
 }
 
 func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		key := p.key("head")
-		first := <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		key := fx.key("head")
+		first := <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		if len(first.Positions) != 1 {
 			t.Fatalf("%+v", first)
 		}
-		r := p.join("member", "item/m1/i1")
-		r.take(t)
-		assertEqual(t, "again", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
-		p.reopen()
-		assertEqual(t, "after a restart", <-p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
-		expect(t, "the reader", withoutPresence(r.take(t)))
+		subscriber := fx.join("member", "item/m1/i1")
+		subscriber.take(t)
+		assertEqual(t, "again", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
+		fx.reopen()
+		assertEqual(t, "after a restart", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
+		expect(t, "the reader", withoutPresence(subscriber.take(t)))
 		for _, other := range []engine.CommandKey{
 			{Person: "head", Client: "c-other", Command: key.Command},
 			{Person: "head", Client: key.Client, Command: "k-other"},
 		} {
-			if got := <-p.send(other, "m1", meeting.RecallFollowers{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
+			if got := <-fx.send(other, "m1", meeting.RecallFollowers{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
 				t.Errorf("%+v is another wish: %+v", other, got)
 			}
 		}
@@ -171,54 +171,54 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 
 // A command from a client's old connection may arrive after its retry was rejected.
 func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		turn, add := p.key("member"), p.key("desk")
-		refused := <-p.send(turn, "m1", show(2))
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		turn, add := fx.key("member"), fx.key("desk")
+		refused := <-fx.send(turn, "m1", showPage(2))
 		if refused.Code != protocol.CodeNotAllowed {
 			t.Fatalf("%+v", refused)
 		}
-		unknown := <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"})
-		p.mustDo("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
-		p.files[hash("c")] = engine.FileInfo{Pages: 1, Bytes: 1}
-		assertEqual(t, "again", <-p.send(turn, "m1", show(2)), refused)
-		assertEqual(t, "again", <-p.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
-		p.mustDo("member", "m1", show(2)) // as another command
+		unknown := <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"})
+		fx.mustDo("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
+		fx.files[hash("c")] = engine.FileInfo{Pages: 1, Bytes: 1}
+		assertEqual(t, "again", <-fx.send(turn, "m1", showPage(2)), refused)
+		assertEqual(t, "again", <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
+		fx.mustDo("member", "m1", showPage(2)) // as another command
 
-		release := p.log.hold() // and in one batch
-		p.send(p.key("member"), "m1", show(3))
+		release := fx.log.hold() // and in one batch
+		fx.send(fx.key("member"), "m1", showPage(3))
 		synctest.Wait()
-		turn = p.key("head")
-		first := p.send(turn, "m1", show(4))
-		p.send(p.key("member"), "m1", meeting.GivePresenter{Item: "i1", To: "head"})
-		second := p.send(turn, "m1", show(4))
+		turn = fx.key("head")
+		first := fx.send(turn, "m1", showPage(4))
+		fx.send(fx.key("member"), "m1", meeting.GivePresenter{Item: "i1", To: "head"})
+		second := fx.send(turn, "m1", showPage(4))
 		release()
 		assertEqual(t, "the second", <-second, <-first)
 	})
 }
 
 func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		release := p.log.hold()
-		p.send(p.key("head"), "m1", show(2))
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		release := fx.log.hold()
+		fx.send(fx.key("head"), "m1", showPage(2))
 		synctest.Wait()
-		key := p.key("head")
-		one, two := p.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), p.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
-		before := p.log.Appends()
+		key := fx.key("head")
+		one, two := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
+		before := fx.log.Appends()
 		release()
 		assertEqual(t, "the second", <-two, <-one)
-		if n := p.log.Appends() - before; n != 2 {
+		if n := fx.log.Appends() - before; n != 2 {
 			t.Errorf("%d batches were written", n)
 		}
 	})
 }
 
 func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
-	withFixture(t, func(t *testing.T, p *fixture) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
-		p.createDraft()
-		create, set, attach := p.key("desk"), p.key("desk"), p.key("desk")
+		fx.createDraft()
+		create, set, attach := fx.key("desk"), fx.key("desk"), fx.key("desk")
 		cmds := map[engine.CommandKey]meeting.Command{
 			create: meeting.Create{Description: meeting.Description{Title: "Họp"}},
 			set:    meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider"}},
@@ -227,25 +227,25 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 		meetings := map[engine.CommandKey]string{create: "m2", set: "m1", attach: "m1"}
 		first := map[engine.CommandKey]engine.Result{}
 		for key, c := range cmds {
-			if first[key] = <-p.send(key, meetings[key], c); first[key].Code != "" {
+			if first[key] = <-fx.send(key, meetings[key], c); first[key].Code != "" {
 				t.Fatalf("%s: %+v", c.Kind(), first[key])
 			}
 		}
-		must(t, p.registry.Roster().Do(ctx, owner, person("second", true)))
-		must(t, p.registry.Roster().Do(ctx, owner, person("desk", false)))
-		must(t, p.registry.Roster().Do(ctx, owner, removed("outsider")))
-		delete(p.files, hash("b"))
+		must(t, fx.registry.Roster().Do(ctx, owner, setPersonByID("second", true)))
+		must(t, fx.registry.Roster().Do(ctx, owner, setPersonByID("desk", false)))
+		must(t, fx.registry.Roster().Do(ctx, owner, removePerson("outsider")))
+		delete(fx.files, hash("b"))
 		for key, c := range cmds {
-			assertEqual(t, c.Kind(), <-p.send(key, meetings[key], c), first[key])
+			assertEqual(t, c.Kind(), <-fx.send(key, meetings[key], c), first[key])
 		}
 		// Nor is it rejected when the write fails for another command in its batch.
-		release := p.log.hold()
-		p.send(p.key("desk"), "m1", meeting.MoveItem{ID: "i1"})
+		release := fx.log.hold()
+		fx.send(fx.key("desk"), "m1", meeting.MoveItem{ID: "i1"})
 		synctest.Wait()
-		other := p.send(p.key("desk"), "m1", meeting.MoveItem{ID: "i2"})
-		again := p.send(set, "m1", cmds[set])
-		p.log.FailNext(errors.New("broken"))
-		p.log.FailNext(errors.New("broken"))
+		other := fx.send(fx.key("desk"), "m1", meeting.MoveItem{ID: "i2"})
+		again := fx.send(set, "m1", cmds[set])
+		fx.log.FailNext(errors.New("broken"))
+		fx.log.FailNext(errors.New("broken"))
 		release()
 		if r := <-other; r.Code != protocol.CodeUnavailable {
 			t.Errorf("the other one: %+v", r)
@@ -255,13 +255,13 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 }
 
 func TestServerOverridesClientFacts(t *testing.T) { // [C7]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		p.mustDo("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: hash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
-		p.mustDo("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
-		p.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: hash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
+		fx.mustDo("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
+		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
 		var c meeting.Content
-		decode(t, p.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
+		decode(t, fx.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
 		for i, want := range []meeting.Version{{Number: 1, Name: "của-tôi.pdf", Pages: 9, Bytes: 900}, {Number: 2, Name: "hai.pdf", Pages: 4, Bytes: 400}} {
 			got := c.Documents[0].Versions[i]
 			if got.Name != want.Name || got.Pages != want.Pages || got.Bytes != want.Bytes {
@@ -269,7 +269,7 @@ func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 			}
 		}
 		var s meeting.State
-		decode(t, p.view("desk", "m1")["meeting/m1"].Snapshot, &s)
+		decode(t, fx.view("desk", "m1")["meeting/m1"].Snapshot, &s)
 		if got := s.People["outsider"]; got.Name != "Người ngoài" || got.Position != "" || got.Order != 8 {
 			t.Errorf("participant %+v", got)
 		}
@@ -278,7 +278,7 @@ func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 			meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: hash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
 			meeting.SetParticipant{Participant: meeting.Participant{Person: "nobody", Name: "x"}},
 		} {
-			if r := p.do("desk", "m1", c); r.Code != protocol.CodeNotFound {
+			if r := fx.do("desk", "m1", c); r.Code != protocol.CodeNotFound {
 				t.Errorf("%s: %+v", c.Kind(), r)
 			}
 		}
@@ -287,16 +287,16 @@ func TestServerOverridesClientFacts(t *testing.T) { // [C7]
 
 func TestTimeNeverRunsBackwards(t *testing.T) { // [E4]
 	now := time.Date(2026, 11, 24, 1, 0, 0, 123_456_789, time.UTC)
-	p := newFixture(t)
-	p.registry.Close()
+	fx := newFixture(t)
+	fx.registry.Close()
 	var err error
-	p.registry, err = engine.Open(context.Background(), engine.Options{Log: p.log, Files: p.files, Now: func() time.Time { return now }})
+	fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Files: fx.files, Now: func() time.Time { return now }})
 	must(t, err)
-	defer p.registry.Close()
-	p.openSitting()
-	r := p.join("head", "item/m1/i1")
+	defer fx.registry.Close()
+	fx.openSitting()
+	r := fx.join("head", "item/m1/i1")
 	now = now.Add(-time.Hour)
-	p.mustDo("head", "m1", show(3))
+	fx.mustDo("head", "m1", showPage(3))
 	all := withoutPresence(r.take(t))
 	last := all[len(all)-1]
 	if want := time.Date(2026, 11, 24, 1, 0, 0, 123_000_000, time.UTC); !last.At.Equal(want) {

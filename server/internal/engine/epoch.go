@@ -50,15 +50,15 @@ func (e *Epoch) CommonPrefix(person string, at protocol.Position) *protocol.Posi
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	was, err := e.log.PreviousEpoch(ctx, person, at.Stream)
+	previous, err := e.log.PreviousEpoch(ctx, person, at.Stream)
 	if err != nil {
 		slog.Warn("cannot read the stream position of the previous epoch", "err", err) // the device then treats its history as lost, which is safe
 		return nil
 	}
-	if was.Epoch == "" {
+	if previous.Epoch == "" {
 		return nil
 	}
-	return &was
+	return &previous
 }
 
 // HandleClientAhead handles a client whose position is beyond the end of a stream. Clients receive only durable
@@ -66,7 +66,7 @@ func (e *Epoch) CommonPrefix(person string, at protocol.Position) *protocol.Posi
 //
 // Any signed-in client can trigger this, so it happens at most once per server run. That is enough: a log is only
 // rolled back while the server is stopped, and old positions mean nothing in the new epoch.
-func (e *Epoch) HandleClientAhead(person string, at protocol.Position, have uint64) {
+func (e *Epoch) HandleClientAhead(person string, at protocol.Position, logSeq uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.renewed || at.Epoch != e.Name() {
@@ -80,7 +80,7 @@ func (e *Epoch) HandleClientAhead(person string, at protocol.Position, have uint
 		return
 	}
 	slog.Warn("a device is ahead of the log: the data directory is an older copy; all devices will resync",
-		"person", person, "stream", at.Stream, "device_has", at.Seq, "log_has", have)
+		"person", person, "stream", at.Stream, "device_has", at.Seq, "log_has", logSeq)
 	e.renewed = true
 	e.name.Store(&name)
 	e.onRenew()

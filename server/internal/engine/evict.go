@@ -23,7 +23,7 @@ const (
 )
 
 // errEvicted is returned by an evicted actor. The caller should get a new one from the registry.
-var errEvicted = errors.New("the meeting was let go")
+var errEvicted = errors.New("the meeting was evicted")
 
 // idleTracker tracks whether a meeting is in use.
 type idleTracker struct {
@@ -38,121 +38,121 @@ type disconnectRequest struct {
 	done       chan struct{}
 }
 
-func (f disconnectRequest) handle(l *MeetingActor) {
-	l.commit()
-	for _, feed := range l.feeds {
+func (f disconnectRequest) handle(actor *MeetingActor) {
+	actor.commit()
+	for _, feed := range actor.feeds {
 		if feed.subscribers.has(f.subscriber) {
-			l.idle.used.Store(true)
+			actor.idle.used.Store(true)
 		}
 	}
-	(&unsubscribeRequest{f.subscriber, ""}).handle(l)
+	(&unsubscribeRequest{f.subscriber, ""}).handle(actor)
 	close(f.done)
 }
 
 // dispatch handles a request and marks the meeting as used.
-func (l *MeetingActor) dispatch(r request) {
-	if _, leaves := r.(disconnectRequest); !leaves {
-		l.idle.used.Store(true)
+func (a *MeetingActor) dispatch(r request) {
+	if _, isDisconnect := r.(disconnectRequest); !isDisconnect {
+		a.idle.used.Store(true)
 	}
-	r.handle(l)
+	r.handle(a)
 }
 
 // triggerEviction triggers an idle check in a few arbitrary actors when too many are loaded. An actor is evicted after
-// two checks with no use between them. The caller must hold h.mu.
-func (h *Registry) triggerEviction() {
-	if len(h.meetings) <= maxResidentMeetings {
+// two checks with no use between them. The caller must hold reg.mu.
+func (reg *Registry) triggerEviction() {
+	if len(reg.meetings) <= maxResidentMeetings {
 		return
 	}
-	left := evictionSampleSize
-	for _, e := range h.meetings {
+	remaining := evictionSampleSize
+	for _, slot := range reg.meetings {
 		select {
-		case <-e.ready:
-			if e.actor != nil {
-				e.actor.idle.timer.Reset(0)
+		case <-slot.ready:
+			if slot.actor != nil {
+				slot.actor.idle.timer.Reset(0)
 			}
 		default: // still loading
 		}
-		if left--; left == 0 {
+		if remaining--; remaining == 0 {
 			return
 		}
 	}
 }
 
 // canEvict reports whether the meeting has no subscribers and no work in progress that a reload would lose.
-func (l *MeetingActor) canEvict() bool {
-	if l.idle.used.Swap(false) || hasPendingVote(l.state) || len(l.votes.busy)+len(l.votes.waitingSince) > 0 || l.saver.inFlight != nil {
+func (a *MeetingActor) canEvict() bool {
+	if a.idle.used.Swap(false) || hasPendingVote(a.state) || len(a.votes.busy)+len(a.votes.waitingSince) > 0 || a.saver.inFlight != nil {
 		return false
 	}
-	for _, f := range l.feeds {
+	for _, f := range a.feeds {
 		if f.subscribers.len() > 0 {
 			return false
 		}
 	}
-	for item, c := range l.state.Contents {
+	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.Cancelled && v.Key != "" && !l.votes.discarded[VoteName(l.id, item, v.ID)] {
+			if v.State == meeting.Cancelled && v.Key != "" && !a.votes.discarded[VoteName(a.id, item, v.ID)] {
 				return false // its ballots are not destroyed yet
 			}
 		}
 	}
-	return l.flushReceipts()
+	return a.flushReceipts()
 }
 
 // tryEvict closes the inbox if the meeting can be evicted and the inbox is empty. It never blocks on a sender.
-func (l *MeetingActor) tryEvict() bool {
-	may := l.canEvict()
-	l.idle.timer.Reset(idleCheckInterval)
-	if !may || !l.inboxMu.TryLock() {
+func (a *MeetingActor) tryEvict() bool {
+	evictable := a.canEvict()
+	a.idle.timer.Reset(idleCheckInterval)
+	if !evictable || !a.inboxMu.TryLock() {
 		return false
 	}
-	defer l.inboxMu.Unlock()
-	if l.closed || len(l.inbox) > 0 {
+	defer a.inboxMu.Unlock()
+	if a.closed || len(a.inbox) > 0 {
 		return false
 	}
-	l.closed, l.evicted = true, true
+	a.closed, a.evicted = true, true
 	return true
 }
 
 // stopEvicted shuts down an evicted actor.
-func (l *MeetingActor) stopEvicted() {
-	l.finish()
-	l.votes.stop()
-	l.opt.onEvicted(l)
+func (a *MeetingActor) stopEvicted() {
+	a.finish()
+	a.votes.stop()
+	a.opt.onEvicted(a)
 }
 
 // removeEvicted removes an evicted actor from the registry.
-func (h *Registry) removeEvicted(l *MeetingActor) {
-	if on := h.searchCache.get(l.id); on != nil && on.stateVersion != l.stateVersion {
-		h.searchCache.remove(l.id) // stale
+func (reg *Registry) removeEvicted(actor *MeetingActor) {
+	if entry := reg.searchCache.get(actor.id); entry != nil && entry.stateVersion != actor.stateVersion {
+		reg.searchCache.remove(actor.id) // stale
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	delete(h.meetings, l.id)
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	delete(reg.meetings, actor.id)
 }
 
 // withActor calls f with a meeting's actor, and retries with a new actor if that one was evicted before accepting the
 // request.
-func (h *Registry) withActor(ctx context.Context, id string, create bool, f func(*MeetingActor) error) error {
+func (reg *Registry) withActor(ctx context.Context, id string, create bool, f func(*MeetingActor) error) error {
 	for {
-		l, err := h.getOrStart(ctx, id, create)
+		actor, err := reg.getOrStart(ctx, id, create)
 		if err != nil {
 			return err
 		}
-		if err = f(l); !errors.Is(err, errEvicted) {
+		if err = f(actor); !errors.Is(err, errEvicted) {
 			return err
 		}
-		<-l.done
+		<-actor.done
 	}
 }
 
 // withRunningActor calls f with a meeting's actor if it is running. Otherwise the meeting has no subscribers and
 // nothing happens.
-func (h *Registry) withRunningActor(id string, f func(*MeetingActor) error) error {
-	l := h.runningActor(id)
-	if l == nil {
+func (reg *Registry) withRunningActor(id string, f func(*MeetingActor) error) error {
+	actor := reg.runningActor(id)
+	if actor == nil {
 		return nil
 	}
-	if err := f(l); !errors.Is(err, errEvicted) {
+	if err := f(actor); !errors.Is(err, errEvicted) {
 		return err
 	}
 	return nil

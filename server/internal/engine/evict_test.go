@@ -15,114 +15,114 @@ import (
 )
 
 func TestIdleMeetingIsEvicted(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "item/m1/i1")
 		time.Sleep(10 * engine.IdleCheckInterval)
-		if got := p.registry.Running(); !slices.Equal(got, []string{"m1"}) {
+		if got := fx.registry.Running(); !slices.Equal(got, []string{"m1"}) {
 			t.Fatalf("running: %q, and somebody follows m1", got)
 		}
-		p.registry.UnsubscribeAll(r)
-		key := p.key("head")
-		first := <-p.send(key, "m1", show(3))
-		before, list := p.view("desk", "m1"), p.registry.Meetings("desk")
+		fx.registry.UnsubscribeAll(r)
+		key := fx.key("head")
+		first := <-fx.send(key, "m1", showPage(3))
+		before, list := fx.view("desk", "m1"), fx.registry.Meetings("desk")
 		time.Sleep(3 * engine.IdleCheckInterval)
-		if got := p.registry.Running(); len(got) > 0 {
+		if got := fx.registry.Running(); len(got) > 0 {
 			t.Fatalf("still in memory: %q", got)
 		}
-		assertEqual(t, "the list", p.registry.Meetings("desk"), list)
-		assertEqual(t, "what is in it", p.view("desk", "m1"), before)
-		assertEqual(t, "the same command again", <-p.send(key, "m1", show(3)), first)
-		assertEqual(t, "and what is in it then", p.view("desk", "m1"), before)
-		r = p.join("member", "item/m1/i1")
+		assertEqual(t, "the list", fx.registry.Meetings("desk"), list)
+		assertEqual(t, "what is in it", fx.view("desk", "m1"), before)
+		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPage(3)), first)
+		assertEqual(t, "and what is in it then", fx.view("desk", "m1"), before)
+		r = fx.join("member", "item/m1/i1")
 		r.take(t)
-		p.mustDo("head", "m1", show(4))
+		fx.mustDo("head", "m1", showPage(4))
 		expect(t, "the next page", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 	})
 }
 
 // Clients disconnect all the time in a busy room. A disconnect delays the eviction of that client's meetings only.
 func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "item/m1/i1")
 		time.Sleep(3*engine.IdleCheckInterval - time.Second)
-		p.registry.UnsubscribeAll(r)
+		fx.registry.UnsubscribeAll(r)
 		time.Sleep(time.Minute)
-		assertEqual(t, "he may be back at once", p.registry.Running(), []string{"m1"})
+		assertEqual(t, "he may be back at once", fx.registry.Running(), []string{"m1"})
 		for range 10 {
-			p.registry.UnsubscribeAll(&fakeSubscriber{who: "head"})
+			fx.registry.UnsubscribeAll(&fakeSubscriber{who: "head"})
 			time.Sleep(engine.IdleCheckInterval / 4)
 		}
-		if got := p.registry.Running(); len(got) > 0 {
+		if got := fx.registry.Running(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
 	})
 }
 
 func TestEvictionIsFasterAboveLimit(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "item/m1/i1")
 		const many = 10 * engine.MaxResidentMeetings
 		for i := range many {
-			p.mustDo("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
+			fx.mustDo("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
 			synctest.Wait()
-			if got := p.registry.Running(); len(got) > 3*engine.MaxResidentMeetings || !slices.Contains(got, "m1") {
+			if got := fx.registry.Running(); len(got) > 3*engine.MaxResidentMeetings || !slices.Contains(got, "m1") {
 				t.Fatalf("after %d: %q", i, got)
 			}
 		}
 		for i := range many {
-			if v := p.view("desk", fmt.Sprint("old", i)); len(v) == 0 {
+			if v := fx.view("desk", fmt.Sprint("old", i)); len(v) == 0 {
 				t.Fatalf("nothing is left of meeting %d", i)
 			}
 		}
 		r.take(t)
-		p.mustDo("head", "m1", show(4))
+		fx.mustDo("head", "m1", showPage(4))
 		expect(t, "who follows", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 	})
 }
 
 func TestTimedVotePreventsEviction(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		long := plan(true, false)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		long := namedVotePlan(true, false)
 		long.Seconds = int((4 * engine.IdleCheckInterval).Seconds())
-		p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: long})
-		p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: long})
+		fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 		time.Sleep(3 * engine.IdleCheckInterval)
-		if got := p.registry.Running(); len(got) != 1 {
+		if got := fx.registry.Running(); len(got) != 1 {
 			t.Fatalf("running: %q", got)
 		}
 		time.Sleep(4 * engine.IdleCheckInterval)
-		if got := p.registry.Running(); len(got) > 0 {
+		if got := fx.registry.Running(); len(got) > 0 {
 			t.Errorf("after the vote still in memory: %q", got)
 		}
-		if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
 			t.Errorf("the vote is %s", s.Voting.State)
 		}
 	})
 }
 
 func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		start := p.view("head", "m1")["item/m1/i1"].Seq
-		const rounds, at = 50, 3
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		start := fx.view("head", "m1")["item/m1/i1"].Seq
+		const rounds, perRound = 50, 3
 		for i := range rounds {
-			p.registry.EvictIdle()
-			p.view("head", "m1") // loads the actor; the second idle check is the first to find it idle
+			fx.registry.EvictIdle()
+			fx.view("head", "m1") // loads the actor; the second idle check is the first to find it idle
 			r := &fakeSubscriber{who: "member"}
-			done := make(chan engine.Result, at)
-			for n := range at {
+			done := make(chan engine.Result, perRound)
+			for n := range perRound {
 				go func() {
 					time.Sleep(2 * engine.IdleCheckInterval)
 					if n == 0 {
-						if err := p.registry.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}); err != nil {
+						if err := fx.registry.Subscribe(context.Background(), r, protocol.Position{Stream: "item/m1/i1"}); err != nil {
 							t.Error(err)
 						}
 					}
-					err := p.registry.Submit(context.Background(), "m1", engine.Command{
+					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
 						Key: engine.CommandKey{Person: "head", Client: "c", Command: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
 						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r engine.Result) { done <- r },
 					})
@@ -131,20 +131,20 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 					}
 				}()
 			}
-			for range at {
+			for range perRound {
 				if a := <-done; a.Code != "" {
 					t.Fatalf("%+v", a)
 				}
 			}
-			now := p.view("head", "m1")["item/m1/i1"].Seq
-			if want := start + uint64((i+1)*at); now != want {
+			now := fx.view("head", "m1")["item/m1/i1"].Seq
+			if want := start + uint64((i+1)*perRound); now != want {
 				t.Fatalf("the stream is at %d, want %d", now, want)
 			}
 			all := withoutPresence(r.take(t))
 			if len(all) == 0 || all[0].Type != protocol.TypeStream || all[0].Seq+uint64(len(all)-1) != now {
 				t.Fatalf("the reader has %q up to %d, want all to %d", describe(all), all[0].Seq, now)
 			}
-			p.registry.UnsubscribeAll(r)
+			fx.registry.UnsubscribeAll(r)
 		}
 	})
 }
@@ -161,37 +161,37 @@ func (a evictingFiles) File(ctx context.Context, hash string) (engine.FileInfo, 
 }
 
 func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.registry.Close()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.registry.Close()
 		times := 0
 		var err error
-		p.registry, err = engine.Open(context.Background(), engine.Options{Log: p.log, Now: time.Now, Files: evictingFiles{p.files, func() {
+		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Now: time.Now, Files: evictingFiles{fx.files, func() {
 			if times++; times == 1 {
-				p.registry.EvictIdle()
-				if got := p.registry.Running(); len(got) > 0 {
+				fx.registry.EvictIdle()
+				if got := fx.registry.Running(); len(got) > 0 {
 					t.Errorf("running: %q", got)
 				}
 			}
 		}}})
 		must(t, err)
-		before := p.view("desk", "m1")["item/m1/i1"].Seq
-		p.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b"), Name: "b.pdf"})
-		if now := p.view("desk", "m1")["item/m1/i1"].Seq; now != before+1 || times < 2 {
+		before := fx.view("desk", "m1")["item/m1/i1"].Seq
+		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b"), Name: "b.pdf"})
+		if now := fx.view("desk", "m1")["item/m1/i1"].Seq; now != before+1 || times < 2 {
 			t.Errorf("the stream went from %d to %d, and the file was looked at %d times", before, now, times)
 		}
 	})
 }
 
 func TestCancelledVoteAllowsEviction(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.Secret, nil)
-		p.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
-		p.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
-		p.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Mở nhầm"})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.Secret, nil)
+		fx.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Mở nhầm"})
 		time.Sleep(4 * engine.IdleCheckInterval)
-		if got := p.registry.Running(); len(got) > 0 {
+		if got := fx.registry.Running(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
 	})

@@ -17,34 +17,34 @@ const IdleCheckInterval = idleCheckInterval
 const MaxResidentMeetings = maxResidentMeetings
 
 // Running lists the meetings that are in memory.
-func (h *Registry) Running() []string {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return slices.Sorted(maps.Keys(h.meetings))
+func (reg *Registry) Running() []string {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	return slices.Sorted(maps.Keys(reg.meetings))
 }
 
 // EvictIdle evicts every meeting that can be evicted, as if it had long been idle.
-func (h *Registry) EvictIdle() {
-	for _, id := range h.Running() {
-		for l := h.runningActor(id); l.evictNow(); {
+func (reg *Registry) EvictIdle() {
+	for _, id := range reg.Running() {
+		for actor := reg.runningActor(id); actor.evictNow(); {
 		}
 	}
 }
 
 // evictNow evicts the meeting if possible. It returns true if a concurrent request interfered and it must be called
 // again.
-func (l *MeetingActor) evictNow() (again bool) {
-	rests := false
-	err := l.call(context.Background(), func() {
-		l.idle.used.Store(false)
-		rests = l.canEvict()
+func (a *MeetingActor) evictNow() (retry bool) {
+	evictable := false
+	err := a.call(context.Background(), func() {
+		a.idle.used.Store(false)
+		evictable = a.canEvict()
 	})
-	if err != nil || !rests {
+	if err != nil || !evictable {
 		return false
 	}
-	l.idle.timer.Reset(0) // now that nobody is asking
+	a.idle.timer.Reset(0) // now that nobody is asking
 	select {
-	case <-l.done:
+	case <-a.done:
 		return false
 	case <-time.After(10 * time.Millisecond):
 		return true

@@ -52,33 +52,33 @@ type Subscriber interface {
 // frameEncoder encodes messages into frames.
 type frameEncoder struct{ prepare func([]byte) any }
 
-func (m frameEncoder) frame(msg protocol.Message) (*Frame, error) {
+func (e frameEncoder) frame(msg protocol.Message) (*Frame, error) {
 	data, err := json.Marshal(msg)
 	if err != nil {
 		return nil, fmt.Errorf("encode %s: %w", msg.Type, err)
 	}
-	if m.prepare == nil {
+	if e.prepare == nil {
 		return NewFrame(data, nil), nil
 	}
-	return NewFrame(data, m.prepare(data)), nil
+	return NewFrame(data, e.prepare(data)), nil
 }
 
 // lazyFrame returns a frame that is encoded by the first goroutine to send it. If encoding fails, refusal is sent
 // instead.
-func (m frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
+func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
 	return &Frame{weight: weight, content: sync.OnceValues(func() ([]byte, any) {
 		msg, err := encode()
-		var fr *Frame
+		var frame *Frame
 		if err == nil {
-			fr, err = m.frame(msg)
+			frame, err = e.frame(msg)
 		}
 		if err != nil {
 			slog.Error("cannot encode stream message", "stream", refusal.Stream, "err", err)
-			if fr, err = m.frame(refusal); err != nil {
+			if frame, err = e.frame(refusal); err != nil {
 				return nil, nil // cannot happen: the refusal has only a name and a code
 			}
 		}
-		return fr.Content()
+		return frame.Content()
 	})}
 }
 
@@ -140,37 +140,37 @@ func (f *feed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 
 // subscribeResponse returns the response to a subscription at position at: the missed events or a snapshot. Clients at
 // the same position share a frame. It does not block: snapshot is called on first send, from any goroutine.
-func (f *feed) subscribeResponse(r Subscriber, at protocol.Position, m frameEncoder, snapshot func() ([]byte, error)) *Frame {
+func (f *feed) subscribeResponse(sub Subscriber, at protocol.Position, encoder frameEncoder, snapshot func() ([]byte, error)) *Frame {
 	if at.Seq > f.seq {
-		f.epoch.HandleClientAhead(r.Person(), at, f.seq)
+		f.epoch.HandleClientAhead(sub.Person(), at, f.seq)
 	}
-	k := responseKey{epoch: f.epoch.Name()}
+	key := responseKey{epoch: f.epoch.Name()}
 	events, ok := f.eventsAfter(at.Seq)
-	if ok && at.Seq > 0 && at.Epoch == k.epoch {
-		k.after = at.Seq
+	if ok && at.Seq > 0 && at.Epoch == key.epoch {
+		key.after = at.Seq
 	} else {
-		k.otherEpoch = at.Epoch != "" && at.Epoch != k.epoch
+		key.otherEpoch = at.Epoch != "" && at.Epoch != key.epoch
 	}
-	if fr, ok := f.responses[k]; ok {
-		return fr
+	if frame, ok := f.responses[key]; ok {
+		return frame
 	}
-	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: k.epoch, Seq: f.seq}
+	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: key.epoch, Seq: f.seq}
 	weight, encode := int64(protocol.TotalBodySize(events)), func() (protocol.Message, error) { msg.Events = events; return msg, nil }
-	if k.after == 0 {
+	if key.after == 0 {
 		weight = f.size.Load()
-		kept, epoch := f.cachedSnapshot(snapshot), f.epoch
+		encodeSnapshot, epoch := f.cachedSnapshot(snapshot), f.epoch
 		encode = func() (_ protocol.Message, err error) {
 			msg.Before = epoch.CommonPrefix("", protocol.Position{Stream: msg.Stream, Epoch: at.Epoch})
-			msg.Snapshot, err = kept()
+			msg.Snapshot, err = encodeSnapshot()
 			return msg, err
 		}
 	}
 	if len(f.responses) >= maxCachedResponses || f.responses == nil {
 		f.responses = map[responseKey]*Frame{}
 	}
-	fr := m.lazyFrame(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
-	f.responses[k] = fr
-	return fr
+	frame := encoder.lazyFrame(weight, encode, refusedStream(f.name, protocol.CodeUnavailable))
+	f.responses[key] = frame
+	return frame
 }
 
 // cachedSnapshot returns a function that encodes the snapshot at the current sequence number at most once.
@@ -189,9 +189,9 @@ func (f *feed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]byte, e
 	return f.snapshot
 }
 
-func (f *feed) deliver(fr *Frame) {
-	for r := range f.subscribers.all() {
-		r.Deliver(fr)
+func (f *feed) deliver(frame *Frame) {
+	for sub := range f.subscribers.all() {
+		sub.Deliver(frame)
 	}
 }
 

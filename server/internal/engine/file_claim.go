@@ -33,7 +33,7 @@ func (c *fileClaim) isValid(s meeting.State, who meeting.PersonID) bool {
 
 // fileClaimFor collects the evidence for a command that names a file. Access within the command's own meeting is
 // checked later, when the actor decides the command.
-func (h *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id string, cmd meeting.Command) (*fileClaim, error) {
+func (reg *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id string, cmd meeting.Command) (*fileClaim, error) {
 	c := &fileClaim{}
 	switch wish := cmd.(type) {
 	case meeting.AttachDocument:
@@ -46,10 +46,10 @@ func (h *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id st
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 	var err error
-	if c.verified, err = h.opt.Files.HasSent(ctx, c.hash, string(who)); err != nil || c.verified {
+	if c.verified, err = reg.opt.Files.HasSent(ctx, c.hash, string(who)); err != nil || c.verified {
 		return c, err
 	}
-	streams, err := h.opt.Log.StreamsWithFile(ctx, c.hash)
+	streams, err := reg.opt.Log.StreamsWithFile(ctx, c.hash)
 	if err != nil {
 		return nil, err
 	}
@@ -59,10 +59,10 @@ func (h *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id st
 			c.items = append(c.items, meeting.ItemID(name.Item))
 			continue
 		}
-		if !h.isParticipant(string(who), name.Meeting) {
+		if !reg.isParticipant(string(who), name.Meeting) {
 			continue
 		}
-		if _, c.verified, err = h.MayRead(ctx, string(who), name.Meeting, name.Item, c.hash); err != nil || c.verified {
+		if _, c.verified, err = reg.MayRead(ctx, string(who), name.Meeting, name.Item, c.hash); err != nil || c.verified {
 			return c, err
 		}
 	}
@@ -70,9 +70,9 @@ func (h *Registry) fileClaimFor(ctx context.Context, who meeting.PersonID, id st
 }
 
 // isParticipant reports whether a person is in a meeting, without loading the meeting.
-func (h *Registry) isParticipant(person, id string) bool {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	_, ok := h.summaries[id].body.People[person]
+func (reg *Registry) isParticipant(person, id string) bool {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	_, ok := reg.summaries[id].body.People[person]
 	return ok
 }

@@ -11,18 +11,18 @@ import (
 // Knowing a hash is not enough: only the uploader or a current reader may attach a file, and a secretary may restore a
 // removed one.
 func TestAttachFilePermissions(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft() // "desk" has uploaded a (in i1) and b (in i2, which is restricted to "deputy" and "desk")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft() // "desk" has uploaded a (in i1) and b (in i2, which is restricted to "deputy" and "desk")
 		secretary := func(who string) meeting.Command {
 			return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Roles: []meeting.Role{meeting.Secretary}}}
 		}
-		p.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
-		p.mustDo("desk", "m2", secretary("outsider"))
-		p.mustDo("desk", "m2", secretary("clerk"))
-		p.mustDo("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
+		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
+		fx.mustDo("desk", "m2", secretary("outsider"))
+		fx.mustDo("desk", "m2", secretary("clerk"))
+		fx.mustDo("desk", "m2", meeting.AddItem{ID: "x", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
 		try := func(who, id string, c meeting.Command, want string) engine.Result {
 			t.Helper()
-			r := p.do(who, id, c)
+			r := fx.do(who, id, c)
 			if r.Code != want {
 				t.Errorf("%s in %s by %s: %q %s, want %q", c.Kind(), id, who, r.Code, r.What, want)
 			}
@@ -36,14 +36,14 @@ func TestAttachFilePermissions(t *testing.T) {
 		}
 		// A file of another meeting, or of an item that the user cannot see, is reported as not found.
 		foreign := try("outsider", "m2", attach("x", "o1", "a"), protocol.CodeNotFound)
-		assertEqual(t, "a file that is there, and one that is not", foreign, p.do("outsider", "m2", attach("x", "o1", "c")))
+		assertEqual(t, "a file that is there, and one that is not", foreign, fx.do("outsider", "m2", attach("x", "o1", "c")))
 		try("clerk", "m1", attach("i1", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m2", attach("x", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m1", replace("i1", "d1", "b"), protocol.CodeNotFound)
 		// A readable file can be copied to another item and another meeting.
 		try("clerk", "m1", attach("i3", "c2", "a"), "")
-		copied := p.key("clerk")
-		if r := <-p.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
+		copied := fx.key("clerk")
+		if r := <-fx.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
 			t.Errorf("a copy: %+v", r)
 		}
 		// The other secretary can then use the copy.
@@ -51,16 +51,16 @@ func TestAttachFilePermissions(t *testing.T) {
 		// One secretary removes the document and another restores it.
 		try("desk", "m1", meeting.RemoveDocument{Item: "i1", Document: "d1"}, "")
 		try("desk", "m1", meeting.RemoveDocument{Item: "i3", Document: "c2"}, "")
-		p.crash()
+		fx.crash()
 		try("clerk", "m1", attach("i1", "d1", "a"), "")
 		// A person removed from the file's meetings loses access, but earlier command results stay the same.
-		p.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "clerk"})
-		p.mustDo("desk", "m2", meeting.RemoveDocument{Item: "x", Document: "c2"})
-		p.mustDo("desk", "m3", meeting.Create{Description: meeting.Description{Title: "Phiên thứ ba"}})
-		p.mustDo("desk", "m3", secretary("clerk"))
-		p.mustDo("desk", "m3", meeting.AddItem{ID: "y", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
+		fx.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "clerk"})
+		fx.mustDo("desk", "m2", meeting.RemoveDocument{Item: "x", Document: "c2"})
+		fx.mustDo("desk", "m3", meeting.Create{Description: meeting.Description{Title: "Phiên thứ ba"}})
+		fx.mustDo("desk", "m3", secretary("clerk"))
+		fx.mustDo("desk", "m3", meeting.AddItem{ID: "y", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Một"}})
 		try("clerk", "m3", attach("y", "c4", "a"), protocol.CodeNotFound)
-		if r := <-p.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
+		if r := <-fx.send(copied, "m2", attach("x", "c2", "a")); r.Code != "" {
 			t.Errorf("the copy, sent again: %+v", r)
 		}
 	})

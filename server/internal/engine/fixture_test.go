@@ -34,16 +34,16 @@ type tester interface {
 type faultyLog struct {
 	*memlog.Log
 	mu             sync.Mutex
-	held           chan struct{}
+	blocked        chan struct{}
 	killed         bool // if set, snapshots are no longer saved
-	saving         func([]engine.Snapshot)
+	onSave         func([]engine.Snapshot)
 	receiptLookups int  // for receipts
-	lost           bool // receipts of no-op commands were lost, because no later write carried them
+	lostReceipts   bool // receipts of no-op commands were lost, because no later write carried them
 }
 
 func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducer int, all []engine.Snapshot) error {
 	d.mu.Lock()
-	killed, saving := d.killed, d.saving
+	killed, saving := d.killed, d.onSave
 	d.mu.Unlock()
 	if killed {
 		return errors.New("killed")
@@ -78,23 +78,23 @@ func (d *faultyLog) kill(on bool) {
 func (d *faultyLog) hold() (release func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	held := make(chan struct{})
-	d.held = held
+	snapshot := make(chan struct{})
+	d.blocked = snapshot
 	return func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		d.held = nil
-		close(held)
+		d.blocked = nil
+		close(snapshot)
 	}
 }
 
 func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
 	d.mu.Lock()
-	held := d.held
+	snapshot := d.blocked
 	d.mu.Unlock()
-	if held != nil {
+	if snapshot != nil {
 		select {
-		case <-held:
+		case <-snapshot:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -102,7 +102,7 @@ func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
 	err := d.Log.Append(ctx, b)
 	if err != nil && len(b.Entries) == 0 {
 		d.mu.Lock()
-		d.lost = true
+		d.lostReceipts = true
 		d.mu.Unlock()
 	}
 	return err
@@ -112,7 +112,7 @@ func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
 func (d *faultyLog) hasLostReceipts() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.lost
+	return d.lostReceipts
 }
 
 // fakeFiles holds the uploaded files. Each hash is one character repeated 64 times.
@@ -124,22 +124,22 @@ func (a fakeFiles) File(_ context.Context, hash string) (engine.FileInfo, bool, 
 }
 
 // HasSent reports that "desk" uploaded every file and "member" uploaded file e.
-func (a fakeFiles) HasSent(_ context.Context, of, person string) (bool, error) {
-	return person == "desk" || person == "member" && of == hash("e"), nil
+func (a fakeFiles) HasSent(_ context.Context, fileHash, person string) (bool, error) {
+	return person == "desk" || person == "member" && fileHash == hash("e"), nil
 }
 
 func hash(c string) string { return strings.Repeat(c, 64) }
 
 // fixture is a room under test: its persistent stores and the registry running on them.
 type fixture struct {
-	t           tester
-	log         *faultyLog
-	files       fakeFiles
-	stats       engine.Stats
-	box         *fakeBallotBox
-	clockOffset atomic.Int64 // clock offset in nanoseconds
-	registry    *engine.Registry
-	ids         int
+	t            tester
+	log          *faultyLog
+	files        fakeFiles
+	stats        engine.Stats
+	box          *fakeBallotBox
+	clockOffset  atomic.Int64 // clock offset in nanoseconds
+	registry     *engine.Registry
+	commandCount int
 	// prepared counts the messages encoded as shared frames.
 	prepared map[string]int
 	mu       sync.Mutex
@@ -166,111 +166,111 @@ func newFixture(t tester) *fixture {
 	return p
 }
 
-func (p *fixture) open() {
-	p.t.Helper()
-	hall, err := engine.Open(context.Background(), engine.Options{
-		Log: p.log, Files: p.files, BallotBox: p.box, Now: func() time.Time { return time.Now().Add(time.Duration(p.clockOffset.Load())) }, Stats: &p.stats,
+func (fx *fixture) open() {
+	fx.t.Helper()
+	registry, err := engine.Open(context.Background(), engine.Options{
+		Log: fx.log, Files: fx.files, BallotBox: fx.box, Now: func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) }, Stats: &fx.stats,
 		Prepare: func(data []byte) any {
-			p.mu.Lock()
-			defer p.mu.Unlock()
-			p.prepared[string(data)]++
+			fx.mu.Lock()
+			defer fx.mu.Unlock()
+			fx.prepared[string(data)]++
 			return len(data)
 		},
 	})
 	if err != nil {
-		p.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
-	p.registry = hall
+	fx.registry = registry
 }
 
 // reopen simulates a clean restart.
-func (p *fixture) reopen() {
-	p.t.Helper()
-	p.registry.Close()
-	p.open()
+func (fx *fixture) reopen() {
+	fx.t.Helper()
+	fx.registry.Close()
+	fx.open()
 }
 
 // crash simulates a restart after a kill, with stale or missing snapshots.
-func (p *fixture) crash() {
-	p.t.Helper()
-	p.log.kill(true)
-	p.registry.Close()
-	p.log.kill(false)
-	p.open()
+func (fx *fixture) crash() {
+	fx.t.Helper()
+	fx.log.kill(true)
+	fx.registry.Close()
+	fx.log.kill(false)
+	fx.open()
 }
 
 // send submits a command and returns the channel for its result.
-func (p *fixture) send(key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
-	p.t.Helper()
-	return p.sendAfter("", key, id, c)
+func (fx *fixture) send(key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
+	fx.t.Helper()
+	return fx.sendAfter("", key, id, c)
 }
 
 // sendAfter submits a command that must run after an earlier one.
-func (p *fixture) sendAfter(before string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
-	p.t.Helper()
-	answer := make(chan engine.Result, 2)
-	err := p.registry.Submit(context.Background(), id, engine.Command{
+func (fx *fixture) sendAfter(before string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.Result {
+	fx.t.Helper()
+	result := make(chan engine.Result, 2)
+	err := fx.registry.Submit(context.Background(), id, engine.Command{
 		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.Person)}, Payload: c, After: before,
-		OnResult: func(r engine.Result) { answer <- r },
+		OnResult: func(r engine.Result) { result <- r },
 	})
 	if err != nil {
-		p.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
-	return answer
+	return result
 }
 
-func (p *fixture) key(who string) engine.CommandKey {
-	p.ids++
-	return engine.CommandKey{Person: who, Client: "c-" + who, Command: fmt.Sprint("k", p.ids)}
+func (fx *fixture) key(who string) engine.CommandKey {
+	fx.commandCount++
+	return engine.CommandKey{Person: who, Client: "c-" + who, Command: fmt.Sprint("k", fx.commandCount)}
 }
 
 // do submits a command and waits for its result.
-func (p *fixture) do(who, id string, c meeting.Command) engine.Result {
-	p.t.Helper()
-	return <-p.send(p.key(who), id, c)
+func (fx *fixture) do(who, id string, c meeting.Command) engine.Result {
+	fx.t.Helper()
+	return <-fx.send(fx.key(who), id, c)
 }
 
 // mustDo runs a command and fails the test if it is rejected.
-func (p *fixture) mustDo(who, id string, c meeting.Command) engine.Result {
-	p.t.Helper()
-	r := p.do(who, id, c)
+func (fx *fixture) mustDo(who, id string, c meeting.Command) engine.Result {
+	fx.t.Helper()
+	r := fx.do(who, id, c)
 	if r.Code != "" {
-		p.t.Fatalf("%s by %s: %s %s", c.Kind(), who, r.Code, r.What)
+		fx.t.Fatalf("%s by %s: %s %s", c.Kind(), who, r.Code, r.What)
 	}
 	return r
 }
 
 // createDraft prepares the meeting "m1": i1 is open and the guest is invited, i2 is restricted to the deputy, i3 is
 // open to all but guests.
-func (p *fixture) createDraft() {
-	p.t.Helper()
-	in := func(who string, member bool, f ...meeting.Role) meeting.Command {
-		return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Member: member, Roles: f}}
+func (fx *fixture) createDraft() {
+	fx.t.Helper()
+	participant := func(who string, member bool, roles ...meeting.Role) meeting.Command {
+		return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Member: member, Roles: roles}}
 	}
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}},
-		in("clerk", false, meeting.Secretary), in("head", true, meeting.Chair), in("deputy", true, meeting.Chair),
-		in("member", true), in("guest", false, meeting.Guest), in("wall", false, meeting.Projector),
+		participant("clerk", false, meeting.Secretary), participant("head", true, meeting.Chair), participant("deputy", true, meeting.Chair),
+		participant("member", true), participant("guest", false, meeting.Guest), participant("wall", false, meeting.Projector),
 		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
 		meeting.AddItem{ID: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
 		meeting.AddItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba"}},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: hash("a"), Name: "bao-cao.pdf"},
 		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: hash("b"), Name: "kin.pdf"},
 	} {
-		p.mustDo("desk", "m1", c)
+		fx.mustDo("desk", "m1", c)
 	}
 }
 
 // openSitting opens the meeting's first sitting, with i1 running and presented by "head".
-func (p *fixture) openSitting() {
-	p.t.Helper()
-	p.createDraft()
-	p.mustDo("desk", "m1", meeting.Publish{})
-	p.mustDo("head", "m1", meeting.OpenSitting{})
-	p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+func (fx *fixture) openSitting() {
+	fx.t.Helper()
+	fx.createDraft()
+	fx.mustDo("desk", "m1", meeting.Publish{})
+	fx.mustDo("head", "m1", meeting.OpenSitting{})
+	fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
 }
 
-func show(page int) meeting.Command {
+func showPage(page int) meeting.Command {
 	return meeting.ShowPage{Item: "i1", PageRef: meeting.PageRef{Document: "d1", Page: page}}
 }
 
@@ -315,22 +315,22 @@ func (r *fakeSubscriber) take(t tester) []protocol.Message {
 }
 
 // join subscribes a new reader to streams.
-func (p *fixture) join(who string, streams ...string) *fakeSubscriber {
-	p.t.Helper()
+func (fx *fixture) join(who string, streams ...string) *fakeSubscriber {
+	fx.t.Helper()
 	r := &fakeSubscriber{who: who}
 	for _, s := range streams {
-		p.subscribe(r, protocol.Position{Stream: s})
+		fx.subscribe(r, protocol.Position{Stream: s})
 	}
 	return r
 }
 
-func (p *fixture) subscribe(r *fakeSubscriber, at protocol.Position) {
-	p.t.Helper()
-	if err := p.registry.Subscribe(context.Background(), r, at); err != nil {
-		p.t.Fatal(err)
+func (fx *fixture) subscribe(r *fakeSubscriber, at protocol.Position) {
+	fx.t.Helper()
+	if err := fx.registry.Subscribe(context.Background(), r, at); err != nil {
+		fx.t.Fatal(err)
 	}
 	if name, ok := protocol.ParseStream(at.Stream); ok && name.Meeting != "" {
-		p.waitIdle(name.Meeting)
+		fx.waitIdle(name.Meeting)
 	}
 }
 
@@ -359,11 +359,11 @@ func withoutPresence(all []protocol.Message) []protocol.Message {
 	return slices.DeleteFunc(all, func(m protocol.Message) bool { return m.Type == protocol.TypePresence })
 }
 
-func (p *fixture) view(who, id string) map[string]protocol.StreamView {
-	p.t.Helper()
-	all, err := p.registry.View(context.Background(), who, id)
+func (fx *fixture) view(who, id string) map[string]protocol.StreamView {
+	fx.t.Helper()
+	all, err := fx.registry.View(context.Background(), who, id)
 	if err != nil {
-		p.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
 	out := map[string]protocol.StreamView{}
 	for _, v := range all {
@@ -373,11 +373,11 @@ func (p *fixture) view(who, id string) map[string]protocol.StreamView {
 }
 
 // withFixture runs a test in a synctest bubble, with fake time and goroutine leak detection.
-func withFixture(t *testing.T, test func(t *testing.T, p *fixture)) {
+func withFixture(t *testing.T, test func(t *testing.T, fx *fixture)) {
 	synctest.Test(t, func(t *testing.T) {
-		p := newFixture(t)
-		defer func() { p.registry.Close() }()
-		test(t, p)
+		fx := newFixture(t)
+		defer func() { fx.registry.Close() }()
+		test(t, fx)
 	})
 }
 
@@ -389,9 +389,9 @@ func assertEqual(t tester, what string, got, want any) {
 }
 
 // waitIdle waits until a meeting has handled all queued requests.
-func (p *fixture) waitIdle(id string) {
-	p.t.Helper()
-	if _, err := p.registry.View(context.Background(), "desk", id); err != nil && !errors.As(err, new(*meeting.Refusal)) {
-		p.t.Fatal(err)
+func (fx *fixture) waitIdle(id string) {
+	fx.t.Helper()
+	if _, err := fx.registry.View(context.Background(), "desk", id); err != nil && !errors.As(err, new(*meeting.Refusal)) {
+		fx.t.Fatal(err)
 	}
 }

@@ -19,8 +19,8 @@ func layerIDOf(n protocol.StreamName) meeting.LayerID {
 const hiddenLayerEpoch = "hidden"
 
 // isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to who.
-func (l *MeetingActor) isLayerHiddenFrom(who meeting.PersonID, name protocol.StreamName) bool {
-	return name.Document != "" && l.state.Layers[layerIDOf(name)].Hidden && !l.state.MayChair(who)
+func (a *MeetingActor) isLayerHiddenFrom(who meeting.PersonID, name protocol.StreamName) bool {
+	return name.Document != "" && a.state.Layers[layerIDOf(name)].Hidden && !a.state.MayChair(who)
 }
 
 // hiddenLayerMessage returns a snapshot that reveals only that the layer is hidden.
@@ -30,11 +30,11 @@ func hiddenLayerMessage(stream string) (protocol.Message, error) {
 }
 
 // deliverInk sends a frame to the subscribers who may see the layer's strokes.
-func (l *MeetingActor) deliverInk(f *feed, fr *Frame) {
+func (a *MeetingActor) deliverInk(f *feed, frame *Frame) {
 	name, _ := protocol.ParseStream(f.name)
-	for r := range f.subscribers.all() {
-		if !l.isLayerHiddenFrom(meeting.PersonID(r.Person()), name) {
-			r.Deliver(fr)
+	for sub := range f.subscribers.all() {
+		if !a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
+			sub.Deliver(frame)
 		}
 	}
 }
@@ -47,36 +47,36 @@ const (
 )
 
 // handleLiveStroke buffers a segment of a stroke that is being drawn on a shared layer.
-func (t *presenceRequest) handleLiveStroke(l *MeetingActor, f *feed) {
-	who := meeting.PersonID(t.subscriber.Person())
-	if t.body.Kind != protocol.PresenceInk || len(t.body.Strokes) != 1 || !l.state.MayAnnotate(who, meeting.ItemID(t.name.Item)) {
+func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, f *feed) {
+	who := meeting.PersonID(req.subscriber.Person())
+	if req.body.Kind != protocol.PresenceInk || len(req.body.Strokes) != 1 || !actor.state.MayAnnotate(who, meeting.ItemID(req.name.Item)) {
 		return
 	}
-	if layer := l.state.Layers[layerIDOf(t.name)]; (layer.Locked || layer.Hidden) && !l.state.MayChair(who) {
+	if layer := actor.state.Layers[layerIDOf(req.name)]; (layer.Locked || layer.Hidden) && !actor.state.MayChair(who) {
 		return
 	}
-	s := t.body.Strokes[0]
+	s := req.body.Strokes[0]
 	if !isValidLiveStroke(s) {
 		return
 	}
 	s.By = string(who)
-	all := l.presence.liveStrokes[f.name]
-	mine, oldest := 0, -1
-	for i, o := range all {
+	segments := actor.presence.liveStrokes[f.name]
+	ownCount, oldest := 0, -1
+	for i, o := range segments {
 		if o.By == s.By {
-			if mine++; oldest < 0 {
+			if ownCount++; oldest < 0 {
 				oldest = i
 			}
 		}
 	}
 	switch {
-	case mine >= maxLiveStrokesPerWriter:
-		all = append(all[:oldest], all[oldest+1:]...)
-	case len(all) >= maxLiveStrokesPerLayer:
+	case ownCount >= maxLiveStrokesPerWriter:
+		segments = append(segments[:oldest], segments[oldest+1:]...)
+	case len(segments) >= maxLiveStrokesPerLayer:
 		return
 	}
-	l.presence.liveStrokes[f.name] = append(all, s)
-	l.presence.arm()
+	actor.presence.liveStrokes[f.name] = append(segments, s)
+	actor.presence.arm()
 }
 
 // isValidLiveStroke validates a segment as if it were a complete stroke.
@@ -93,45 +93,45 @@ func isValidLiveStroke(s protocol.LiveStroke) bool {
 }
 
 // flushLiveStrokes sends the buffered segments of each layer, in one frame for all writers.
-func (l *MeetingActor) flushLiveStrokes() {
-	for stream, all := range l.presence.liveStrokes {
-		delete(l.presence.liveStrokes, stream)
-		if f, ok := l.feeds[stream]; ok && f.subscribers.len() > 0 {
-			if fr := l.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: all}); fr != nil {
-				l.deliverInk(f, fr)
+func (a *MeetingActor) flushLiveStrokes() {
+	for stream, segments := range a.presence.liveStrokes {
+		delete(a.presence.liveStrokes, stream)
+		if f, ok := a.feeds[stream]; ok && f.subscribers.len() > 0 {
+			if frame := a.presenceFrame(stream, protocol.Presence{Kind: protocol.PresenceInk, Strokes: segments}); frame != nil {
+				a.deliverInk(f, frame)
 			}
 		}
 	}
 }
 
 // handleLaser records the presenter's laser pointer on the presented page.
-func (t *presenceRequest) handleLaser(l *MeetingActor, i *itemPresence) {
-	b := t.body
-	c := l.state.Contents[meeting.ItemID(t.name.Item)]
-	here := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
-	if c.Presenter != meeting.PersonID(t.subscriber.Person()) || here != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
+func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
+	b := req.body
+	c := actor.state.Contents[meeting.ItemID(req.name.Item)]
+	page := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
+	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
 	i.laser = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, Off: b.Off}
-	l.presence.arm()
+	actor.presence.arm()
 }
 
 func isValidCoordinate(x float64) bool { return x >= -ink.EdgeMargin && x <= ink.MaxCoordinate }
 
 // checkStrokeBounds refuses strokes outside their page, if the page size is known and the writer may see the page.
-func (l *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command) *meeting.Refusal {
-	var sheet meeting.LayerID
+func (a *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command) *meeting.Refusal {
+	var layer meeting.LayerID
 	var strokes []ink.Stroke
 	switch c := c.(type) {
 	case meeting.AddStroke:
-		sheet, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, []ink.Stroke{c.Stroke}
+		layer, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, []ink.Stroke{c.Stroke}
 	case meeting.ReplaceStrokes:
-		sheet, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, c.Strokes
+		layer, strokes = meeting.LayerID{Item: c.Item, Document: c.Document}, c.Strokes
 	default:
 		return nil
 	}
-	doc, ok := l.batch.state.Contents[sheet.Item].Document(sheet.Document)
-	if !ok || len(strokes) > ink.MaxBatch || !l.batch.state.MaySee(who, sheet.Item) {
+	doc, ok := a.batch.state.Contents[layer.Item].Document(layer.Document)
+	if !ok || len(strokes) > ink.MaxBatch || !a.batch.state.MaySee(who, layer.Item) {
 		return nil // Decide refuses these
 	}
 	for _, s := range strokes {
@@ -139,7 +139,7 @@ func (l *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command
 		if !ok || s.Page < 1 || s.Page > v.Pages {
 			continue
 		}
-		if sizes := l.pageSizes(v.Hash); s.Page <= len(sizes) && !s.OnPage(sizes[s.Page-1][0], sizes[s.Page-1][1]) {
+		if sizes := a.pageSizes(v.Hash); s.Page <= len(sizes) && !s.OnPage(sizes[s.Page-1][0], sizes[s.Page-1][1]) {
 			return &meeting.Refusal{Code: meeting.Invalid, What: "place of a point"}
 		}
 	}
@@ -150,23 +150,23 @@ func (l *MeetingActor) checkStrokeBounds(who meeting.PersonID, c meeting.Command
 const maxCachedPageSizes = 500
 
 // pageSizes returns the page sizes of a file, with caching.
-func (l *MeetingActor) pageSizes(hash string) [][2]float64 {
-	if sizes, ok := l.sizes[hash]; ok {
+func (a *MeetingActor) pageSizes(hash string) [][2]float64 {
+	if sizes, ok := a.pageSizeCache[hash]; ok {
 		return sizes
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	f, ok, err := l.opt.Files.File(ctx, hash)
+	f, ok, err := a.opt.Files.File(ctx, hash)
 	if err != nil {
-		slog.Warn("cannot read page sizes", "owner", l.owner, "err", err)
+		slog.Warn("cannot read page sizes", "owner", a.owner, "err", err)
 		return nil
 	}
-	if l.sizes == nil || len(l.sizes) >= maxCachedPageSizes {
-		l.sizes = map[string][][2]float64{}
+	if a.pageSizeCache == nil || len(a.pageSizeCache) >= maxCachedPageSizes {
+		a.pageSizeCache = map[string][][2]float64{}
 	}
 	if !ok {
 		f.Sizes = nil
 	}
-	l.sizes[hash] = f.Sizes
+	a.pageSizeCache[hash] = f.Sizes
 	return f.Sizes
 }

@@ -14,9 +14,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const layer = "ink/m1/i1/d1"
+const layerStream = "ink/m1/i1/d1"
 
-func packed(t tester, points ...ink.Point) string {
+func packPoints(t tester, points ...ink.Point) string {
 	t.Helper()
 	s, err := ink.Pack(points, false)
 	if err != nil {
@@ -28,7 +28,7 @@ func packed(t tester, points ...ink.Point) string {
 func addStroke(t tester, id string) meeting.AddStroke {
 	t.Helper()
 	return meeting.AddStroke{Item: "i1", Document: "d1", Stroke: ink.Stroke{
-		ID: id, Page: 3, Version: 1, Tool: ink.Pen, Ink: packed(t, ink.Point{X: 100, Y: 100}, ink.Point{X: 120, Y: 110, Millis: 60}),
+		ID: id, Page: 3, Version: 1, Tool: ink.Pen, Ink: packPoints(t, ink.Point{X: 100, Y: 100}, ink.Point{X: 120, Y: 110, Millis: 60}),
 	}}
 }
 
@@ -40,22 +40,22 @@ func decodeLayer(t tester, m protocol.Message) (l ink.Layer) {
 }
 
 func TestStrokesUseOnlyLayerStream(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		member := p.join("member", "meeting/m1", "item/m1/i1", layer)
-		apart := p.join("deputy", "meeting/m1", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		member := fx.join("member", "meeting/m1", "item/m1/i1", layerStream)
+		unsubscribed := fx.join("deputy", "meeting/m1", "item/m1/i1")
 		member.take(t)
-		apart.take(t)
-		res := p.mustDo("head", "m1", addStroke(t, "s1"))
-		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layer, Epoch: "epoch-1", Seq: 1}})
-		expect(t, "who has the document open", withoutPresence(member.take(t)), "event "+layer+" stroke.added")
-		expect(t, "who has not", withoutPresence(apart.take(t)))
-		for stream, v := range p.view("member", "m1") {
+		unsubscribed.take(t)
+		res := fx.mustDo("head", "m1", addStroke(t, "s1"))
+		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: "epoch-1", Seq: 1}})
+		expect(t, "who has the document open", withoutPresence(member.take(t)), "event "+layerStream+" stroke.added")
+		expect(t, "who has not", withoutPresence(unsubscribed.take(t)))
+		for stream, v := range fx.view("member", "m1") {
 			if strings.Contains(string(v.Snapshot), "s1") {
 				t.Errorf("the stroke is in %s", stream)
 			}
 		}
-		late := p.join("guest", layer)
+		late := fx.join("guest", layerStream)
 		if l := decodeLayer(t, late.take(t)[0]); l.Len() != 1 || l.Page(3)[0].Author != "head" || l.Page(3)[0].At == 0 {
 			t.Errorf("a late reader has %v", l.Page(0))
 		}
@@ -64,37 +64,37 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 
 func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 	hide := func(on bool) meeting.Command { return meeting.HideLayer{Item: "i1", Document: "d1", On: on} }
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDo("head", "m1", addStroke(t, "before"))
-		here, chair := p.join("member", layer), p.join("head", layer)
-		held := here.take(t)[0]
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDo("head", "m1", addStroke(t, "before"))
+		here, chair := fx.join("member", layerStream), fx.join("head", layerStream)
+		snapshot := here.take(t)[0]
 		chair.take(t)
-		p.mustDo("head", "m1", hide(true))
-		expect(t, "who has the document open", here.take(t), "event "+layer+" layer.hidden")
-		p.mustDo("head", "m1", addStroke(t, "meanwhile"))
-		p.mustDo("head", "m1", addStroke(t, "gone"))
-		p.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
+		fx.mustDo("head", "m1", hide(true))
+		expect(t, "who has the document open", here.take(t), "event "+layerStream+" layer.hidden")
+		fx.mustDo("head", "m1", addStroke(t, "meanwhile"))
+		fx.mustDo("head", "m1", addStroke(t, "gone"))
+		fx.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
 		expect(t, "and is told no more", here.take(t))
-		expect(t, "the chair", chair.take(t), "event "+layer+" layer.hidden", "event "+layer+" stroke.added",
-			"event "+layer+" stroke.added", "event "+layer+" strokes.erased")
-		late, back := p.join("deputy", layer), &fakeSubscriber{who: "member"}
-		p.subscribe(back, protocol.Position{Stream: layer, Epoch: held.Epoch, Seq: held.Seq})
+		expect(t, "the chair", chair.take(t), "event "+layerStream+" layer.hidden", "event "+layerStream+" stroke.added",
+			"event "+layerStream+" stroke.added", "event "+layerStream+" strokes.erased")
+		late, back := fx.join("deputy", layerStream), &fakeSubscriber{who: "member"}
+		fx.subscribe(back, protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq})
 		for who, r := range map[string]*fakeSubscriber{"who opens it now": late, "who comes back": back} {
-			if m := r.take(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == held.Epoch {
+			if m := r.take(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
 				t.Errorf("%s has %s, %s %d", who, m.Snapshot, m.Epoch, m.Seq)
 			}
 		}
-		p.mustDo("head", "m1", hide(false))
+		fx.mustDo("head", "m1", hide(false))
 		for who, r := range map[string]*fakeSubscriber{"who saw it before": here, "who did not": late} {
 			shown := r.take(t)
-			expect(t, who, shown, "event "+layer+" layer.hidden")
+			expect(t, who, shown, "event "+layerStream+" layer.hidden")
 			// The sequence number is not the next one for either client, so both resubscribe.
-			at := protocol.Position{Stream: layer, Epoch: held.Epoch, Seq: held.Seq + 1}
+			at := protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq + 1}
 			if shown[0].Seq <= at.Seq+1 {
 				t.Errorf("%s gets number %d", who, shown[0].Seq)
 			}
-			p.subscribe(r, at)
+			fx.subscribe(r, at)
 			if m := r.take(t)[0]; len(m.Events) > 0 || decodeLayer(t, m).Len() != 2 {
 				t.Errorf("%s then has %s, %d events", who, m.Snapshot, len(m.Events))
 			}
@@ -103,25 +103,25 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 }
 
 func TestLayerIsForItsAudience(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
 		for stream, who := range map[string]string{
 			"ink/m1/i2/d1": "member", "ink/m1/i1/none": "head", "ink/m1/none/d1": "head", "ink/m1/i3/d1": "head",
-			"ink/none/i1/d1": "head", "person/m1": "head", layer: "outsider",
+			"ink/none/i1/d1": "head", "person/m1": "head", layerStream: "outsider",
 		} {
-			expect(t, stream+" for "+who, p.join(who, stream).take(t), "stream "+stream+" not_found")
+			expect(t, stream+" for "+who, fx.join(who, stream).take(t), "stream "+stream+" not_found")
 		}
-		expect(t, "the guest", p.join("guest", layer).take(t), "stream "+layer)
-		guest := p.join("guest", layer)
-		deputy := p.join("deputy", "ink/m1/i2/d1")
+		expect(t, "the guest", fx.join("guest", layerStream).take(t), "stream "+layerStream)
+		guest := fx.join("guest", layerStream)
+		deputy := fx.join("deputy", "ink/m1/i2/d1")
 		guest.take(t)
 		expect(t, "the deputy", deputy.take(t), "stream ink/m1/i2/d1")
-		p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
-		expect(t, "when the item has ended", guest.take(t), "dropped "+layer+" not_found")
-		p.mustDo("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: hash("a"), Name: "a.pdf"})
-		open := p.join("member", "ink/m1/i3/d9")
+		fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
+		expect(t, "when the item has ended", guest.take(t), "dropped "+layerStream+" not_found")
+		fx.mustDo("clerk", "m1", meeting.AttachDocument{Item: "i3", Document: "d9", Hash: hash("a"), Name: "a.pdf"})
+		open := fx.join("member", "ink/m1/i3/d9")
 		open.take(t)
-		p.mustDo("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
+		fx.mustDo("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
 		expect(t, "when the document has gone", open.take(t), "dropped ink/m1/i3/d9 not_found")
 	})
 }
@@ -130,25 +130,25 @@ func TestLayerIsForItsAudience(t *testing.T) {
 func TestStrokesSurvive(t *testing.T) {
 	for name, again := range map[string]func(*fixture){"restart": (*fixture).reopen, "crash": (*fixture).crash} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.openSitting()
-				p.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.openSitting()
+				fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
 				for n := range 30 {
-					p.mustDo("member", "m1", addStroke(t, fmt.Sprint("s", n)))
+					fx.mustDo("member", "m1", addStroke(t, fmt.Sprint("s", n)))
 				}
-				key := p.key("head")
-				first := <-p.send(key, "m1", addStroke(t, "last"))
-				at := protocol.Position{Stream: layer, Epoch: "epoch-1", Seq: 25}
-				again(p)
-				assertEqual(t, "sent again", <-p.send(key, "m1", addStroke(t, "last")), first)
-				assertEqual(t, "from somebody else", p.do("member", "m1", addStroke(t, "last")).Code, string(meeting.Exists))
+				key := fx.key("head")
+				first := <-fx.send(key, "m1", addStroke(t, "last"))
+				at := protocol.Position{Stream: layerStream, Epoch: "epoch-1", Seq: 25}
+				again(fx)
+				assertEqual(t, "sent again", <-fx.send(key, "m1", addStroke(t, "last")), first)
+				assertEqual(t, "from somebody else", fx.do("member", "m1", addStroke(t, "last")).Code, string(meeting.Exists))
 				r := &fakeSubscriber{who: "deputy"}
-				p.subscribe(r, protocol.Position{Stream: layer})
+				fx.subscribe(r, protocol.Position{Stream: layerStream})
 				if l := decodeLayer(t, r.take(t)[0]); l.Len() != 31 {
 					t.Errorf("%d strokes", l.Len())
 				}
 				resumed := &fakeSubscriber{who: "member"}
-				p.subscribe(resumed, at)
+				fx.subscribe(resumed, at)
 				m := resumed.take(t)[0]
 				if got := len(m.Events); m.Seq != 31 || got != 6 && len(m.Snapshot) == 0 {
 					t.Errorf("resumed with %d events to %d", got, m.Seq)
@@ -159,46 +159,46 @@ func TestStrokesSurvive(t *testing.T) {
 }
 
 func TestStrokesOffTheirPageAreRefused(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
 		sizes := make([][2]float64, 9)
 		for i := range sizes {
 			sizes[i] = [2]float64{595, 842}
 		}
-		p.files[hash("a")] = engine.FileInfo{Pages: 9, Bytes: 900, Sizes: sizes}
-		p.openSitting()
+		fx.files[hash("a")] = engine.FileInfo{Pages: 9, Bytes: 900, Sizes: sizes}
+		fx.openSitting()
 		far := addStroke(t, "far")
-		far.Stroke.Ink = packed(t, ink.Point{X: 700, Y: 10})
-		assertEqual(t, "beside the page", p.do("head", "m1", far), p.do("head", "m1", far))
-		assertEqual(t, "beside the page", p.do("head", "m1", far).Code, protocol.CodeInvalid)
-		assertEqual(t, "in pieces", p.do("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
+		far.Stroke.Ink = packPoints(t, ink.Point{X: 700, Y: 10})
+		assertEqual(t, "beside the page", fx.do("head", "m1", far), fx.do("head", "m1", far))
+		assertEqual(t, "beside the page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
+		assertEqual(t, "in pieces", fx.do("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
 		far.Stroke.Page = 10
-		assertEqual(t, "on no page", p.do("head", "m1", far).Code, protocol.CodeInvalid)
-		p.mustDo("head", "m1", addStroke(t, "near"))
+		assertEqual(t, "on no page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
+		fx.mustDo("head", "m1", addStroke(t, "near"))
 	})
 }
 
 func liveStroke(t tester, id string, from int, points ...ink.Point) protocol.Presence {
 	t.Helper()
 	return protocol.Presence{Kind: protocol.PresenceInk, Strokes: []protocol.LiveStroke{{
-		ID: id, By: "head", Page: 3, Version: 1, Tool: "pen", From: from, Ink: packed(t, points...),
+		ID: id, By: "head", Page: 3, Version: 1, Tool: "pen", From: from, Ink: packPoints(t, points...),
 	}}}
 }
 
 // Live strokes are batched, sent to everyone who has the document open, and not stored.
 func TestLiveStrokes(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		head, member, apart := p.join("head", layer), p.join("member", layer, "item/m1/i1"), p.join("deputy", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		head, member, unsubscribed := fx.join("head", layerStream), fx.join("member", layerStream, "item/m1/i1"), fx.join("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
-		for _, r := range []*fakeSubscriber{head, member, apart} {
+		for _, r := range []*fakeSubscriber{head, member, unsubscribed} {
 			r.take(t)
 		}
 		for n := range 30 { // 30 a second
-			p.sendPresence(head, layer, liveStroke(t, "s", n, ink.Point{X: float64(n), Y: 5}))
+			fx.sendPresence(head, layerStream, liveStroke(t, "s", n, ink.Point{X: float64(n), Y: 5}))
 			time.Sleep(time.Second / 30)
 		}
 		time.Sleep(time.Second)
-		got := presences(t, member, protocol.PresenceInk)
+		got := takePresence(t, member, protocol.PresenceInk)
 		parts := 0
 		for _, g := range got {
 			parts += len(g.Strokes)
@@ -209,9 +209,9 @@ func TestLiveStrokes(t *testing.T) {
 		if parts != 30 || len(got) > 21 {
 			t.Errorf("%d parts in %d frames", parts, len(got))
 		}
-		assertEqual(t, "who has it not open", presences(t, apart, protocol.PresenceInk), []protocol.Presence(nil))
-		p.waitIdle("m1")
-		late := p.join("member", layer)
+		assertEqual(t, "who has it not open", takePresence(t, unsubscribed, protocol.PresenceInk), []protocol.Presence(nil))
+		fx.waitIdle("m1")
+		late := fx.join("member", layerStream)
 		if l := decodeLayer(t, late.take(t)[0]); l.Len() != 0 {
 			t.Error("what was not finished is history")
 		}
@@ -219,46 +219,46 @@ func TestLiveStrokes(t *testing.T) {
 }
 
 func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		head, member := p.join("head", layer), p.join("member", layer)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		head, member := fx.join("head", layerStream), fx.join("member", layerStream)
 		stranger := &fakeSubscriber{who: "deputy"}
-		bad := liveStroke(t, "s", 0, ink.Point{X: 1})
-		told := func(what string, r *fakeSubscriber, body protocol.Presence, want int) {
+		segment := liveStroke(t, "s", 0, ink.Point{X: 1})
+		checkFrames := func(what string, r *fakeSubscriber, body protocol.Presence, want int) {
 			t.Helper()
 			time.Sleep(time.Second)
 			head.take(t)
-			p.sendPresence(r, layer, body)
+			fx.sendPresence(r, layerStream, body)
 			time.Sleep(time.Second)
-			if got := len(presences(t, head, protocol.PresenceInk)); got != want {
+			if got := len(takePresence(t, head, protocol.PresenceInk)); got != want {
 				t.Errorf("%s: %d frames, want %d", what, got, want)
 			}
 		}
-		told("the presenter", head, bad, 1)
-		told("who does not present", member, bad, 0)
-		told("who does not follow the layer", stranger, bad, 0)
+		checkFrames("the presenter", head, segment, 1)
+		checkFrames("who does not present", member, segment, 0)
+		checkFrames("who does not follow the layer", stranger, segment, 0)
 		for what, change := range map[string]func(*protocol.LiveStroke){
 			"no ink": func(s *protocol.LiveStroke) { s.Ink = "" }, "no id": func(s *protocol.LiveStroke) { s.ID = "" },
 			"odd tool": func(s *protocol.LiveStroke) { s.Tool = "spray" }, "from": func(s *protocol.LiveStroke) { s.From = -1 },
-			"too many": func(s *protocol.LiveStroke) { s.Ink = packed(t, make([]ink.Point, protocol.MaxLivePoints+1)...) },
+			"too many": func(s *protocol.LiveStroke) { s.Ink = packPoints(t, make([]ink.Point, protocol.MaxLivePoints+1)...) },
 		} {
 			b := liveStroke(t, "s", 0, ink.Point{X: 1})
 			change(&b.Strokes[0])
-			told(what, head, b, 0)
+			checkFrames(what, head, b, 0)
 		}
-		told("two at once", head, protocol.Presence{Kind: protocol.PresenceInk, Strokes: append(bad.Strokes, bad.Strokes...)}, 0)
-		p.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
-		told("common work", member, bad, 1)
-		p.mustDo("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
-		told("locked", member, bad, 0)
-		told("locked, the chair", head, bad, 1)
+		checkFrames("two at once", head, protocol.Presence{Kind: protocol.PresenceInk, Strokes: append(segment.Strokes, segment.Strokes...)}, 0)
+		fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
+		checkFrames("common work", member, segment, 1)
+		fx.mustDo("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
+		checkFrames("locked", member, segment, 0)
+		checkFrames("locked, the chair", head, segment, 1)
 		// When a writer floods the server, only the newest segments are kept.
 		head.take(t)
 		for n := range 50 {
-			p.sendPresence(head, layer, liveStroke(t, "s", n, ink.Point{X: 1}))
+			fx.sendPresence(head, layerStream, liveStroke(t, "s", n, ink.Point{X: 1}))
 		}
 		time.Sleep(time.Second)
-		got := presences(t, head, protocol.PresenceInk)
+		got := takePresence(t, head, protocol.PresenceInk)
 		if len(got) == 0 || len(got[0].Strokes) > 4 || got[len(got)-1].Strokes[len(got[len(got)-1].Strokes)-1].From != 49 {
 			t.Errorf("after a flood: %d frames", len(got))
 		}
@@ -266,9 +266,9 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 }
 
 func TestLaserPointer(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		head, wall, member := p.join("head", "item/m1/i1"), p.join("wall", "item/m1/i1"), p.join("member", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		head, wall, member := fx.join("head", "item/m1/i1"), fx.join("wall", "item/m1/i1"), fx.join("member", "item/m1/i1")
 		at := func(x float64, page int) protocol.Presence {
 			return protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: page, X: x, Y: 40, Followers: 7}
 		}
@@ -276,9 +276,9 @@ func TestLaserPointer(t *testing.T) {
 			t.Helper()
 			time.Sleep(time.Second)
 			wall.take(t)
-			p.sendPresence(r, "item/m1/i1", body)
+			fx.sendPresence(r, "item/m1/i1", body)
 			time.Sleep(time.Second)
-			return presences(t, wall, protocol.PresenceLaser)
+			return takePresence(t, wall, protocol.PresenceLaser)
 		}
 		want := at(12.5, 1)
 		want.Followers = 0
@@ -289,31 +289,31 @@ func TestLaserPointer(t *testing.T) {
 		off := at(0, 1)
 		off.Off, off.Followers = true, 0
 		assertEqual(t, "taken away", take(head, off), []protocol.Presence{off})
-		later := p.join("deputy", "item/m1/i1")
+		later := fx.join("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "kept for nobody", presences(t, later, protocol.PresenceLaser), []protocol.Presence(nil))
+		assertEqual(t, "kept for nobody", takePresence(t, later, protocol.PresenceLaser), []protocol.Presence(nil))
 	})
 }
 
 func TestLaserRejectsNaN(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		head := p.join("head", "item/m1/i1")
-		p.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		head := fx.join("head", "item/m1/i1")
+		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
 		time.Sleep(time.Second)
-		assertEqual(t, "no place at all", presences(t, head, protocol.PresenceLaser), []protocol.Presence(nil))
+		assertEqual(t, "no place at all", takePresence(t, head, protocol.PresenceLaser), []protocol.Presence(nil))
 	})
 }
 
 // The snapshot of a heavily used layer stays far below the message size limit.
 func TestLayerOfTenWritersIsSmall(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
 		for n := range 1000 {
-			p.mustDo([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStroke(t, fmt.Sprint("s", n)))
+			fx.mustDo([]string{"head", "deputy", "member", "clerk"}[n%4], "m1", addStroke(t, fmt.Sprint("s", n)))
 		}
-		m := p.join("guest", layer).take(t)[0]
+		m := fx.join("guest", layerStream).take(t)[0]
 		data, err := json.Marshal(m)
 		if err != nil || len(data) > 200_000 {
 			t.Errorf("%d bytes, %v", len(data), err)

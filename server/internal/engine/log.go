@@ -37,13 +37,13 @@ type Log interface {
 
 	// SaveSnapshots replaces the snapshots of the given streams and leaves the owner's others alone. Snapshots are
 	// only a cache.
-	SaveSnapshots(ctx context.Context, owner string, reducer int, all []Snapshot) error
+	SaveSnapshots(ctx context.Context, owner string, reducer int, snapshots []Snapshot) error
 
 	// Summaries returns the latest summary of every meeting.
 	Summaries(ctx context.Context) ([]Summary, error)
 
 	// Tasks returns the matching task rows, ordered by ID.
-	Tasks(ctx context.Context, of TaskFilter) ([]TaskRow, error)
+	Tasks(ctx context.Context, filter TaskFilter) ([]TaskRow, error)
 
 	// Epoch returns the random name of this history. It changes when the log is not the one that was last closed.
 	Epoch(ctx context.Context) (string, error)

@@ -23,11 +23,11 @@ type presence struct {
 }
 
 type itemPresence struct {
-	following   map[Subscriber]bool
-	view        *protocol.Presence
-	viewDirty   bool
-	countsDirty bool
-	laser       *protocol.Presence // not yet sent
+	following     map[Subscriber]bool
+	viewport      *protocol.Presence
+	viewportDirty bool
+	countsDirty   bool
+	laser         *protocol.Presence // not yet sent
 }
 
 func (p *presence) init() {
@@ -57,25 +57,25 @@ func (p *presence) item(id string) *itemPresence {
 }
 
 // sendInitialPresence sends the presenter's viewport to a new subscriber of an item.
-func (l *MeetingActor) sendInitialPresence(r Subscriber, name protocol.StreamName) {
-	i := l.presence.item(name.Item)
+func (a *MeetingActor) sendInitialPresence(sub Subscriber, name protocol.StreamName) {
+	i := a.presence.item(name.Item)
 	i.countsDirty = true
-	l.presence.arm()
-	if i.view == nil || i.viewDirty { // the next flush sends it to everyone
+	a.presence.arm()
+	if i.viewport == nil || i.viewportDirty { // the next flush sends it to everyone
 		return
 	}
-	if fr := l.presenceFrame(name.String(), *i.view); fr != nil {
-		r.Deliver(fr)
+	if frame := a.presenceFrame(name.String(), *i.viewport); frame != nil {
+		sub.Deliver(frame)
 	}
 }
 
-func (p *presence) removeSubscriber(item string, r Subscriber) {
+func (p *presence) removeSubscriber(item string, sub Subscriber) {
 	i, ok := p.byItem[item]
 	if !ok {
 		return
 	}
-	if _, had := i.following[r]; had {
-		delete(i.following, r)
+	if _, had := i.following[sub]; had {
+		delete(i.following, sub)
 		i.countsDirty = true
 		p.arm()
 	}
@@ -85,8 +85,8 @@ func (p *presence) removeSubscriber(item string, r Subscriber) {
 func (p *presence) stateChanged(s meeting.State) {
 	for id, i := range p.byItem {
 		shown := s.Contents[meeting.ItemID(id)].Shown
-		if v := i.view; v != nil && (v.Document != string(shown.Document) || v.Version != shown.Version || v.Page != shown.Page) {
-			i.view = nil
+		if v := i.viewport; v != nil && (v.Document != string(shown.Document) || v.Version != shown.Version || v.Page != shown.Page) {
+			i.viewport = nil
 		}
 		if string(s.Current) == id {
 			i.countsDirty = true
@@ -102,66 +102,66 @@ type presenceRequest struct {
 	body       protocol.Presence
 }
 
-func (t *presenceRequest) handle(l *MeetingActor) {
-	f, ok := l.feeds[t.name.String()]
+func (req *presenceRequest) handle(actor *MeetingActor) {
+	f, ok := actor.feeds[req.name.String()]
 	if !ok {
 		return
 	}
-	if !f.subscribers.has(t.subscriber) {
+	if !f.subscribers.has(req.subscriber) {
 		return
 	}
-	if t.name.Document != "" {
-		t.handleLiveStroke(l, f)
+	if req.name.Document != "" {
+		req.handleLiveStroke(actor, f)
 		return
 	}
-	i := l.presence.item(t.name.Item)
-	switch t.body.Kind {
+	i := actor.presence.item(req.name.Item)
+	switch req.body.Kind {
 	case protocol.PresenceLaser:
-		t.handleLaser(l, i)
+		req.handleLaser(actor, i)
 	case protocol.PresenceReading:
-		if was, had := i.following[t.subscriber]; !had || was != t.body.Following {
-			i.following[t.subscriber] = t.body.Following
+		if wasFollowing, known := i.following[req.subscriber]; !known || wasFollowing != req.body.Following {
+			i.following[req.subscriber] = req.body.Following
 			i.countsDirty = true
-			l.presence.arm()
+			actor.presence.arm()
 		}
 	case protocol.PresenceView:
-		c := l.state.Contents[meeting.ItemID(t.name.Item)]
-		here := meeting.PageRef{Document: meeting.DocumentID(t.body.Document), Version: t.body.Version, Page: t.body.Page}
-		if c.Presenter != meeting.PersonID(t.subscriber.Person()) || here != c.Shown || !isFraction(t.body.Top) || !isFraction(t.body.Height) {
+		c := actor.state.Contents[meeting.ItemID(req.name.Item)]
+		page := meeting.PageRef{Document: meeting.DocumentID(req.body.Document), Version: req.body.Version, Page: req.body.Page}
+		if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isFraction(req.body.Top) || !isFraction(req.body.Height) {
 			return
 		}
-		v := t.body
+		v := req.body
 		v.Following, v.Followers, v.Independent, v.X, v.Y, v.Off, v.Strokes = false, 0, 0, 0, 0, false, nil
-		i.view, i.viewDirty = &v, true
-		l.presence.arm()
+		i.viewport, i.viewportDirty = &v, true
+		actor.presence.arm()
 	}
 }
 
 func isFraction(x float64) bool { return !math.IsNaN(x) && x >= 0 && x <= 1 }
 
-func (l *MeetingActor) flushPresence() {
-	l.presence.armed = false
-	l.flushLiveStrokes()
-	for id, i := range l.presence.byItem {
-		f, ok := l.feeds[protocol.ItemStream(l.id, id)]
+func (a *MeetingActor) flushPresence() {
+	a.presence.armed = false
+	a.flushLiveStrokes()
+	for id, i := range a.presence.byItem {
+		f, ok := a.feeds[protocol.ItemStream(a.id, id)]
 		if !ok {
 			continue
 		}
 		if i.countsDirty {
 			i.countsDirty = false
-			l.sendFollowerCounts(id, i, f)
+			a.sendFollowerCounts(id, i, f)
 		}
 		if i.laser != nil {
-			fr := l.presenceFrame(f.name, *i.laser)
+			frame := a.presenceFrame(f.name, *i.laser)
 			i.laser = nil
-			if fr != nil {
-				f.deliver(fr)
+			if frame != nil {
+				f.deliver(frame)
 			}
 		}
-		if i.viewDirty && i.view != nil {
-			i.viewDirty = false
-			if fr := l.presenceFrame(f.name, *i.view); fr != nil {
-				f.deliver(fr)
+		if i.viewportDirty && i.viewport != nil {
+			i.viewportDirty = false
+			if frame := a.presenceFrame(f.name, *i.viewport); frame != nil {
+				f.deliver(frame)
 			}
 		}
 	}
@@ -169,12 +169,12 @@ func (l *MeetingActor) flushPresence() {
 
 // sendFollowerCounts sends follower counts to the presenter and the chair. A person with several devices counts once,
 // and follows if any device does.
-func (l *MeetingActor) sendFollowerCounts(item string, i *itemPresence, f *feed) {
-	presenter := l.state.Contents[meeting.ItemID(item)].Presenter
+func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, f *feed) {
+	presenter := a.state.Contents[meeting.ItemID(item)].Presenter
 	people := map[meeting.PersonID]bool{}
-	for r, following := range i.following {
-		who := meeting.PersonID(r.Person())
-		if who == presenter || l.state.IsProjector(who) {
+	for sub, following := range i.following {
+		who := meeting.PersonID(sub.Person())
+		if who == presenter || a.state.IsProjector(who) {
 			continue
 		}
 		people[who] = people[who] || following
@@ -187,24 +187,24 @@ func (l *MeetingActor) sendFollowerCounts(item string, i *itemPresence, f *feed)
 			p.Independent++
 		}
 	}
-	fr := l.presenceFrame(f.name, p)
-	if fr == nil {
+	frame := a.presenceFrame(f.name, p)
+	if frame == nil {
 		return
 	}
-	for r := range f.subscribers.all() {
-		who := meeting.PersonID(r.Person())
-		if who == presenter || l.state.MayChair(who) {
-			r.Deliver(fr)
+	for sub := range f.subscribers.all() {
+		who := meeting.PersonID(sub.Person())
+		if who == presenter || a.state.MayChair(who) {
+			sub.Deliver(frame)
 		}
 	}
 }
 
-func (l *MeetingActor) presenceFrame(stream string, p protocol.Presence) *Frame {
+func (a *MeetingActor) presenceFrame(stream string, p protocol.Presence) *Frame {
 	body, err := json.Marshal(p)
 	if err == nil {
-		var fr *Frame
-		if fr, err = l.encoder.frame(protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}); err == nil {
-			return fr
+		var frame *Frame
+		if frame, err = a.encoder.frame(protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}); err == nil {
+			return frame
 		}
 	}
 	slog.Error("cannot encode presence message", "stream", stream, "err", err)

@@ -13,66 +13,66 @@ import (
 )
 
 // addAccount adds an account of the given kind that is not in any meeting.
-func (p *fixture) addAccount(who string, kind roster.Kind) {
-	p.t.Helper()
+func (fx *fixture) addAccount(who string, kind roster.Kind) {
+	fx.t.Helper()
 	person := roster.Person{ID: roster.PersonID(who), Kind: kind, Name: "Màn hình " + who}
-	if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: person}); err != nil {
-		p.t.Fatal(err)
+	if err := fx.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: person}); err != nil {
+		fx.t.Fatal(err)
 	}
 }
 
 // listedMeetings returns the IDs in a person's meeting list.
-func (p *fixture) listedMeetings(who string) (ids []string) {
-	for _, m := range p.registry.Meetings(who) {
+func (fx *fixture) listedMeetings(who string) (ids []string) {
+	for _, m := range fx.registry.Meetings(who) {
 		ids = append(ids, m.ID)
 	}
 	return ids
 }
 
 func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.addAccount("left", roster.KindProjector)
-		p.addAccount("right", roster.KindProjector)
-		p.createDraft()
-		for _, screen := range []string{"left", "right"} {
-			assertEqual(t, "drafts on "+screen, p.listedMeetings(screen), []string(nil))
-			assertEqual(t, "a draft's streams for "+screen, len(p.view(screen, "m1")), 0)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.addAccount("left", roster.KindProjector)
+		fx.addAccount("right", roster.KindProjector)
+		fx.createDraft()
+		for _, projector := range []string{"left", "right"} {
+			assertEqual(t, "drafts on "+projector, fx.listedMeetings(projector), []string(nil))
+			assertEqual(t, "a draft's streams for "+projector, len(fx.view(projector, "m1")), 0)
 		}
-		p.mustDo("desk", "m1", meeting.Publish{})
-		assertEqual(t, "published", p.listedMeetings("left"), []string{"m1"})
-		assertEqual(t, "streams before the sitting", len(p.view("left", "m1")), 1)
-		p.mustDo("head", "m1", meeting.OpenSitting{})
-		p.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
-		both := []*fakeSubscriber{p.join("left", "meeting/m1", "item/m1/i1"), p.join("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
+		fx.mustDo("desk", "m1", meeting.Publish{})
+		assertEqual(t, "published", fx.listedMeetings("left"), []string{"m1"})
+		assertEqual(t, "streams before the sitting", len(fx.view("left", "m1")), 1)
+		fx.mustDo("head", "m1", meeting.OpenSitting{})
+		fx.mustDo("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+		both := []*fakeSubscriber{fx.join("left", "meeting/m1", "item/m1/i1"), fx.join("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
 		for _, r := range both {
 			r.take(t)
 		}
-		p.mustDo("head", "m1", show(2))
+		fx.mustDo("head", "m1", showPage(2))
 		for _, r := range both {
 			expect(t, r.who, withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 		}
-		if _, ok, err := p.registry.MayRead(context.Background(), "left", "m1", "i1", hash("a")); !ok || err != nil {
+		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i1", hash("a")); !ok || err != nil {
 			t.Errorf("the presented document: %v, %v", ok, err)
 		}
-		p.mustDo("head", "m1", meeting.EndSitting{})
-		assertEqual(t, "streams after the sitting", len(p.view("left", "m1")), 1)
-		p.mustDo("head", "m1", meeting.Close{})
-		assertEqual(t, "just closed", p.listedMeetings("left"), []string{"m1"})
+		fx.mustDo("head", "m1", meeting.EndSitting{})
+		assertEqual(t, "streams after the sitting", len(fx.view("left", "m1")), 1)
+		fx.mustDo("head", "m1", meeting.Close{})
+		assertEqual(t, "just closed", fx.listedMeetings("left"), []string{"m1"})
 		time.Sleep(24 * time.Hour)
-		assertEqual(t, "the day after", p.listedMeetings("left"), []string(nil))
-		assertEqual(t, "the member's", p.listedMeetings("member"), []string{"m1"})
+		assertEqual(t, "the day after", fx.listedMeetings("left"), []string(nil))
+		assertEqual(t, "the member's", fx.listedMeetings("member"), []string{"m1"})
 	})
 }
 
 func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.addAccount("left", roster.KindProjector)
-		p.openSitting()
-		r := p.join("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.addAccount("left", roster.KindProjector)
+		fx.openSitting()
+		r := fx.join("left", "meeting/m1", "item/m1/i1", "item/m1/i2", "item/m1/i3")
 		all := r.take(t)
-		p.mustDo("desk", "m1", meeting.PassChair{To: "deputy"})
-		p.mustDo("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
-		p.mustDo("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
+		fx.mustDo("desk", "m1", meeting.PassChair{To: "deputy"})
+		fx.mustDo("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
+		fx.mustDo("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
 		all = append(all, r.take(t)...)
 		for _, m := range all {
 			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
@@ -82,14 +82,14 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 				t.Errorf("it says: %s", text)
 			}
 		}
-		if _, ok, err := p.registry.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
+		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
 			t.Errorf("the restricted document: %v, %v", ok, err)
 		}
 		// An item becomes restricted while it is on the projector.
-		p.mustDo("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
+		fx.mustDo("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
 		r.take(t)
-		p.mustDo("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
-		p.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
+		fx.mustDo("desk", "m1", meeting.SetAudience{ID: "i3", Restricted: true})
+		fx.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
 		got := withoutPresence(r.take(t))
 		expect(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
 		for _, m := range got {
@@ -101,31 +101,31 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 }
 
 func TestFormerProjectorIsUnsubscribed(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.addAccount("left", roster.KindPerson)
-		r := p.join("left", "meeting/m1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.addAccount("left", roster.KindPerson)
+		r := fx.join("left", "meeting/m1")
 		expect(t, "a person", r.take(t), "stream meeting/m1 "+protocol.CodeNotFound)
-		p.addAccount("left", roster.KindProjector)
+		fx.addAccount("left", roster.KindProjector)
 		synctest.Wait()
-		r = p.join("left", "meeting/m1", "item/m1/i1")
+		r = fx.join("left", "meeting/m1", "item/m1/i1")
 		r.take(t)
-		p.addAccount("left", roster.KindPerson)
+		fx.addAccount("left", roster.KindPerson)
 		synctest.Wait()
 		assertEqual(t, "dropped", len(withoutPresence(r.take(t))), 2)
-		p.mustDo("head", "m1", show(2))
+		fx.mustDo("head", "m1", showPage(2))
 		expect(t, "afterwards", withoutPresence(r.take(t)))
-		assertEqual(t, "the list", p.listedMeetings("left"), []string(nil))
+		assertEqual(t, "the list", fx.listedMeetings("left"), []string(nil))
 	})
 }
 
 func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.addAccount("left", roster.KindProjector)
-		p.openSitting()
-		head := p.join("head", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.addAccount("left", roster.KindProjector)
+		fx.openSitting()
+		head := fx.join("head", "item/m1/i1")
 		for _, who := range []string{"left", "wall", "member"} {
-			p.sendPresence(p.join(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
+			fx.sendPresence(fx.join(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceReading, Following: true})
 		}
 		time.Sleep(time.Second)
 		var last string

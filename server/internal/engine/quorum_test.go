@@ -11,12 +11,12 @@ import (
 
 // A sitting always opens with the committee's quorum rule.
 func TestClientQuorumRuleIsIgnored(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		p.mustDo("desk", "m1", meeting.Publish{})
-		p.mustDo("member", "m1", meeting.RecordPresence{As: attendance.Present})
-		p.mustDo("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
-		s, err := meeting.State{}.RestoreMeeting(p.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		fx.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustDo("member", "m1", meeting.RecordPresence{As: attendance.Present})
+		fx.mustDo("head", "m1", meeting.OpenSitting{Rule: poll.Rule{Set: poll.SetStraw}})
+		s, err := meeting.State{}.RestoreMeeting(fx.view("head", "m1")[protocol.MeetingStream("m1")].Snapshot)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -35,66 +35,66 @@ func (c *receiptCache) put(r Receipt) {
 }
 
 // recentReceipt looks up a receipt in the pending batch and the cache.
-func (l *MeetingActor) recentReceipt(k CommandKey) (Receipt, bool) {
-	for _, r := range l.batch.receipts {
+func (a *MeetingActor) recentReceipt(k CommandKey) (Receipt, bool) {
+	for _, r := range a.batch.receipts {
 		if r.CommandKey == k {
 			return r, true
 		}
 	}
-	r, ok := l.receipts.byKey[k]
+	r, ok := a.receipts.byKey[k]
 	return r, ok
 }
 
 // receipt looks up a receipt in memory, then in the log.
-func (l *MeetingActor) receipt(k CommandKey) (Receipt, bool, error) {
-	if r, ok := l.recentReceipt(k); ok {
+func (a *MeetingActor) receipt(k CommandKey) (Receipt, bool, error) {
+	if r, ok := a.recentReceipt(k); ok {
 		return r, true, nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	return l.opt.Log.Receipt(ctx, l.owner, k)
+	return a.opt.Log.Receipt(ctx, a.owner, k)
 }
 
 // isOutOfOrder reports whether c would overtake its predecessor, which the client must resend first.
-func (l *MeetingActor) isOutOfOrder(c *Command) bool {
+func (a *MeetingActor) isOutOfOrder(c *Command) bool {
 	if c.After == "" {
 		return false
 	}
 	before := c.Key
 	before.Command = c.After
-	_, answered, err := l.receipt(before)
+	_, answered, err := a.receipt(before)
 	return err != nil || !answered
 }
 
 // deferReceipts queues the receipts of commands that changed nothing, to be written with the next change. Until then a
 // retry sees the same state and has the same result. After it, a retry without a receipt could overwrite newer
 // changes.
-func (l *MeetingActor) deferReceipts(all []Receipt) {
-	for _, r := range all {
-		l.receipts.put(r)
+func (a *MeetingActor) deferReceipts(receipts []Receipt) {
+	for _, r := range receipts {
+		a.receipts.put(r)
 	}
-	l.unsavedReceipts = append(l.unsavedReceipts, all...)
-	if len(l.unsavedReceipts) > maxUnsavedReceipts {
-		l.flushReceipts()
+	a.unsavedReceipts = append(a.unsavedReceipts, receipts...)
+	if len(a.unsavedReceipts) > maxUnsavedReceipts {
+		a.flushReceipts()
 	}
 }
 
 // flushReceipts writes the deferred receipts and reports whether it succeeded.
-func (l *MeetingActor) flushReceipts() bool {
-	if len(l.unsavedReceipts) == 0 {
+func (a *MeetingActor) flushReceipts() bool {
+	if len(a.unsavedReceipts) == 0 {
 		return true
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := l.opt.Log.Append(ctx, Batch{Owner: l.owner, Receipts: l.unsavedReceipts}); err != nil {
+	if err := a.opt.Log.Append(ctx, Batch{Owner: a.owner, Receipts: a.unsavedReceipts}); err != nil {
 		// Losing them is harmless for now: the state is unchanged, so a retry still changes nothing.
-		slog.Warn("cannot save command receipts", "owner", l.owner, "answers", len(l.unsavedReceipts), "err", err)
-		if len(l.unsavedReceipts) > maxUnsavedReceipts {
-			l.unsavedReceipts = nil
+		slog.Warn("cannot save command receipts", "owner", a.owner, "answers", len(a.unsavedReceipts), "err", err)
+		if len(a.unsavedReceipts) > maxUnsavedReceipts {
+			a.unsavedReceipts = nil
 		}
 		return false
 	}
-	l.unsavedReceipts = nil
+	a.unsavedReceipts = nil
 	return true
 }
 
@@ -106,9 +106,9 @@ func (r Receipt) result(epoch string) Result {
 	return Result{Positions: withEpoch(r.Positions, epoch)}
 }
 
-func withEpoch(all []protocol.Position, epoch string) []protocol.Position {
-	out := make([]protocol.Position, len(all))
-	for i, p := range all {
+func withEpoch(positions []protocol.Position, epoch string) []protocol.Position {
+	out := make([]protocol.Position, len(positions))
+	for i, p := range positions {
 		p.Epoch = epoch
 		out[i] = p
 	}

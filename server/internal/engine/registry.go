@@ -77,11 +77,11 @@ type Registry struct {
 
 	searchCache searchCache
 
-	mu        sync.Mutex
-	meetings  map[string]*actorSlot
-	summaries map[string]summaryEntry
-	breaks    uint64 // see Sittings
-	closed    bool
+	mu            sync.Mutex
+	meetings      map[string]*actorSlot
+	summaries     map[string]summaryEntry
+	interruptions uint64 // see Sittings
+	closed        bool
 }
 
 // actorSlot is a meeting actor that may still be loading. actor and err are valid once ready is closed.
@@ -101,136 +101,136 @@ func Open(ctx context.Context, opt Options) (*Registry, error) {
 	if opt.Stats == nil {
 		opt.Stats = &Stats{}
 	}
-	h := &Registry{meetings: map[string]*actorSlot{}, summaries: map[string]summaryEntry{}, searchCache: newSearchCache()}
-	opt.onSummary, opt.clock = h.onSummary, newClock(opt.Now)
-	opt.roomName = func() string { return h.rosterActor.State().Name }
-	opt.projectors = func() []roster.PersonID { return h.rosterActor.Projectors() }
-	opt.onProjectorsChanged = h.refreshProjectors
-	opt.onPersonRemoved = func(who roster.PersonID) { h.tasks.onPersonRemoved(who) }
-	opt.storedSummary = h.storedSummary
-	opt.onEvicted, opt.stateVersions = h.removeEvicted, &atomic.Uint64{}
-	h.opt = opt
+	reg := &Registry{meetings: map[string]*actorSlot{}, summaries: map[string]summaryEntry{}, searchCache: newSearchCache()}
+	opt.onSummary, opt.clock = reg.onSummary, newClock(opt.Now)
+	opt.roomName = func() string { return reg.rosterActor.State().Name }
+	opt.projectors = func() []roster.PersonID { return reg.rosterActor.Projectors() }
+	opt.onProjectorsChanged = reg.refreshProjectors
+	opt.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
+	opt.storedSummary = reg.storedSummary
+	opt.onEvicted, opt.stateVersions = reg.removeEvicted, &atomic.Uint64{}
+	reg.opt = opt
 	var err error
-	if h.epoch, err = openEpoch(ctx, opt.Log); err != nil {
+	if reg.epoch, err = openEpoch(ctx, opt.Log); err != nil {
 		return nil, err
 	}
-	all, err := opt.Log.Summaries(ctx)
+	summaries, err := opt.Log.Summaries(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("summaries: %w", err)
 	}
-	for _, s := range all {
-		if err := h.cacheSummary(s); err != nil {
+	for _, s := range summaries {
+		if err := reg.cacheSummary(s); err != nil {
 			return nil, err
 		}
 	}
-	h.tasks = newTasks(h)
-	if h.rosterActor, err = openRosterActor(ctx, h.epoch, opt); err != nil {
+	reg.tasks = newTasks(reg)
+	if reg.rosterActor, err = openRosterActor(ctx, reg.epoch, opt); err != nil {
 		return nil, err
 	}
-	h.tasks.reconcileRemovedPeople()
-	h.startMeetingsWithVotes(ctx)
-	h.reassignOrphansAtStart(ctx)
-	return h, nil
+	reg.tasks.reconcileRemovedPeople()
+	reg.startMeetingsWithVotes(ctx)
+	reg.reassignOrphansAtStart(ctx)
+	return reg, nil
 }
 
 // startMeetingsWithVotes starts the meetings that have a vote to close or count.
-func (h *Registry) startMeetingsWithVotes(ctx context.Context) {
-	var all []string
-	h.mu.Lock()
-	for id, s := range h.summaries {
+func (reg *Registry) startMeetingsWithVotes(ctx context.Context) {
+	var ids []string
+	reg.mu.Lock()
+	for id, s := range reg.summaries {
 		if s.body.Due {
-			all = append(all, id)
+			ids = append(ids, id)
 		}
 	}
-	h.mu.Unlock()
-	for _, id := range all {
-		if _, err := h.getOrStart(ctx, id, false); err != nil {
+	reg.mu.Unlock()
+	for _, id := range ids {
+		if _, err := reg.getOrStart(ctx, id, false); err != nil {
 			slog.Error("cannot start a meeting that has a vote in progress", "meeting", id, "err", err)
 		}
 	}
 }
 
 // Close stops the room after deciding and answering all queued commands. It is idempotent.
-func (h *Registry) Close() {
-	h.mu.Lock()
-	if h.closed {
-		h.mu.Unlock()
+func (reg *Registry) Close() {
+	reg.mu.Lock()
+	if reg.closed {
+		reg.mu.Unlock()
 		return
 	}
-	h.closed = true
-	all := make([]*actorSlot, 0, len(h.meetings))
-	for _, e := range h.meetings {
-		all = append(all, e)
+	reg.closed = true
+	slots := make([]*actorSlot, 0, len(reg.meetings))
+	for _, slot := range reg.meetings {
+		slots = append(slots, slot)
 	}
-	h.mu.Unlock()
-	for _, e := range all {
-		<-e.ready
-		if e.actor != nil {
-			e.actor.close()
+	reg.mu.Unlock()
+	for _, slot := range slots {
+		<-slot.ready
+		if slot.actor != nil {
+			slot.actor.close()
 		}
 	}
-	h.tasks.close()
-	h.rosterActor.close()
+	reg.tasks.close()
+	reg.rosterActor.close()
 }
 
 // Epoch returns the room's epoch.
-func (h *Registry) Epoch() *Epoch { return h.epoch }
+func (reg *Registry) Epoch() *Epoch { return reg.epoch }
 
 // Now returns the room's time, which vote deadlines are measured against.
-func (h *Registry) Now() time.Time { return h.opt.clock.now() }
+func (reg *Registry) Now() time.Time { return reg.opt.clock.now() }
 
 // Tasks returns the room's task service.
-func (h *Registry) Tasks() *Tasks { return h.tasks }
+func (reg *Registry) Tasks() *Tasks { return reg.tasks }
 
 // Roster returns the room's roster actor.
-func (h *Registry) Roster() *RosterActor { return h.rosterActor }
+func (reg *Registry) Roster() *RosterActor { return reg.rosterActor }
 
 // getOrStart returns a meeting's actor, starting it if needed. For an unknown meeting it returns errNotFound unless
 // create is set.
-func (h *Registry) getOrStart(ctx context.Context, id string, create bool) (*MeetingActor, error) {
+func (reg *Registry) getOrStart(ctx context.Context, id string, create bool) (*MeetingActor, error) {
 	if !text.ValidID(id) {
 		return nil, errNotFound
 	}
-	h.mu.Lock()
-	if h.closed {
-		h.mu.Unlock()
+	reg.mu.Lock()
+	if reg.closed {
+		reg.mu.Unlock()
 		return nil, ErrClosed
 	}
-	if _, exists := h.summaries[id]; !exists && !create && h.meetings[id] == nil {
-		h.mu.Unlock()
+	if _, exists := reg.summaries[id]; !exists && !create && reg.meetings[id] == nil {
+		reg.mu.Unlock()
 		return nil, errNotFound
 	}
-	e, ok := h.meetings[id]
+	slot, ok := reg.meetings[id]
 	if !ok {
-		h.triggerEviction()
-		e = &actorSlot{ready: make(chan struct{})}
-		h.meetings[id] = e
+		reg.triggerEviction()
+		slot = &actorSlot{ready: make(chan struct{})}
+		reg.meetings[id] = slot
 	}
-	h.mu.Unlock()
+	reg.mu.Unlock()
 	if ok {
 		select {
-		case <-e.ready:
-			return e.actor, e.err
+		case <-slot.ready:
+			return slot.actor, slot.err
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
 	}
-	e.actor, e.err = startActor(context.WithoutCancel(ctx), id, h.epoch, h.opt)
-	if e.err != nil {
-		h.mu.Lock()
-		delete(h.meetings, id) // so that the next caller retries
-		h.mu.Unlock()
+	slot.actor, slot.err = startActor(context.WithoutCancel(ctx), id, reg.epoch, reg.opt)
+	if slot.err != nil {
+		reg.mu.Lock()
+		delete(reg.meetings, id) // so that the next caller retries
+		reg.mu.Unlock()
 	}
-	close(e.ready)
-	return e.actor, e.err
+	close(slot.ready)
+	return slot.actor, slot.err
 }
 
 var errNotFound = &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 
 // query runs f on a meeting's goroutine. For an unknown meeting it skips f and returns nil, so that it looks like one
 // the person may not see. After an error f may still run, so its results must not be read.
-func (h *Registry) query(ctx context.Context, id string, f func(*MeetingActor)) error {
-	err := h.withActor(ctx, id, false, func(l *MeetingActor) error { return l.call(ctx, func() { f(l) }) })
+func (reg *Registry) query(ctx context.Context, id string, f func(*MeetingActor)) error {
+	err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return actor.call(ctx, func() { f(actor) }) })
 	if errors.Is(err, errNotFound) {
 		return nil
 	}
@@ -239,15 +239,15 @@ func (h *Registry) query(ctx context.Context, id string, f func(*MeetingActor)) 
 
 // Submit queues a command for its meeting. The result arrives through c.OnResult. An error means that the command was
 // not accepted and may be sent again.
-func (h *Registry) Submit(ctx context.Context, id string, c Command) error {
-	who := h.rosterActor.State().People[c.Actor.Person]
+func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
+	who := reg.rosterActor.State().People[c.Actor.Person]
 	if who.ID == "" {
 		c.OnResult(Result{Code: protocol.CodeNotAllowed, What: "person"})
 		return nil
 	}
 	c.Actor.Admin, c.Actor.Server = who.Admin, false
 	_, create := c.Payload.(meeting.Create)
-	err := h.withActor(ctx, id, create && who.Admin, func(l *MeetingActor) error { return h.submit(ctx, l, c, who) })
+	err := reg.withActor(ctx, id, create && who.Admin, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 		res := Result{Code: protocol.CodeNotFound, What: errNotFound.What}
 		if create && text.ValidID(id) {
@@ -260,29 +260,29 @@ func (h *Registry) Submit(ctx context.Context, id string, c Command) error {
 }
 
 // submit adds server-side facts to a command and queues it.
-func (h *Registry) submit(ctx context.Context, l *MeetingActor, c Command, who roster.Person) error {
-	cmd, err := h.withFacts(ctx, c.Payload, who)
+func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command, who roster.Person) error {
+	cmd, err := reg.withFacts(ctx, c.Payload, who)
 	if open, ok := cmd.(meeting.OpenVote); ok {
-		cmd, err = h.withVoteKey(ctx, l, open, who.ID)
+		cmd, err = reg.withVoteKey(ctx, actor, open, who.ID)
 	}
 	if errors.As(err, &c.refusal) {
 		// Queue it anyway: it may have succeeded earlier under different facts, and the actor checks the receipt
 		// first.
-		return l.send(ctx, &c)
+		return actor.send(ctx, &c)
 	}
 	if err == nil {
-		c.file, err = h.fileClaimFor(ctx, who.ID, l.id, cmd)
+		c.file, err = reg.fileClaimFor(ctx, who.ID, actor.id, cmd)
 	}
 	if err != nil {
 		return err
 	}
 	c.Payload = cmd
-	return l.send(ctx, &c)
+	return actor.send(ctx, &c)
 }
 
 // withFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
 // from the uploaded file.
-func (h *Registry) withFacts(ctx context.Context, c meeting.Command, by roster.Person) (meeting.Command, error) {
+func (reg *Registry) withFacts(ctx context.Context, c meeting.Command, by roster.Person) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
 		c.Creator = withRosterDetails(c.Creator, by)
@@ -291,33 +291,33 @@ func (h *Registry) withFacts(ctx context.Context, c meeting.Command, by roster.P
 		c.By = withRosterDetails(c.By, by)
 		return c, nil
 	case meeting.OpenSitting:
-		c.Rule = poll.SittingQuorumRule(h.rosterActor.State().SortedRules())
+		c.Rule = poll.SittingQuorumRule(reg.rosterActor.State().SortedRules())
 		return c, nil
 	case meeting.SetParticipant:
-		p, ok := h.rosterActor.State().People[c.Participant.Person]
+		p, ok := reg.rosterActor.State().People[c.Participant.Person]
 		if !ok {
 			return nil, &meeting.Refusal{Code: meeting.NotFound, What: "person"}
 		}
 		c.Participant = withRosterDetails(c.Participant, p)
 		return c, nil
 	case meeting.AttachDocument:
-		f, err := h.file(ctx, c.Hash)
+		f, err := reg.file(ctx, c.Hash)
 		c.Pages, c.Bytes = f.Pages, f.Bytes
 		return c, err
 	case meeting.ReplaceDocument:
-		f, err := h.file(ctx, c.Hash)
+		f, err := reg.file(ctx, c.Hash)
 		c.Pages, c.Bytes = f.Pages, f.Bytes
 		return c, err
 	case meeting.Submit:
-		f, err := h.file(ctx, c.Hash)
+		f, err := reg.file(ctx, c.Hash)
 		c.Pages, c.Bytes = f.Pages, f.Bytes
 		return c, err
 	}
 	return c, nil
 }
 
-func (h *Registry) file(ctx context.Context, hash string) (FileInfo, error) {
-	f, ok, err := h.opt.Files.File(ctx, hash)
+func (reg *Registry) file(ctx context.Context, hash string) (FileInfo, error) {
+	f, ok, err := reg.opt.Files.File(ctx, hash)
 	if err == nil && !ok {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
@@ -329,87 +329,87 @@ func withRosterDetails(p meeting.Participant, r roster.Person) meeting.Participa
 	return p
 }
 
-// Subscribe subscribes r to a stream. It receives one stream message, then every later event.
-func (h *Registry) Subscribe(ctx context.Context, r Subscriber, at protocol.Position) error {
+// Subscribe subscribes sub to a stream. It receives one stream message, then every later event.
+func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
 	name, ok := protocol.ParseStream(at.Stream)
 	ok = ok && !name.Private
 	if ok && name.IsTasks() {
-		return h.tasks.subscribe(ctx, r, at)
+		return reg.tasks.subscribe(ctx, sub, at)
 	}
 	if ok && name.Meeting == "" {
-		return h.rosterActor.subscribe(ctx, r, at)
+		return reg.rosterActor.subscribe(ctx, sub, at)
 	}
 	if ok {
-		err := h.withActor(ctx, name.Meeting, false, func(l *MeetingActor) error { return l.send(ctx, &subscribeRequest{r, name, at}) })
+		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error { return actor.send(ctx, &subscribeRequest{sub, name, at}) })
 		if err != error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 			return err
 		}
 		if at.Seq > 0 {
-			h.epoch.HandleClientAhead(r.Person(), at, 0) // meetings are never deleted, so the log was rolled back
+			reg.epoch.HandleClientAhead(sub.Person(), at, 0) // meetings are never deleted, so the log was rolled back
 		}
 	}
-	fr, err := frameEncoder{}.frame(refusedStream(at.Stream, protocol.CodeNotFound))
+	frame, err := frameEncoder{}.frame(refusedStream(at.Stream, protocol.CodeNotFound))
 	if err == nil {
-		r.Deliver(fr)
+		sub.Deliver(frame)
 	}
 	return err
 }
 
-// Unsubscribe removes r from a stream.
-func (h *Registry) Unsubscribe(ctx context.Context, r Subscriber, stream string) error {
+// Unsubscribe removes sub from a stream.
+func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream string) error {
 	name, ok := protocol.ParseStream(stream)
 	if !ok {
 		return nil
 	}
 	if name.IsTasks() {
-		h.tasks.unsubscribe(r)
+		reg.tasks.unsubscribe(sub)
 		return nil
 	}
 	if name.Meeting == "" {
-		return h.rosterActor.unsubscribe(ctx, r)
+		return reg.rosterActor.unsubscribe(ctx, sub)
 	}
-	return h.withRunningActor(name.Meeting, func(l *MeetingActor) error { return l.send(ctx, &unsubscribeRequest{r, stream}) })
+	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.send(ctx, &unsubscribeRequest{sub, stream}) })
 }
 
-// UnsubscribeAll removes a closed connection from all streams. No frame is delivered to r after it returns.
-func (h *Registry) UnsubscribeAll(r Subscriber) {
+// UnsubscribeAll removes a closed connection from all streams. No frame is delivered to sub after it returns.
+func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 	ctx := context.Background()
-	h.mu.Lock()
-	ids := slices.Collect(maps.Keys(h.meetings))
-	h.mu.Unlock()
+	reg.mu.Lock()
+	ids := slices.Collect(maps.Keys(reg.meetings))
+	reg.mu.Unlock()
 	for _, id := range ids {
-		if l := h.runningActor(id); l != nil {
-			gone := disconnectRequest{r, make(chan struct{})}
-			if l.send(ctx, gone) != nil {
-				gone.done = l.done // the actor is stopping; wait until it has
+		if actor := reg.runningActor(id); actor != nil {
+			req := disconnectRequest{sub, make(chan struct{})}
+			if actor.send(ctx, req) != nil {
+				req.done = actor.done // the actor is stopping; wait until it has
 			}
-			<-gone.done
+			<-req.done
 		}
 	}
-	h.tasks.unsubscribe(r)
-	_ = h.rosterActor.unsubscribe(ctx, r)
+	reg.tasks.unsubscribe(sub)
+	_ = reg.rosterActor.unsubscribe(ctx, sub)
 }
 
-// SendPresence forwards a presence update from r to the stream's meeting.
-func (h *Registry) SendPresence(ctx context.Context, r Subscriber, stream string, p protocol.Presence) error {
+// SendPresence forwards a presence update from sub to the stream's meeting.
+func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream string, p protocol.Presence) error {
 	name, ok := protocol.ParseStream(stream)
 	if !ok || name.Item == "" || name.Desk {
 		return nil
 	}
-	return h.withRunningActor(name.Meeting, func(l *MeetingActor) error { return l.send(ctx, &presenceRequest{r, name, p}) })
+	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.send(ctx, &presenceRequest{sub, name, p}) })
 }
 
 // runningActor returns a meeting's actor, or nil if it is not running.
-func (h *Registry) runningActor(id string) *MeetingActor {
-	h.mu.Lock()
-	e := h.meetings[id]
-	h.mu.Unlock()
-	if e == nil {
+func (reg *Registry) runningActor(id string) *MeetingActor {
+	reg.mu.Lock()
+	slot := reg.meetings[id]
+	reg.mu.Unlock()
+	if slot == nil {
 		return nil
 	}
 	select {
-	case <-e.ready:
-		return e.actor
+	case <-slot.ready:
+		return slot.actor
 	default:
 		return nil
 	}
@@ -417,27 +417,27 @@ func (h *Registry) runningActor(id string) *MeetingActor {
 
 // View returns the snapshots of all streams of a meeting that person may read. It returns none if they may not see the
 // meeting.
-func (h *Registry) View(ctx context.Context, person, id string) ([]protocol.StreamView, error) {
-	var all []protocol.StreamView
+func (reg *Registry) View(ctx context.Context, person, id string) ([]protocol.StreamView, error) {
+	var views []protocol.StreamView
 	var snapshots []func() ([]byte, error)
-	if err := h.query(ctx, id, func(l *MeetingActor) { all, snapshots = l.view(person) }); err != nil {
+	if err := reg.query(ctx, id, func(actor *MeetingActor) { views, snapshots = actor.view(person) }); err != nil {
 		return nil, err
 	}
 	for i, snapshot := range snapshots {
 		var err error
-		if all[i].Snapshot, err = snapshot(); err != nil {
+		if views[i].Snapshot, err = snapshot(); err != nil {
 			return nil, err
 		}
 	}
-	return all, nil
+	return views, nil
 }
 
 // view lists the streams that person may read, with a snapshot encoder for each.
-func (l *MeetingActor) view(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
-	for _, n := range readableStreams(l.state, l.id, meeting.PersonID(person)) {
-		f := l.feed(n.String())
-		out = append(out, protocol.StreamView{Stream: f.name, Epoch: l.epoch.Name(), Seq: f.seq})
-		snapshots = append(snapshots, f.cachedSnapshot(l.snapshotEncoder(f.name)))
+func (a *MeetingActor) view(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
+	for _, n := range readableStreams(a.state, a.id, meeting.PersonID(person)) {
+		f := a.feed(n.String())
+		out = append(out, protocol.StreamView{Stream: f.name, Epoch: a.epoch.Name(), Seq: f.seq})
+		snapshots = append(snapshots, f.cachedSnapshot(a.snapshotEncoder(f.name)))
 	}
 	return out, snapshots
 }

@@ -36,10 +36,10 @@ func NewReplay(owner string) Replay {
 	case owner == rosterOwner:
 		return &rosterReplay{}
 	case strings.HasPrefix(owner, familyStreamPrefix):
-		return &TasksReplay{book: task.List{}.Unbounded(), family: true}
+		return &TasksReplay{list: task.List{}.Unbounded(), family: true}
 	case ok && name.IsTasks():
 		return &TasksReplay{}
-	case ok && owner == ownerOf(name.Meeting):
+	case ok && owner == logOwnerOf(name.Meeting):
 		return &MeetingReplay{ID: name.Meeting}
 	}
 	return nil
@@ -93,8 +93,8 @@ func (r *MeetingReplay) CheckSummary(body []byte) error {
 
 // TasksReplay replays a family of tasks, or the tasks of one person.
 type TasksReplay struct {
-	book    task.List
-	pending []task.Event // applied in bulk, because each task.Apply copies the book
+	list    task.List
+	pending []task.Event // applied in bulk, because each task.Apply copies the list
 	family  bool
 }
 
@@ -111,8 +111,8 @@ func (r *TasksReplay) Apply(e Entry) error {
 }
 
 func (r *TasksReplay) current() task.List {
-	r.book, r.pending = task.Apply(r.book, r.pending...), nil
-	return r.book
+	r.list, r.pending = task.Apply(r.list, r.pending...), nil
+	return r.list
 }
 
 // Check implements Replay.
@@ -126,11 +126,11 @@ func (r *TasksReplay) Rows() (out []TaskRow, err error) {
 		return nil, nil
 	}
 	for _, t := range r.current().All() {
-		line, err := taskRowOf(t)
+		row, err := taskRowOf(t)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, line)
+		out = append(out, row)
 	}
 	return out, nil
 }

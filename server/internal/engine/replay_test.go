@@ -19,47 +19,47 @@ import (
 // a replay of the log, and retried commands must get the same result without changing anything.
 func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
 	rapid.Check(t, func(t *rapid.T) {
-		p := newFixture(t)
-		defer func() { p.registry.Close() }()
+		fx := newFixture(t)
+		defer func() { fx.registry.Close() }()
 		if rapid.Bool().Draw(t, "begun") {
-			p.openSitting()
+			fx.openSitting()
 		}
 		all := []issuedCommand{}
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			switch rapid.IntRange(0, 19).Draw(t, "step") {
 			case 0:
-				p.checkSameAfterRestart(p.reopen)
+				fx.checkSameAfterRestart(fx.reopen)
 			case 4:
-				p.checkSameAfterRestart(p.crash)
+				fx.checkSameAfterRestart(fx.crash)
 			case 5:
-				p.checkSameAfterRestart(p.registry.EvictIdle)
+				fx.checkSameAfterRestart(fx.registry.EvictIdle)
 			case 1:
-				p.log.FailNext(errors.New("broken"))
+				fx.log.FailNext(errors.New("broken"))
 			case 2:
 				if len(all) > 0 {
-					p.checkRetryResult(rapid.SampledFrom(all).Draw(t, "again"))
+					fx.checkRetryResult(rapid.SampledFrom(all).Draw(t, "again"))
 				}
 			case 3:
 				who := rapid.SampledFrom(testPeople).Draw(t, "person")
 				who.Name = rapid.SampledFrom([]string{"Một", "Hai"}).Draw(t, "name")
-				_ = p.registry.Roster().Do(context.Background(), owner, setPerson(who)) // the disk may fail
+				_ = fx.registry.Roster().Do(context.Background(), owner, setPerson(who)) // the disk may fail
 			default:
 				g := drawCommand(t)
-				g.result = <-p.send(g.key, g.meeting, g.cmd)
+				g.result = <-fx.send(g.key, g.meeting, g.cmd)
 				again := slices.ContainsFunc(all, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
 				if !again && g.result.Code != protocol.CodeUnavailable && g.result.What != "meeting" { // no receipts are stored for a meeting that does not exist
 					all = append(all, g)
 				}
 			}
 		}
-		p.checkSameAfterRestart(p.crash)
-		p.checkSameAfterRestart(p.reopen)
-		p.checkSameAfterRestart(p.registry.EvictIdle)
-		before := p.observe()
+		fx.checkSameAfterRestart(fx.crash)
+		fx.checkSameAfterRestart(fx.reopen)
+		fx.checkSameAfterRestart(fx.registry.EvictIdle)
+		before := fx.observe()
 		for _, g := range all {
-			p.checkRetryResult(g)
+			fx.checkRetryResult(g)
 		}
-		assertEqual(t, "after all was given again", p.observe(), before)
+		assertEqual(t, "after all was given again", fx.observe(), before)
 	})
 }
 
@@ -71,10 +71,10 @@ type issuedCommand struct {
 	result  engine.Result
 }
 
-func (p *fixture) checkRetryResult(g issuedCommand) {
-	p.t.Helper()
-	if len(g.result.Positions) > 0 || !p.log.hasLostReceipts() {
-		assertEqual(p.t, "given again", <-p.send(g.key, g.meeting, g.cmd), g.result)
+func (fx *fixture) checkRetryResult(g issuedCommand) {
+	fx.t.Helper()
+	if len(g.result.Positions) > 0 || !fx.log.hasLostReceipts() {
+		assertEqual(fx.t, "given again", <-fx.send(g.key, g.meeting, g.cmd), g.result)
 	}
 }
 
@@ -85,14 +85,14 @@ type observation struct {
 	roster any
 }
 
-func (p *fixture) observe() observation {
-	o := observation{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, p.registry.Roster().State()}
+func (fx *fixture) observe() observation {
+	o := observation{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, fx.registry.Roster().State()}
 	for _, who := range everybody {
-		o.lists[who] = p.registry.Meetings(who)
+		o.lists[who] = fx.registry.Meetings(who)
 		for _, id := range []string{"m1", "m2"} {
-			all, err := p.registry.View(context.Background(), who, id)
+			all, err := fx.registry.View(context.Background(), who, id)
 			if err != nil && !errors.As(err, new(*meeting.Refusal)) {
-				p.t.Fatal(err)
+				fx.t.Fatal(err)
 			}
 			for _, v := range all {
 				if o.views[who] == nil {
@@ -105,50 +105,50 @@ func (p *fixture) observe() observation {
 	return o
 }
 
-func (p *fixture) checkSameAfterRestart(restart func()) {
-	p.t.Helper()
-	before := p.observe()
-	p.checkMatchesReplay()
+func (fx *fixture) checkSameAfterRestart(restart func()) {
+	fx.t.Helper()
+	before := fx.observe()
+	fx.checkMatchesReplay()
 	restart()
-	after := p.observe()
-	assertEqual(p.t, "the roster after a restart", after.roster, before.roster)
-	assertEqual(p.t, "the lists after a restart", after.lists, before.lists)
+	after := fx.observe()
+	assertEqual(fx.t, "the roster after a restart", after.roster, before.roster)
+	assertEqual(fx.t, "the lists after a restart", after.lists, before.lists)
 	for _, who := range everybody {
 		for stream, was := range before.views[who] {
 			now := after.views[who][stream]
 			if string(now.Snapshot) != string(was.Snapshot) || now.Seq != was.Seq {
-				p.t.Errorf("%s of %s\nwas %d %s\nis  %d %s", stream, who, was.Seq, was.Snapshot, now.Seq, now.Snapshot)
+				fx.t.Errorf("%s of %s\nwas %d %s\nis  %d %s", stream, who, was.Seq, was.Snapshot, now.Seq, now.Snapshot)
 			}
 		}
 		if len(after.views[who]) != len(before.views[who]) {
-			p.t.Errorf("%s saw %d streams, and sees %d", who, len(before.views[who]), len(after.views[who]))
+			fx.t.Errorf("%s saw %d streams, and sees %d", who, len(before.views[who]), len(after.views[who]))
 		}
 	}
 }
 
-func (p *fixture) checkMatchesReplay() {
-	p.t.Helper()
+func (fx *fixture) checkMatchesReplay() {
+	fx.t.Helper()
 	const noReducer = -1 // so that every entry is read
-	summaries, err := p.log.Summaries(context.Background())
+	summaries, err := fx.log.Summaries(context.Background())
 	if err != nil {
-		p.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
 	for _, id := range []string{"m1", "m2"} {
-		saved, err := p.log.Load(context.Background(), protocol.MeetingStream(id), noReducer)
+		saved, err := fx.log.Load(context.Background(), protocol.MeetingStream(id), noReducer)
 		if err != nil {
-			p.t.Fatal(err)
+			fx.t.Fatal(err)
 		}
 		var s meeting.State
 		for _, e := range saved.Entries {
-			s = meeting.Apply(s, event(p.t, protocol.Message{Stream: e.Stream, By: e.By, For: e.For, At: e.At, Body: e.Body}))
+			s = meeting.Apply(s, decodeEvent(fx.t, protocol.Message{Stream: e.Stream, By: e.By, For: e.For, At: e.At, Body: e.Body}))
 		}
-		for _, kept := range summaries {
-			if want, err := engine.SummaryOf(id, s); kept.Meeting == id && (err != nil || string(kept.Body) != string(want)) {
-				p.t.Errorf("in the list\nlive %s\nlog  %s", kept.Body, want)
+		for _, stored := range summaries {
+			if want, err := engine.SummaryOf(id, s); stored.Meeting == id && (err != nil || string(stored.Body) != string(want)) {
+				fx.t.Errorf("in the list\nlive %s\nlog  %s", stored.Body, want)
 			}
 		}
 		for who := range s.People {
-			for stream, v := range p.view(string(who), id) {
+			for stream, v := range fx.view(string(who), id) {
 				name, _ := protocol.ParseStream(stream)
 				want, err := s.Snapshot()
 				if name.Person != "" {
@@ -161,7 +161,7 @@ func (p *fixture) checkMatchesReplay() {
 					want, err = s.ItemSnapshot(meeting.ItemID(name.Item))
 				}
 				if err != nil || string(v.Snapshot) != string(want) {
-					p.t.Errorf("%s of %s\nlive %s\nlog  %s", stream, who, v.Snapshot, want)
+					fx.t.Errorf("%s of %s\nlive %s\nlog  %s", stream, who, v.Snapshot, want)
 				}
 			}
 		}
@@ -176,33 +176,33 @@ func drawCommand(t *rapid.T) issuedCommand {
 	item, other := meeting.ItemID(pick("item", "i1", "i1", "i2", "i3", "i4")), meeting.ItemID(pick("other", "", "i1", "i3"))
 	document := meeting.DocumentID(pick("document", "d1", "d1", "d2"))
 	content := hash(pick("hash", "a", "b", "c"))
-	brief := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
+	details := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
 	yes := rapid.Bool().Draw(t, "yes")
 	page := rapid.IntRange(1, 10).Draw(t, "page")
 	state := meeting.ItemState(pick("state", "running", "running", "done", "suspended", "postponed", "withdrawn", "waiting"))
-	function := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
+	role := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
 	cmds := []meeting.Command{
-		meeting.Create{Description: meeting.Description{Title: brief.Title}}, meeting.Describe{Description: meeting.Description{Title: brief.Title}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Roles: []meeting.Role{function}}},
+		meeting.Create{Description: meeting.Description{Title: details.Title}}, meeting.Describe{Description: meeting.Description{Title: details.Title}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Roles: []meeting.Role{role}}},
 		meeting.RemoveParticipant{Person: someone},
-		meeting.AddItem{ID: item, Before: other, Type: meeting.ItemReport, Details: brief, Restricted: yes, Audience: []meeting.PersonID{someone}},
-		meeting.ChangeItem{ID: item, Type: meeting.ItemVote, Details: brief, Minutes: page}, meeting.MoveItem{ID: item, Before: other},
+		meeting.AddItem{ID: item, Before: other, Type: meeting.ItemReport, Details: details, Restricted: yes, Audience: []meeting.PersonID{someone}},
+		meeting.ChangeItem{ID: item, Type: meeting.ItemVote, Details: details, Minutes: page}, meeting.MoveItem{ID: item, Before: other},
 		meeting.RemoveItem{ID: item}, meeting.SetAudience{ID: item, Restricted: yes, Audience: []meeting.PersonID{someone}},
 		meeting.AttachDocument{Item: item, Document: document, Hash: content, Name: "x.pdf"},
 		meeting.ReplaceDocument{Item: item, Document: document, Hash: content, Name: "y.pdf"},
-		meeting.RetitleDocument{Item: item, Document: document, Title: brief.Title}, meeting.MoveDocument{Item: item, Document: document},
+		meeting.RetitleDocument{Item: item, Document: document, Title: details.Title}, meeting.MoveDocument{Item: item, Document: document},
 		meeting.RemoveDocument{Item: item, Document: document}, meeting.Publish{}, meeting.AllowActing{Person: someone, On: yes},
 		meeting.OpenSitting{}, meeting.PauseSitting{}, meeting.ResumeSitting{}, meeting.EndSitting{}, meeting.PassChair{To: someone},
-		meeting.SetItemState{Item: item, To: state, Reason: brief.Title}, meeting.RecallFollowers{Item: item}, meeting.GivePresenter{Item: item, To: someone},
+		meeting.SetItemState{Item: item, To: state, Reason: details.Title}, meeting.RecallFollowers{Item: item}, meeting.GivePresenter{Item: item, To: someone},
 		meeting.RequestPresenter{Item: item}, meeting.CancelPresenterRequest{Item: item, Person: someone},
 		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: document, Page: page}},
-		meeting.TakeNote{Item: item, Note: "n1", Text: brief.Title}, meeting.TakeNote{Note: "n2", Text: brief.Title},
-		meeting.EditNote{Item: item, Note: "n1", Text: brief.Title}, meeting.RemoveNote{Item: item, Note: "n1"},
-		meeting.RequestService{Call: "c1", Type: "water"}, meeting.SetServiceState{Call: "c1", State: "seen"}, meeting.Announce{Notice: "t1", To: someone, Text: brief.Title},
+		meeting.TakeNote{Item: item, Note: "n1", Text: details.Title}, meeting.TakeNote{Note: "n2", Text: details.Title},
+		meeting.EditNote{Item: item, Note: "n1", Text: details.Title}, meeting.RemoveNote{Item: item, Note: "n1"},
+		meeting.RequestService{Call: "c1", Type: "water"}, meeting.SetServiceState{Call: "c1", State: "seen"}, meeting.Announce{Notice: "t1", To: someone, Text: details.Title},
 	}
 	vote := meeting.VoteID(pick("vote", "v1", "v2"))
 	mine := ballot(page)
-	cmds = append(cmds, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
+	cmds = append(cmds, meeting.PrepareVote{Item: item, Vote: vote, Plan: namedVotePlan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
 		meeting.CastVote{Item: item, Vote: vote, Ballot: mine}, meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
 		meeting.CloseVote{Item: item, Vote: vote}, meeting.AnnounceVote{Item: item, Vote: vote}, meeting.RequestFloor{Item: item})
 	if rapid.IntRange(0, 30).Draw(t, "the end") == 0 {
@@ -215,8 +215,8 @@ func drawCommand(t *rapid.T) issuedCommand {
 	}
 }
 
-// plan returns the plan of a named vote in which voters may change their ballots.
-func plan(live, closes bool) meeting.VotePlan {
+// namedVotePlan returns the plan of a named vote in which voters may change their ballots.
+func namedVotePlan(live, closes bool) meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule, AllowChanges: true}
 	if live {

@@ -22,16 +22,16 @@ import (
 
 // testClient is a device with its replica.
 type testClient struct {
-	p       *fixture
-	who     string
-	replica *replica.Replica
-	conn    *fakeSubscriber
-	answers map[string]string // by command ID; empty while pending
-	later   bool              // something was put off
+	p          *fixture
+	who        string
+	replica    *replica.Replica
+	conn       *fakeSubscriber
+	results    map[string]string // by command ID; empty while pending
+	needsRetry bool              // something was put off
 }
 
-func (p *fixture) newClient(who string) *testClient {
-	return &testClient{p: p, who: who, answers: map[string]string{},
+func (fx *fixture) newClient(who string) *testClient {
+	return &testClient{p: fx, who: who, results: map[string]string{},
 		replica: replica.New(replica.Options{Person: meeting.PersonID(who), Client: "c-" + who})}
 }
 
@@ -104,8 +104,8 @@ func (s *testClient) check(err error) {
 }
 
 // receive takes up to n messages, and reports how many there were.
-func (s *testClient) receive(n int) (heard int) {
-	for ; s.conn != nil && heard < n; heard++ {
+func (s *testClient) receive(n int) (received int) {
+	for ; s.conn != nil && received < n; received++ {
 		s.conn.mu.Lock()
 		if len(s.conn.frames) == 0 {
 			s.conn.mu.Unlock()
@@ -121,14 +121,14 @@ func (s *testClient) receive(n int) (heard int) {
 		s.check(err)
 		s.effects(e)
 	}
-	return heard
+	return received
 }
 
 func (s *testClient) effects(e replica.Effects) {
 	if s.conn != nil {
 		s.serve(e.Send...)
 	}
-	s.later = s.later || e.RetryCode != ""
+	s.needsRetry = s.needsRetry || e.RetryCode != ""
 	for _, id := range e.Done {
 		s.answered(id, "done")
 	}
@@ -139,20 +139,20 @@ func (s *testClient) effects(e replica.Effects) {
 
 // retry resends the commands that failed with a retryable error.
 func (s *testClient) retry() {
-	s.later = false
+	s.needsRetry = false
 	s.effects(s.replica.Retry())
 }
 
 func (s *testClient) answered(id, how string) {
-	if was := s.answers[id]; was != "" {
-		s.p.t.Errorf("%s: %s is answered %s after %s", s.who, id, how, was)
+	if before := s.results[id]; before != "" {
+		s.p.t.Errorf("%s: %s is answered %s after %s", s.who, id, how, before)
 	}
-	s.answers[id] = how
+	s.results[id] = how
 }
 
 func (s *testClient) submit(id string, n int, c meeting.Command) {
 	name := fmt.Sprintf("%s-%d", s.who, n)
-	s.answers[name] = ""
+	s.results[name] = ""
 	e, err := s.replica.Submit(time.Now(), name, protocol.MeetingStream(id), c)
 	s.check(err)
 	s.effects(e)
@@ -164,24 +164,24 @@ func TestReplicasOnARealRoom(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
 	cmds := rapid.Custom(drawCommand)
 	for seed := range 60 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
+			withFixture(t, func(t *testing.T, fx *fixture) {
 				rnd := rand.New(rand.NewPCG(uint64(seed), 5))
-				p.openSitting()
+				fx.openSitting()
 				var all []*testClient
 				for _, who := range []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"} {
-					all = append(all, p.newClient(who))
+					all = append(all, fx.newClient(who))
 				}
 				for n := range 300 {
-					step(p, rnd, all, n, cmds.Example(seed*1000+n))
+					randomStep(fx, rnd, all, n, cmds.Example(seed*1000+n))
 				}
-				settle(p, all)
-				compare(p, all)
+				settle(fx, all)
+				checkConverged(fx, all)
 			})
 		})
 	}
 }
 
-func step(p *fixture, rnd *rand.Rand, all []*testClient, n int, g issuedCommand) {
+func randomStep(fx *fixture, rnd *rand.Rand, all []*testClient, n int, g issuedCommand) {
 	s := all[rnd.IntN(len(all))]
 	switch x := rnd.IntN(100); {
 	case x < 40:
@@ -202,17 +202,17 @@ func step(p *fixture, rnd *rand.Rand, all []*testClient, n int, g issuedCommand)
 		for _, s := range all {
 			s.disconnect()
 		}
-		[]func(){p.reopen, p.crash}[rnd.IntN(2)]()
+		[]func(){fx.reopen, fx.crash}[rnd.IntN(2)]()
 	case x < 98:
 		time.Sleep(time.Duration(rnd.IntN(400)) * time.Millisecond)
 	case x < 99:
 		s.retry()
 	default:
-		p.log.FailNext(errors.New("broken"))
+		fx.log.FailNext(errors.New("broken"))
 	}
 }
 
-func settle(p *fixture, all []*testClient) {
+func settle(fx *fixture, all []*testClient) {
 	for _, s := range all {
 		if s.conn == nil {
 			s.connect()
@@ -222,48 +222,48 @@ func settle(p *fixture, all []*testClient) {
 	}
 	for range 100 {
 		time.Sleep(time.Second) // lets the server finish its work
-		heard := 0
+		received := 0
 		for _, s := range all {
-			heard += s.receive(1 << 20)
-			if s.later {
+			received += s.receive(1 << 20)
+			if s.needsRetry {
 				s.retry()
-				heard++
+				received++
 			}
 		}
-		if heard == 0 {
+		if received == 0 {
 			return
 		}
 	}
-	p.t.Error("it does not come to rest")
+	fx.t.Error("it does not come to rest")
 }
 
-func compare(p *fixture, all []*testClient) {
+func checkConverged(fx *fixture, all []*testClient) {
 	traces, last := map[string]bool{}, map[string]int{}
 	for _, id := range []string{"m1", "m2"} {
-		saved, err := p.log.Load(context.Background(), protocol.MeetingStream(id), -1)
+		saved, err := fx.log.Load(context.Background(), protocol.MeetingStream(id), -1)
 		if err != nil {
-			p.t.Fatal(err)
+			fx.t.Fatal(err)
 		}
 		for _, e := range saved.Entries {
 			traces[e.Command] = true
 			who, number, _ := strings.Cut(e.Command, "-")
 			n, err := strconv.Atoi(number)
 			if before := last[who+" "+id]; err == nil && n < before {
-				p.t.Errorf("%s: command %d came after %d", who, n, before)
+				fx.t.Errorf("%s: command %d came after %d", who, n, before)
 			}
 			last[who+" "+id] = n
 		}
 	}
 	for _, s := range all {
 		if n := s.replica.PendingCount(); n > 0 {
-			p.t.Errorf("%s: %d commands wait", s.who, n)
+			fx.t.Errorf("%s: %d commands wait", s.who, n)
 		}
-		for id, how := range s.answers {
+		for id, how := range s.results {
 			if how == "" || how != "done" && traces[id] {
-				p.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.who, id, how, traces[id])
+				fx.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.who, id, how, traces[id])
 			}
 		}
-		assertEqual(p.t, s.who+": roster", s.replica.Roster(), p.registry.Roster().State())
+		assertEqual(fx.t, s.who+": roster", s.replica.Roster(), fx.registry.Roster().State())
 		for _, id := range []string{"m1", "m2"} {
 			s.compare(id)
 		}
@@ -277,15 +277,15 @@ func (s *testClient) compare(id string) {
 	}
 	confirmed, _ := s.replica.Confirmed(id)
 	predicted, _ := s.replica.Meeting(id)
-	held := len(confirmed.Contents) + len(confirmed.Secretariat) + len(confirmed.Inboxes)
+	snapshot := len(confirmed.Contents) + len(confirmed.Secretariat) + len(confirmed.Inboxes)
 	if confirmed.Exists() {
-		held++
+		snapshot++
 	}
 	if _, ok := s.replica.Position(protocol.AbsenceStream(id)); ok {
-		held++
+		snapshot++
 	}
-	if held != len(views) {
-		s.p.t.Errorf("%s: %d streams of %s are held, %d are for him", s.who, held, id, len(views))
+	if snapshot != len(views) {
+		s.p.t.Errorf("%s: %d streams of %s are held, %d are for him", s.who, snapshot, id, len(views))
 	}
 	for _, v := range views {
 		name, _ := protocol.ParseStream(v.Stream)

@@ -21,14 +21,14 @@ const (
 
 // RosterActor serializes changes to the room's stream: its name and its people. It is safe for concurrent use.
 type RosterActor struct {
-	opt        Options
-	encoder    frameEncoder
-	inbox      chan func()
-	quit       chan struct{}
-	done       chan struct{}
-	committed  atomic.Pointer[roster.State] // the durable state
-	projectors atomic.Pointer[[]roster.PersonID]
-	dirty      chan struct{}
+	opt         Options
+	encoder     frameEncoder
+	inbox       chan func()
+	quit        chan struct{}
+	done        chan struct{}
+	committed   atomic.Pointer[roster.State] // the durable state
+	projectors  atomic.Pointer[[]roster.PersonID]
+	listChanged chan struct{}
 
 	// The fields below are owned by the actor's goroutine.
 	state roster.State
@@ -36,9 +36,9 @@ type RosterActor struct {
 }
 
 func openRosterActor(ctx context.Context, epoch *Epoch, opt Options) (*RosterActor, error) {
-	b := &RosterActor{
+	ra := &RosterActor{
 		opt: opt, encoder: frameEncoder{opt.Prepare}, inbox: make(chan func(), inboxSize),
-		quit: make(chan struct{}), done: make(chan struct{}), dirty: make(chan struct{}, 1),
+		quit: make(chan struct{}), done: make(chan struct{}), listChanged: make(chan struct{}, 1),
 		feed: newFeed(protocol.RoomStream, epoch, 0),
 	}
 	saved, err := opt.Log.Load(ctx, rosterOwner, rosterReducer)
@@ -46,67 +46,67 @@ func openRosterActor(ctx context.Context, epoch *Epoch, opt Options) (*RosterAct
 		return nil, fmt.Errorf("load the roster: %w", err)
 	}
 	for _, s := range saved.Snapshots {
-		if b.state, err = roster.Restore(s.State); err != nil {
+		if ra.state, err = roster.Restore(s.State); err != nil {
 			return nil, fmt.Errorf("roster snapshot: %w", err)
 		}
-		b.feed.setSeq(s.Seq)
+		ra.feed.setSeq(s.Seq)
 	}
 	for _, e := range saved.Entries {
 		event, err := roster.DecodeEvent(e.Body)
 		if err != nil {
 			return nil, fmt.Errorf("roster entry %d: %w", e.Seq, err)
 		}
-		b.state = roster.Apply(b.state, event)
-		b.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
+		ra.state = roster.Apply(ra.state, event)
+		ra.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	}
-	b.publishState()
-	go b.run()
-	return b, nil
+	ra.publishState()
+	go ra.run()
+	return ra, nil
 }
 
-func (b *RosterActor) publishState() {
-	s := b.state
-	b.committed.Store(&s)
-	if screens := s.Projectors(); b.projectors.Load() == nil || !slices.Equal(screens, b.Projectors()) {
-		b.projectors.Store(&screens)
-		b.opt.onProjectorsChanged()
-		b.meetingsChanged()
+func (ra *RosterActor) publishState() {
+	s := ra.state
+	ra.committed.Store(&s)
+	if projectors := s.Projectors(); ra.projectors.Load() == nil || !slices.Equal(projectors, ra.Projectors()) {
+		ra.projectors.Store(&projectors)
+		ra.opt.onProjectorsChanged()
+		ra.meetingsChanged()
 	}
 }
 
 // Projectors returns the room's projector accounts. The caller must not modify the slice.
-func (b *RosterActor) Projectors() []roster.PersonID { return *b.projectors.Load() }
+func (ra *RosterActor) Projectors() []roster.PersonID { return *ra.projectors.Load() }
 
 // State returns the committed roster. The caller must not modify its maps.
-func (b *RosterActor) State() roster.State { return *b.committed.Load() }
+func (ra *RosterActor) State() roster.State { return *ra.committed.Load() }
 
 // StatePointer is like State, but returns the same pointer until the roster changes.
-func (b *RosterActor) StatePointer() *roster.State { return b.committed.Load() }
+func (ra *RosterActor) StatePointer() *roster.State { return ra.committed.Load() }
 
-func (b *RosterActor) run() {
-	defer close(b.done)
+func (ra *RosterActor) run() {
+	defer close(ra.done)
 	timer := time.NewTimer(time.Hour)
 	timer.Stop()
 	defer timer.Stop()
-	dirty := b.dirty
+	dirty := ra.listChanged
 	for {
 		select {
-		case f := <-b.inbox:
+		case f := <-ra.inbox:
 			f()
 		case <-dirty:
 			dirty = nil
 			timer.Reset(listNotifyInterval)
 		case <-timer.C:
-			dirty = b.dirty
+			dirty = ra.listChanged
 			select {
 			case <-dirty: // this notification also covers changes made while the timer ran
 			default:
 			}
-			b.broadcastMeetingsChanged()
-		case <-b.quit:
+			ra.broadcastMeetingsChanged()
+		case <-ra.quit:
 			for {
 				select {
-				case f := <-b.inbox:
+				case f := <-ra.inbox:
 					f()
 					continue
 				default:
@@ -117,25 +117,25 @@ func (b *RosterActor) run() {
 	}
 }
 
-func (b *RosterActor) close() {
-	close(b.quit)
-	<-b.done
+func (ra *RosterActor) close() {
+	close(ra.quit)
+	<-ra.done
 }
 
 // call runs f on the actor's goroutine and waits for it.
-func (b *RosterActor) call(ctx context.Context, f func()) error {
+func (ra *RosterActor) call(ctx context.Context, f func()) error {
 	answered := make(chan struct{})
 	select {
-	case <-b.done:
+	case <-ra.done:
 		return ErrClosed
 	case <-ctx.Done():
 		return ctx.Err()
-	case b.inbox <- func() { f(); close(answered) }:
+	case ra.inbox <- func() { f(); close(answered) }:
 	}
 	select {
 	case <-answered:
 		return nil
-	case <-b.done:
+	case <-ra.done:
 		select {
 		case <-answered:
 			return nil
@@ -149,82 +149,82 @@ func (b *RosterActor) call(ctx context.Context, f func()) error {
 
 // Do executes a roster command. On success the change is durable and visible. A refusal is a *roster.Refusal. After a
 // context error or ErrClosed the outcome is unknown, and the command may be retried.
-func (b *RosterActor) Do(ctx context.Context, a roster.Actor, c roster.Command) error {
-	var failed error
-	if err := b.call(ctx, func() { failed = b.do(a, c) }); err != nil {
+func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command) error {
+	var result error
+	if err := ra.call(ctx, func() { result = ra.do(by, c) }); err != nil {
 		return err // the command may still run, so failed must not be read
 	}
-	if c, ok := c.(roster.RemovePerson); ok && failed == nil {
-		b.opt.onPersonRemoved(c.Person)
+	if c, ok := c.(roster.RemovePerson); ok && result == nil {
+		ra.opt.onPersonRemoved(c.Person)
 	}
-	return failed
+	return result
 }
 
-func (b *RosterActor) do(a roster.Actor, c roster.Command) error {
-	events, err := roster.Decide(b.state, a, c)
+func (ra *RosterActor) do(by roster.Actor, c roster.Command) error {
+	events, err := roster.Decide(ra.state, by, c)
 	if err != nil || len(events) == 0 {
 		return err
 	}
-	at := b.opt.clock.now().UTC().Truncate(time.Millisecond)
+	at := ra.opt.clock.now().UTC().Truncate(time.Millisecond)
 	batch := Batch{Owner: rosterOwner}
-	next := b.state
+	next := ra.state
 	for i, e := range events {
 		body, err := roster.EncodeEvent(e)
 		if err != nil {
 			return err
 		}
 		batch.Entries = append(batch.Entries, Entry{
-			Stream: protocol.RoomStream, Seq: b.feed.seq + 1 + uint64(i), At: at, By: string(a.Person), Body: body,
+			Stream: protocol.RoomStream, Seq: ra.feed.seq + 1 + uint64(i), At: at, By: string(by.Person), Body: body,
 		})
 		next = roster.Apply(next, e)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := b.opt.Log.Append(ctx, batch); err != nil {
+	if err := ra.opt.Log.Append(ctx, batch); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
-	b.state = next
-	b.publishState()
-	b.opt.Stats.Events.Add(int64(len(events)))
+	ra.state = next
+	ra.publishState()
+	ra.opt.Stats.Events.Add(int64(len(events)))
 	for _, e := range batch.Entries {
-		b.broadcast(e)
+		ra.broadcast(e)
 	}
 	return nil
 }
 
-func (b *RosterActor) broadcast(e Entry) {
-	b.feed.addRecent(protocol.Event{Seq: e.Seq, At: e.At, By: e.By, Body: e.Body})
-	fr, err := b.encoder.frame(protocol.Message{
+func (ra *RosterActor) broadcast(e Entry) {
+	ra.feed.addRecent(protocol.Event{Seq: e.Seq, At: e.At, By: e.By, Body: e.Body})
+	frame, err := ra.encoder.frame(protocol.Message{
 		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, Body: e.Body,
 	})
 	if err != nil {
 		slog.Error("cannot encode event message", "stream", e.Stream, "err", err)
 		return
 	}
-	b.feed.deliver(fr)
+	ra.feed.deliver(frame)
 }
 
-func (b *RosterActor) subscribe(ctx context.Context, r Subscriber, at protocol.Position) error {
-	return b.call(ctx, func() {
-		r.Deliver(b.feed.subscribeResponse(r, at, b.encoder, b.state.Snapshot))
-		b.feed.subscribers.add(r)
+func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
+	return ra.call(ctx, func() {
+		sub.Deliver(ra.feed.subscribeResponse(sub, at, ra.encoder, ra.state.Snapshot))
+		ra.feed.subscribers.add(sub)
 	})
 }
 
-func (b *RosterActor) unsubscribe(ctx context.Context, r Subscriber) error {
-	return b.call(ctx, func() { b.feed.subscribers.remove(r) })
+func (ra *RosterActor) unsubscribe(ctx context.Context, sub Subscriber) error {
+	return ra.call(ctx, func() { ra.feed.subscribers.remove(sub) })
 }
 
 // meetingsChanged schedules a notification that the meeting list changed. It does not reveal which meetings changed.
-func (b *RosterActor) meetingsChanged() {
+func (ra *RosterActor) meetingsChanged() {
 	select {
-	case b.dirty <- struct{}{}:
+	case ra.listChanged <- struct{}{}:
 	default:
 	}
 }
 
-func (b *RosterActor) broadcastMeetingsChanged() {
-	fr, err := b.encoder.frame(protocol.Message{
+func (ra *RosterActor) broadcastMeetingsChanged() {
+	frame, err := ra.encoder.frame(protocol.Message{
 		Type: protocol.TypePresence, Stream: protocol.RoomStream,
 		Body: []byte(`{"kind":"` + protocol.PresenceMeetings + `"}`),
 	})
@@ -232,5 +232,5 @@ func (b *RosterActor) broadcastMeetingsChanged() {
 		slog.Error("cannot encode presence message", "err", err)
 		return
 	}
-	b.feed.deliver(fr)
+	ra.feed.deliver(frame)
 }

@@ -16,11 +16,11 @@ import (
 
 var owner = roster.Actor{Owner: true}
 
-func person(id string, desk bool) roster.Command {
+func setPersonByID(id string, desk bool) roster.Command {
 	return roster.SetPerson{Person: roster.Person{ID: roster.PersonID(id), Name: "Tên " + id, Admin: desk}}
 }
 
-func removed(id string) roster.Command { return roster.RemovePerson{Person: roster.PersonID(id)} }
+func removePerson(id string) roster.Command { return roster.RemovePerson{Person: roster.PersonID(id)} }
 
 func must(t tester, err error) {
 	t.Helper()
@@ -37,75 +37,75 @@ func decode(t tester, data []byte, into any) {
 }
 
 func TestRoster(t *testing.T) { // [T1] [T3]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		ctx, lobby := context.Background(), p.registry.Roster()
-		r := p.join("member", "room")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		ctx, rosterActor := context.Background(), fx.registry.Roster()
+		r := fx.join("member", "room")
 		expect(t, "joined", r.take(t), "stream room")
-		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
-		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, person("new", false)))
-		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, person("new", false))) // means nothing
-		must(t, lobby.Do(ctx, roster.Actor{Person: "desk"}, removed("new")))
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false)))
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false))) // means nothing
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, removePerson("new")))
 		expect(t, "told", r.take(t), "event room room.named", "event room person.set", "event room person.removed")
 		for name, c := range map[string]struct {
 			who  roster.Actor
-			wish roster.Command
+			cmd  roster.Command
 			code string
 		}{
 			"no secretary":       {roster.Actor{Person: "member"}, roster.SetRoomName{Name: "x"}, "not_allowed"},
-			"the last secretary": {owner, removed("desk"), "last_secretary"},
+			"the last secretary": {owner, removePerson("desk"), "last_secretary"},
 			"no name":            {owner, roster.SetRoomName{Name: " \u202e "}, "invalid"},
 		} {
 			var refusal *roster.Refusal
-			if err := lobby.Do(ctx, c.who, c.wish); !errors.As(err, &refusal) || refusal.Code != c.code {
+			if err := rosterActor.Do(ctx, c.who, c.cmd); !errors.As(err, &refusal) || refusal.Code != c.code {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
 		expect(t, "after refusals", r.take(t))
-		want := lobby.State()
-		p.reopen()
-		assertEqual(t, "after a restart", p.registry.Roster().State(), want)
+		want := rosterActor.State()
+		fx.reopen()
+		assertEqual(t, "after a restart", fx.registry.Roster().State(), want)
 	})
 }
 
 func TestTheRosterIsDurableBeforeItIsVisible(t *testing.T) { // [C5] [C6]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		ctx, lobby := context.Background(), p.registry.Roster()
-		r := p.join("member", "room")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		ctx, rosterActor := context.Background(), fx.registry.Roster()
+		r := fx.join("member", "room")
 		r.take(t)
-		before := lobby.State()
-		release := p.log.hold()
+		before := rosterActor.State()
+		release := fx.log.hold()
 		done := make(chan error, 1)
-		go func() { done <- lobby.Do(ctx, owner, person("new", false)) }()
+		go func() { done <- rosterActor.Do(ctx, owner, setPersonByID("new", false)) }()
 		synctest.Wait()
-		assertEqual(t, "while the disk is writing", lobby.State(), before)
+		assertEqual(t, "while the disk is writing", rosterActor.State(), before)
 		expect(t, "while the disk is writing", r.take(t))
 		release()
 		must(t, <-done)
 		expect(t, "afterwards", r.take(t), "event room person.set")
 
-		before = lobby.State()
-		p.log.FailNext(engine.ErrStorageFull)
-		if err := lobby.Do(ctx, owner, person("other", false)); !errors.Is(err, engine.ErrStorageFull) {
+		before = rosterActor.State()
+		fx.log.FailNext(engine.ErrStorageFull)
+		if err := rosterActor.Do(ctx, owner, setPersonByID("other", false)); !errors.Is(err, engine.ErrStorageFull) {
 			t.Errorf("%v", err)
 		}
-		assertEqual(t, "after a full disk", lobby.State(), before)
+		assertEqual(t, "after a full disk", rosterActor.State(), before)
 		expect(t, "after a full disk", r.take(t))
-		must(t, lobby.Do(ctx, owner, person("other", false)))
+		must(t, rosterActor.Do(ctx, owner, setPersonByID("other", false)))
 	})
 }
 
 func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		release := p.log.hold()
-		p.send(p.key("head"), "m1", show(2))
+		release := fx.log.hold()
+		fx.send(fx.key("head"), "m1", showPage(2))
 		go func() { time.Sleep(2 * time.Second); release() }()
 		done := make(chan error, 3)
-		go func() { done <- p.registry.Roster().Do(ctx, owner, person("new", true)) }()
-		go func() { _, err := p.registry.View(ctx, "head", "m1"); done <- err }()
-		go func() { _, _, err := p.registry.PageBounds(ctx, "head", "m1", "i1", "d1"); done <- err }()
+		go func() { done <- fx.registry.Roster().Do(ctx, owner, setPersonByID("new", true)) }()
+		go func() { _, err := fx.registry.View(ctx, "head", "m1"); done <- err }()
+		go func() { _, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1"); done <- err }()
 		for range 3 {
 			if err := <-done; !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%v", err)
@@ -117,17 +117,17 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 
 // A meeting's start and end times do not change with other updates to the list.
 func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		p.mustDo("desk", "m1", meeting.Publish{})
-		since := func() time.Time { return p.registry.Meetings("member")[0].Since }
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		fx.mustDo("desk", "m1", meeting.Publish{})
+		since := func() time.Time { return fx.registry.Meetings("member")[0].Since }
 		assertEqual(t, "before the first", since(), time.Time{})
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}} {
 			time.Sleep(time.Hour)
-			at := p.registry.Now()
-			p.mustDo("head", "m1", c)
+			at := fx.registry.Now()
+			fx.mustDo("head", "m1", c)
 			time.Sleep(time.Hour)
-			p.mustDo("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
+			fx.mustDo("member", "m1", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: c.Kind()})
 			if got := since(); got.Sub(at).Abs() > time.Minute {
 				t.Errorf("%s at %v: since %v", c.Kind(), at, got)
 			}
@@ -136,15 +136,15 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 }
 
 func TestMeetingList(t *testing.T) { // [H14] [N4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		r := p.join("member", "room")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		r := fx.join("member", "room")
 		r.take(t)
-		p.createDraft()
-		p.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
+		fx.createDraft()
+		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
 		time.Sleep(time.Second)
 		expect(t, "many changes", r.take(t), "presence room meetings")
 		ids := func(who string) (out []string) {
-			for _, m := range p.registry.Meetings(who) {
+			for _, m := range fx.registry.Meetings(who) {
 				out = append(out, m.ID)
 			}
 			return out
@@ -152,17 +152,17 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		assertEqual(t, "desk", ids("desk"), []string{"m2", "m1"})
 		assertEqual(t, "clerk", ids("clerk"), []string{"m1"})
 		assertEqual(t, "member, of a draft", ids("member"), []string(nil))
-		p.mustDo("desk", "m1", meeting.Publish{})
+		fx.mustDo("desk", "m1", meeting.Publish{})
 		assertEqual(t, "member", ids("member"), []string{"m1"})
 		assertEqual(t, "outsider", ids("outsider"), []string(nil))
-		line := p.registry.Meetings("head")[0]
-		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: line.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPPending}
-		assertEqual(t, "line", line, want)
-		list := p.registry.Meetings("desk")
-		p.reopen()
-		assertEqual(t, "after a restart", p.registry.Meetings("desk"), list)
+		row := fx.registry.Meetings("head")[0]
+		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: row.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPPending}
+		assertEqual(t, "line", row, want)
+		list := fx.registry.Meetings("desk")
+		fx.reopen()
+		assertEqual(t, "after a restart", fx.registry.Meetings("desk"), list)
 		for who, may := range map[string]bool{"desk": true, "clerk": true, "head": false, "outsider": false, "nobody": false} {
-			if p.registry.MayUpload(who) != may || p.registry.MayPrepare(who) != may {
+			if fx.registry.MayUpload(who) != may || fx.registry.MayPrepare(who) != may {
 				t.Errorf("%s may upload: %v", who, !may)
 			}
 		}
@@ -170,24 +170,24 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 }
 
 func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
 		create := meeting.Create{Description: meeting.Description{Title: "Họp"}}
-		for who, c := range map[string]meeting.Command{"nobody": show(1), "member": create} {
-			if r := p.do(who, "m3", c); r.Code != protocol.CodeNotAllowed {
+		for who, c := range map[string]meeting.Command{"nobody": showPage(1), "member": create} {
+			if r := fx.do(who, "m3", c); r.Code != protocol.CodeNotAllowed {
 				t.Errorf("%s: %+v", who, r)
 			}
 		}
 		for id, who := range map[string]string{"m9": "desk", "not an id": "desk", "": "desk", "m1": "outsider"} {
-			if r := p.do(who, id, meeting.Publish{}); r.Code != protocol.CodeNotFound {
+			if r := fx.do(who, id, meeting.Publish{}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%q: %+v", id, r)
 			}
 		}
 		// The creator sent by the client is ignored.
 		create.Creator = meeting.Participant{Person: "head", Name: "x"}
-		p.mustDo("desk", "m3", create)
+		fx.mustDo("desk", "m3", create)
 		var s meeting.State
-		decode(t, p.view("desk", "m3")["meeting/m3"].Snapshot, &s)
+		decode(t, fx.view("desk", "m3")["meeting/m3"].Snapshot, &s)
 		if len(s.People) != 1 || s.People["desk"].Name != "Văn phòng" {
 			t.Errorf("people %+v", s.People)
 		}

@@ -14,7 +14,7 @@ func sealedStream(meeting, item string) string { return sealedPrefix + meeting +
 
 // parseLogStream parses a stream name from the log, including sealed streams.
 func parseLogStream(stream string) (name protocol.StreamName, sealed, ok bool) {
-	if rest, yes := strings.CutPrefix(stream, sealedPrefix); yes {
+	if rest, isSealed := strings.CutPrefix(stream, sealedPrefix); isSealed {
 		name, ok = protocol.ParseStream("item/" + rest)
 		return name, true, ok && name.Item != ""
 	}

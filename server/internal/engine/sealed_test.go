@@ -11,29 +11,29 @@ import (
 // Nobody, not even the chair, can read a ballot before the announcement. A ballot that cannot be stored sealed is not
 // stored.
 func TestSealedBallotsAreUnreadable(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("head", "meeting/m1", "item/m1/i1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("head", "meeting/m1", "item/m1/i1")
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, Poll: poll.Poll{
 			Method: poll.Approve, Mode: poll.NamedAfterResult, Rule: poll.Rule{Set: "own", Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}},
 			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
 			AllowRemarks: true,
 		}}
-		p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-		p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
-		p.do("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
-		p.do("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+		fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+		fx.do("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
+		fx.do("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		for _, m := range r.take(t) {
 			if s := string(m.Body) + string(m.Snapshot); strings.Contains(s, "chưa đồng tình") || strings.Contains(s, "vote.sealed") || strings.Contains(s, "vote.counted") {
 				t.Errorf("%s %s %s", m.Type, m.Stream, s)
 			}
 		}
-		p.checkSameAfterRestart(p.crash)
-		for stream, v := range p.view("head", "m1") {
+		fx.checkSameAfterRestart(fx.crash)
+		for stream, v := range fx.view("head", "m1") {
 			if strings.Contains(string(v.Snapshot), "chưa đồng tình") {
 				t.Errorf("%s: %s", stream, v.Snapshot)
 			}
 		}
-		p.mustDo("head", "m1", show(2)) // and the meeting goes on
+		fx.mustDo("head", "m1", showPage(2)) // and the meeting goes on
 	})
 }

@@ -20,8 +20,8 @@ type MeetingFilter struct {
 	Unit          text.Query // matched against the unit of an agenda item
 }
 
-func (w MeetingFilter) matches(m protocol.MeetingSummary) bool {
-	return (w.After.IsZero() || !m.Starts.Before(w.After)) && (w.Before.IsZero() || m.Starts.Before(w.Before)) && (w.Kind == "" || w.Kind == m.Kind)
+func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
+	return (f.After.IsZero() || !m.Starts.Before(f.After)) && (f.Before.IsZero() || m.Starts.Before(f.Before)) && (f.Kind == "" || f.Kind == m.Kind)
 }
 
 // SearchableMeeting is a meeting as one person may currently search it.
@@ -31,23 +31,23 @@ type SearchableMeeting struct {
 	entry   *searchEntry
 }
 
-// Search calls found for each meeting that matches w and that person may see, latest first, until found returns false.
+// Search calls visit for each meeting that matches filter and that person may see, latest first, until visit returns false.
 // Meetings that cannot be loaded are logged and skipped.
-func (h *Registry) Search(ctx context.Context, person string, w MeetingFilter, found func(SearchableMeeting) bool) error {
-	for _, line := range h.Meetings(person) {
-		if !w.matches(line) {
+func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFilter, visit func(SearchableMeeting) bool) error {
+	for _, summary := range reg.Meetings(person) {
+		if !filter.matches(summary) {
 			continue
 		}
-		on, err := h.searchEntryFor(ctx, line.ID)
+		entry, err := reg.searchEntryFor(ctx, summary.ID)
 		switch {
 		case err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)):
 			return err
 		case err != nil:
-			slog.Error("cannot load meeting for search", "meeting", line.ID, "err", err)
+			slog.Error("cannot load meeting for search", "meeting", summary.ID, "err", err)
 			continue
 		}
-		m := SearchableMeeting{line, meeting.PersonID(person), on}
-		if on.state.MaySeeMeeting(m.who) && m.matchesUnit(w.Unit) && !found(m) {
+		m := SearchableMeeting{summary, meeting.PersonID(person), entry}
+		if entry.state.MaySeeMeeting(m.who) && m.matchesUnit(filter.Unit) && !visit(m) {
 			return nil
 		}
 	}
@@ -59,8 +59,8 @@ func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 }
 
 // FindText returns the first matches of q in the meeting's text that the person may see.
-func (m SearchableMeeting) FindText(q text.Query, most int) []protocol.MeetingHit {
-	return m.entry.index.Find(m.entry.state, m.who, q, most)
+func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
+	return m.entry.index.Find(m.entry.state, m.who, q, limit)
 }
 
 // Documents lists the documents that the person may read.
@@ -70,8 +70,8 @@ func (m SearchableMeeting) Documents() []ReadableFile {
 
 // PageHit returns the search hit for a page of a document.
 func (m SearchableMeeting) PageHit(d ReadableFile, page int) protocol.MeetingHit {
-	of, _ := m.entry.state.Contents[d.Item].Document(d.Document)
-	return protocol.MeetingHit{In: protocol.InPage, Item: string(d.Item), Number: m.entry.state.Number(d.Item), Title: of.Title,
+	doc, _ := m.entry.state.Contents[d.Item].Document(d.Document)
+	return protocol.MeetingHit{In: protocol.InPage, Item: string(d.Item), Number: m.entry.state.Number(d.Item), Title: doc.Title,
 		Document: string(d.Document), Version: d.Version, Page: page}
 }
 
@@ -84,13 +84,13 @@ type searchEntry struct {
 
 // newSearchEntry keeps only the parts of s that search needs. Strokes and votes of hundreds of meetings would use too
 // much memory.
-func newSearchEntry(s meeting.State, edition uint64) *searchEntry {
-	kept := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items,
+func newSearchEntry(s meeting.State, stateVersion uint64) *searchEntry {
+	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items,
 		Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
 	for id, c := range s.Contents {
-		kept.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents}
+		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents}
 	}
-	return &searchEntry{edition, kept, search.New(s)}
+	return &searchEntry{stateVersion, trimmed, search.New(s)}
 }
 
 // searchCache caches search entries by meeting ID.
@@ -116,64 +116,64 @@ func (s *searchCache) remove(id string) {
 	delete(s.entries, id)
 }
 
-func (s *searchCache) put(id string, on *searchEntry) *searchEntry {
+func (s *searchCache) put(id string, entry *searchEntry) *searchEntry {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.entries[id] = on
-	return on
+	s.entries[id] = entry
+	return entry
 }
 
 // searchEntryFor returns the up-to-date search entry of a meeting. A running actor is queried, so revoked access
 // applies at once. Any other meeting cannot change and is read from the log once, without starting its actor.
-func (h *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntry, error) {
-	if l := h.runningActor(id); l != nil {
+func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntry, error) {
+	if actor := reg.runningActor(id); actor != nil {
 		var state meeting.State
-		var edition uint64
-		err := l.call(ctx, func() { state, edition = l.state, l.stateVersion })
+		var stateVersion uint64
+		err := actor.call(ctx, func() { state, stateVersion = actor.state, actor.stateVersion })
 		if errors.Is(err, errEvicted) {
-			<-l.done
-			return h.searchEntryFor(ctx, id)
+			<-actor.done
+			return reg.searchEntryFor(ctx, id)
 		}
 		if err != nil {
 			return nil, err
 		}
-		if on := h.searchCache.get(id); on != nil && on.stateVersion == edition {
-			return on, nil
+		if entry := reg.searchCache.get(id); entry != nil && entry.stateVersion == stateVersion {
+			return entry, nil
 		}
-		return h.searchCache.put(id, newSearchEntry(state, edition)), nil
+		return reg.searchCache.put(id, newSearchEntry(state, stateVersion)), nil
 	}
-	if on := h.searchCache.get(id); on != nil {
-		return on, nil
+	if entry := reg.searchCache.get(id); entry != nil {
+		return entry, nil
 	}
 	select {
-	case h.searchCache.loads <- struct{}{}:
-		defer func() { <-h.searchCache.loads }()
+	case reg.searchCache.loads <- struct{}{}:
+		defer func() { <-reg.searchCache.loads }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	if on := h.searchCache.get(id); on != nil {
-		return on, nil
+	if entry := reg.searchCache.get(id); entry != nil {
+		return entry, nil
 	}
-	l, err := loadActor(ctx, id, h.epoch, h.opt)
+	actor, err := loadActor(ctx, id, reg.epoch, reg.opt)
 	if err != nil {
 		return nil, err
 	}
-	l.presence.stop()
-	l.votes.stop()
-	l.idle.timer.Stop()
-	return h.searchCache.put(id, newSearchEntry(l.state, 0)), nil
+	actor.presence.stop()
+	actor.votes.stop()
+	actor.idle.timer.Stop()
+	return reg.searchCache.put(id, newSearchEntry(actor.state, 0)), nil
 }
 
 // WarmSearchCache indexes all meetings, so that the first search after a start is fast.
-func (h *Registry) WarmSearchCache(ctx context.Context) {
-	h.mu.Lock()
-	all := make([]string, 0, len(h.summaries))
-	for id := range h.summaries {
-		all = append(all, id)
+func (reg *Registry) WarmSearchCache(ctx context.Context) {
+	reg.mu.Lock()
+	ids := make([]string, 0, len(reg.summaries))
+	for id := range reg.summaries {
+		ids = append(ids, id)
 	}
-	h.mu.Unlock()
-	for _, id := range all {
-		if _, err := h.searchEntryFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
+	reg.mu.Unlock()
+	for _, id := range ids {
+		if _, err := reg.searchEntryFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
 			return
 		}
 	}

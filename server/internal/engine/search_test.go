@@ -14,45 +14,45 @@ import (
 )
 
 // search returns the hits for a phrase in the meetings that a person may see, as "meeting: place item".
-func (p *fixture) search(who, typed string, w engine.MeetingFilter) (out []string) {
-	p.t.Helper()
-	q, _ := text.ParseQuery(typed)
-	err := p.registry.Search(context.Background(), who, w, func(m engine.SearchableMeeting) bool {
+func (fx *fixture) search(who, phrase string, w engine.MeetingFilter) (out []string) {
+	fx.t.Helper()
+	q, _ := text.ParseQuery(phrase)
+	err := fx.registry.Search(context.Background(), who, w, func(m engine.SearchableMeeting) bool {
 		for _, at := range m.FindText(q, 9) {
 			out = append(out, fmt.Sprintf("%s: %s %s", m.Summary.ID, at.In, at.Item))
 		}
 		return true
 	})
 	if err != nil {
-		p.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
 	return out
 }
 
 // checkSearchMatchesAccess checks that each person's search covers exactly the documents they may read.
-func (p *fixture) checkSearchMatchesAccess(when string) {
-	p.t.Helper()
+func (fx *fixture) checkSearchMatchesAccess(when string) {
+	fx.t.Helper()
 	for _, who := range everybody {
 		found := map[string][]engine.ReadableFile{}
-		if err := p.registry.Search(context.Background(), who, engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
+		if err := fx.registry.Search(context.Background(), who, engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			found[m.Summary.ID] = m.Documents()
 			return true
 		}); err != nil {
-			p.t.Fatal(err)
+			fx.t.Fatal(err)
 		}
-		want, ok, err := p.registry.ReadableFiles(context.Background(), who, "m1", "", "")
+		want, ok, err := fx.registry.ReadableFiles(context.Background(), who, "m1", "", "")
 		if _, listed := found["m1"]; err != nil || listed != ok {
-			p.t.Errorf("%s: %s finds the meeting: %v, may read it: %v, %v", when, who, listed, ok, err)
+			fx.t.Errorf("%s: %s finds the meeting: %v, may read it: %v, %v", when, who, listed, ok, err)
 		}
-		assertEqual(p.t, when+": "+who+" searches", found["m1"], want)
+		assertEqual(fx.t, when+": "+who+" searches", found["m1"], want)
 	}
 }
 
 // Search uses the user's current permissions, for both loaded and stored meetings.
 func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		p.checkSearchMatchesAccess("draft")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		fx.checkSearchMatchesAccess("draft")
 		for _, step := range []struct {
 			who string
 			c   meeting.Command
@@ -63,35 +63,35 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 			{"head", meeting.SetItemState{Item: "i1", To: meeting.Done}}, {"desk", meeting.RemoveParticipant{Person: "member"}},
 			{"head", meeting.EndSitting{}}, {"head", meeting.Close{}},
 		} {
-			p.mustDo(step.who, "m1", step.c)
-			p.checkSearchMatchesAccess(step.c.Kind())
+			fx.mustDo(step.who, "m1", step.c)
+			fx.checkSearchMatchesAccess(step.c.Kind())
 			if step.c.Kind() == "sitting.end" {
-				p.registry.Close()
-				p.open()
-				assertEqual(t, "after a start", p.search("deputy", "kin", engine.MeetingFilter{}), []string{"m1: item i2", "m1: document i2"})
-				p.checkSearchMatchesAccess("after a start")
+				fx.registry.Close()
+				fx.open()
+				assertEqual(t, "after a start", fx.search("deputy", "kin", engine.MeetingFilter{}), []string{"m1: item i2", "m1: document i2"})
+				fx.checkSearchMatchesAccess("after a start")
 			}
 		}
-		p.crash()
-		p.registry.WarmSearchCache(context.Background())
-		p.checkSearchMatchesAccess("at the end")
+		fx.crash()
+		fx.registry.WarmSearchCache(context.Background())
+		fx.checkSearchMatchesAccess("at the end")
 	})
 }
 
 // Search matches titles, kinds, venues, document titles and the current conclusion. Restricted items match only for
 // their audience.
 func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
-		p.mustDo("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
-		p.mustDo("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDo("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
+		fx.mustDo("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
+		fx.mustDo("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
 		starts := time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
-		p.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts}})
+		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts}})
 		for _, c := range []struct {
-			who, typed string
-			w          engine.MeetingFilter
-			want       string
+			who, phrase string
+			filter      engine.MeetingFilter
+			want        string
 		}{
 			{"member", "thuong ky", engine.MeetingFilter{}, "m1: meeting "},
 			{"member", "thường kỳ", engine.MeetingFilter{}, "m1: meeting "},
@@ -110,12 +110,12 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 			{"desk", "hop", engine.MeetingFilter{Unit: query("tai chinh")}, "m1: meeting "},
 			{"guest", "hop", engine.MeetingFilter{Unit: query("tai chinh")}, ""}, // not his item
 		} {
-			if got := strings.Join(p.search(c.who, c.typed, c.w), "|"); got != c.want {
-				t.Errorf("%s finds %q in %+v: %q, want %q", c.who, c.typed, c.w, got, c.want)
+			if got := strings.Join(fx.search(c.who, c.phrase, c.filter), "|"); got != c.want {
+				t.Errorf("%s finds %q in %+v: %q, want %q", c.who, c.phrase, c.filter, got, c.want)
 			}
 		}
 		q := query("chu truong")
-		_ = p.registry.Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
+		_ = fx.registry.Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{In: protocol.InConclusion, Item: "i1", Number: "1", Title: "Một",
 				Before: "Thống nhất", Match: "chủ trương.", After: "Giao Sở Xây dựng hoàn thiện."}})
 			return false
@@ -123,7 +123,7 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 	})
 }
 
-func query(typed string) text.Query {
-	q, _ := text.ParseQuery(typed)
+func query(phrase string) text.Query {
+	q, _ := text.ParseQuery(phrase)
 	return q
 }

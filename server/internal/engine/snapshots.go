@@ -24,8 +24,8 @@ const (
 
 // storedSnapshot describes a stream's stored snapshot.
 type storedSnapshot struct {
-	seq   uint64 // 0 if there is none or it is unknown
-	bytes int64  // size of the events since the snapshot
+	seq        uint64 // 0 if there is none or it is unknown
+	bytesSince int64  // size of the events since the snapshot
 }
 
 // snapshotSaver tracks the background save. Only one runs at a time.
@@ -37,83 +37,83 @@ type snapshotSaver struct {
 }
 
 // saveSnapshots starts saving the snapshots that are due.
-func (l *MeetingActor) saveSnapshots() {
-	if l.saver.unsaved < snapshotCheckEvents || l.saver.inFlight != nil {
+func (a *MeetingActor) saveSnapshots() {
+	if a.saver.unsaved < snapshotCheckEvents || a.saver.inFlight != nil {
 		return
 	}
-	all := l.snapshotsDue(snapshotGrowthDivisor)
-	if l.saver.unsaved = 0; len(all) == 0 {
+	snapshots := a.snapshotsDue(snapshotGrowthDivisor)
+	if a.saver.unsaved = 0; len(snapshots) == 0 {
 		return
 	}
-	for _, s := range all {
-		l.saver.inFlight = append(l.saver.inFlight, s.stream)
+	for _, s := range snapshots {
+		a.saver.inFlight = append(a.saver.inFlight, s.stream)
 	}
 	go func() {
-		l.saver.failed.Store(!l.writeSnapshots(all))
-		l.saver.done <- struct{}{}
+		a.saver.failed.Store(!a.writeSnapshots(snapshots))
+		a.saver.done <- struct{}{}
 	}()
 }
 
 // onSnapshotsSaved is called when a background save ends.
-func (l *MeetingActor) onSnapshotsSaved() {
-	if l.saver.failed.Load() {
-		for _, name := range l.saver.inFlight {
-			l.feeds[name].stored.seq = 0 // retried at the next check
+func (a *MeetingActor) onSnapshotsSaved() {
+	if a.saver.failed.Load() {
+		for _, name := range a.saver.inFlight {
+			a.feeds[name].stored.seq = 0 // retried at the next check
 		}
 	}
-	l.saver.inFlight = nil
+	a.saver.inFlight = nil
 }
 
 // saveAllSnapshots saves the snapshots of all changed streams and waits.
-func (l *MeetingActor) saveAllSnapshots() {
-	if l.saver.inFlight != nil {
-		<-l.saver.done
-		l.onSnapshotsSaved()
+func (a *MeetingActor) saveAllSnapshots() {
+	if a.saver.inFlight != nil {
+		<-a.saver.done
+		a.onSnapshotsSaved()
 	}
-	l.writeSnapshots(l.snapshotsDue(0))
+	a.writeSnapshots(a.snapshotsDue(0))
 }
 
 // pendingSnapshot is a snapshot waiting to be encoded and saved.
 type pendingSnapshot struct {
 	stream string
 	seq    uint64
-	state  func() ([]byte, error)
+	encode func() ([]byte, error)
 }
 
-// snapshotsDue lists the streams that have grown by 1/part of their snapshot size. With part 0, any change counts.
-func (l *MeetingActor) snapshotsDue(part int64) (out []pendingSnapshot) {
-	for name, f := range l.feeds {
-		if f.seq == f.stored.seq || f.stored.seq > 0 && f.stored.bytes*part < f.size.Load() && part > 0 {
+// snapshotsDue lists the streams that have grown by 1/divisor of their snapshot size. With divisor 0, any change counts.
+func (a *MeetingActor) snapshotsDue(divisor int64) (out []pendingSnapshot) {
+	for name, f := range a.feeds {
+		if f.seq == f.stored.seq || f.stored.seq > 0 && f.stored.bytesSince*divisor < f.size.Load() && divisor > 0 {
 			continue
 		}
-		if name == protocol.MeetingStream(l.id) && len(l.state.UnmigratedReasons()) > 0 {
+		if name == protocol.MeetingStream(a.id) && len(a.state.UnmigratedReasons()) > 0 {
 			continue // the snapshot has no reasons, so the next load must replay them
 		}
-		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(l.snapshotEncoder(name))})
+		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})
 		f.stored = storedSnapshot{seq: f.seq}
 	}
 	return out
 }
 
 // writeSnapshots encodes and saves snapshots in chunks. It may run on any goroutine.
-func (l *MeetingActor) writeSnapshots(all []pendingSnapshot) (ok bool) {
+func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 	var group []Snapshot
 	size := 0
-	for i, s := range all {
-		state, err := s.state()
+	for i, s := range snapshots {
+		state, err := s.encode()
 		if err != nil {
 			slog.Error("cannot encode snapshot", "stream", s.stream, "err", err)
 			return false
 		}
 		group = append(group, Snapshot{Stream: s.stream, Seq: s.seq, State: state})
-		if size += len(state); size < maxSnapshotWriteBytes && i < len(all)-1 {
+		if size += len(state); size < maxSnapshotWriteBytes && i < len(snapshots)-1 {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
-		err = l.opt.Log.SaveSnapshots(ctx, l.owner, meeting.ReducerVersion, group)
+		err = a.opt.Log.SaveSnapshots(ctx, a.owner, meeting.ReducerVersion, group)
 		cancel()
 		if err != nil {
-			slog.Warn("cannot save snapshots", "owner", l.owner, "err", err)
+			slog.Warn("cannot save snapshots", "owner", a.owner, "err", err)
 			return false
 		}
 		group, size = nil, 0
@@ -123,8 +123,8 @@ func (l *MeetingActor) writeSnapshots(all []pendingSnapshot) (ok bool) {
 
 // snapshotEncoder returns a function that encodes the stream's current snapshot. States are immutable, so it may run
 // on any goroutine.
-func (l *MeetingActor) snapshotEncoder(stream string) func() ([]byte, error) {
-	s := l.state
+func (a *MeetingActor) snapshotEncoder(stream string) func() ([]byte, error) {
+	s := a.state
 	return func() ([]byte, error) { return snapshotOf(s, stream) }
 }
 

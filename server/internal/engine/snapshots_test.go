@@ -16,7 +16,7 @@ func (d *faultyLog) recordSnapshots(hold chan struct{}) (stored func() []string)
 	all := map[string]int{}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.saving = func(some []engine.Snapshot) {
+	d.onSave = func(some []engine.Snapshot) {
 		<-hold
 		d.mu.Lock()
 		defer d.mu.Unlock()
@@ -34,13 +34,13 @@ func (d *faultyLog) recordSnapshots(hold chan struct{}) (stored func() []string)
 }
 
 func TestSnapshotsDoNotBlockCommands(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.reopen() // all are stored
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.reopen() // all are stored
 		hold := make(chan struct{})
-		stored := p.log.recordSnapshots(hold)
+		stored := fx.log.recordSnapshots(hold)
 		for i := range 1100 {
-			p.mustDo("head", "m1", show(2+i%2)) // also while one is being stored
+			fx.mustDo("head", "m1", showPage(2+i%2)) // also while one is being stored
 		}
 		if got := stored(); len(got) > 0 {
 			t.Errorf("stored %q while the disk is busy", got)
@@ -50,20 +50,20 @@ func TestSnapshotsDoNotBlockCommands(t *testing.T) {
 		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
 			t.Errorf("stored %q, and only item/m1/i1 has moved on", got)
 		}
-		saved, err := p.log.Load(context.Background(), "meeting/m1", meeting.ReducerVersion)
+		saved, err := fx.log.Load(context.Background(), "meeting/m1", meeting.ReducerVersion)
 		must(t, err)
 		if len(saved.Snapshots) < 2 || len(saved.Entries) > 1000 {
 			t.Errorf("%d snapshots, %d entries", len(saved.Snapshots), len(saved.Entries))
 		}
-		p.registry.Close()
+		fx.registry.Close()
 		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
 			t.Errorf("at the end stored %q", got)
 		}
-		p.open()
-		p.registry.Close()
+		fx.open()
+		fx.registry.Close()
 		if got := stored(); len(got) > 0 {
 			t.Errorf("stored %q, and nothing has happened", got)
 		}
-		p.open()
+		fx.open()
 	})
 }

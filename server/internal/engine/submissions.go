@@ -14,33 +14,33 @@ import (
 func submissionRequests(id string, s meeting.State) map[string][]protocol.SubmissionRequest {
 	var out map[string][]protocol.SubmissionRequest
 	for _, item := range s.Agenda {
-		d := s.Secretariat[item]
-		if !s.IsSubmitter(d.Request.From, item) || !s.AcceptsSubmissions(item) {
+		secretariatState := s.Secretariat[item]
+		if !s.IsSubmitter(secretariatState.Request.From, item) || !s.AcceptsSubmissions(item) {
 			continue
 		}
-		line := protocol.SubmissionRequest{
+		req := protocol.SubmissionRequest{
 			Meeting: id, Item: string(item), Title: s.ItemDetails(item).Title, MeetingTitle: s.Title, Starts: s.Starts,
-			Due: d.Request.Due, Awaited: s.AwaitsSubmission(item), Reminded: d.Request.Reminded,
+			Due: secretariatState.Request.Due, Awaited: s.AwaitsSubmission(item), Reminded: secretariatState.Request.Reminded,
 		}
-		for _, p := range d.Submissions {
-			if p.By == d.Request.From && p.State != secretariat.Retracted {
-				line.Submissions = append(line.Submissions, protocol.Submission{ID: string(p.ID), Hash: p.Hash, Name: p.Name, Pages: p.Pages, At: p.At, State: string(p.State), Text: p.Text})
+		for _, submission := range secretariatState.Submissions {
+			if submission.By == secretariatState.Request.From && submission.State != secretariat.Retracted {
+				req.Submissions = append(req.Submissions, protocol.Submission{ID: string(submission.ID), Hash: submission.Hash, Name: submission.Name, Pages: submission.Pages, At: submission.At, State: string(submission.State), Text: submission.Text})
 			}
 		}
 		if out == nil {
 			out = map[string][]protocol.SubmissionRequest{}
 		}
-		out[string(d.Request.From)] = append(out[string(d.Request.From)], line)
+		out[string(secretariatState.Request.From)] = append(out[string(secretariatState.Request.From)], req)
 	}
 	return out
 }
 
 // SubmissionRequests lists the items for which person is asked to submit documents, earliest due date first.
-func (h *Registry) SubmissionRequests(person string) []protocol.SubmissionRequest {
-	h.mu.Lock()
-	defer h.mu.Unlock()
+func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequest {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
 	var out []protocol.SubmissionRequest
-	for _, s := range h.summaries {
+	for _, s := range reg.summaries {
 		out = append(out, s.body.ToHandIn[person]...)
 	}
 	slices.SortStableFunc(out, func(a, b protocol.SubmissionRequest) int {
@@ -51,29 +51,29 @@ func (h *Registry) SubmissionRequests(person string) []protocol.SubmissionReques
 
 // MayUpload reports whether person may upload files: they prepare a meeting, are asked to submit documents, or have an
 // open task.
-func (h *Registry) MayUpload(person string) bool {
-	if h.MayPrepare(person) {
+func (reg *Registry) MayUpload(person string) bool {
+	if reg.MayPrepare(person) {
 		return true
 	}
-	h.mu.Lock()
-	for _, s := range h.summaries {
+	reg.mu.Lock()
+	for _, s := range reg.summaries {
 		if len(s.body.ToHandIn[person]) > 0 {
-			h.mu.Unlock()
+			reg.mu.Unlock()
 			return true
 		}
 	}
-	h.mu.Unlock()
-	return h.tasks.hasOpenTask(person)
+	reg.mu.Unlock()
+	return reg.tasks.hasOpenTask(person)
 }
 
 // MayPrepare reports whether person is a room administrator or a secretary of any meeting.
-func (h *Registry) MayPrepare(person string) bool {
-	if h.rosterActor.State().People[roster.PersonID(person)].Admin {
+func (reg *Registry) MayPrepare(person string) bool {
+	if reg.rosterActor.State().People[roster.PersonID(person)].Admin {
 		return true
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for _, s := range h.summaries {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaries {
 		if slices.Contains(s.body.People[person], string(meeting.Secretary)) {
 			return true
 		}

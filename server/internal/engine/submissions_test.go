@@ -13,54 +13,54 @@ import (
 // A person who cannot see a draft meeting submits a document. Until it is approved, only the submitter and the
 // secretaries see it.
 func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		p.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 300}
-		in := meeting.Submit{Item: "i2", Submission: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
-		if r := p.do("member", "m1", in); r.Code != protocol.CodeNotFound || p.registry.MayUpload("member") {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		fx.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 300}
+		submit := meeting.Submit{Item: "i2", Submission: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
+		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || fx.registry.MayUpload("member") {
 			t.Errorf("nobody asked him: %+v", r)
 		}
-		p.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
-		p.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
-		assertEqual(t, "to hand in", p.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
-		if !p.registry.MayUpload("member") || p.registry.MayPrepare("member") || len(p.registry.Meetings("member")) != 0 {
+		fx.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
+		fx.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
+		assertEqual(t, "to hand in", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
+		if !fx.registry.MayUpload("member") || fx.registry.MayPrepare("member") || len(fx.registry.Meetings("member")) != 0 {
 			t.Error("he may not upload, or more than that")
 		}
-		if r := p.mustDo("member", "m1", in); len(r.Positions) != 0 {
+		if r := fx.mustDo("member", "m1", submit); len(r.Positions) != 0 {
 			t.Errorf("he would wait for %+v", r.Positions)
 		}
-		in.Submission, in.Hash = "h2", hash("b") // knows the hash but has not uploaded the file
-		if r := p.do("member", "m1", in); r.Code != protocol.CodeNotFound || r.What != "hash" {
+		submit.Submission, submit.Hash = "h2", hash("b") // knows the hash but has not uploaded the file
+		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || r.What != "hash" {
 			t.Errorf("a file of others: %+v", r)
 		}
 		readers := func() (out []string) {
 			for _, who := range everybody {
-				if name, ok, err := p.registry.MayRead(context.Background(), who, "m1", "i2", hash("e")); ok && err == nil && name == "to-trinh.docx" {
+				if name, ok, err := fx.registry.MayRead(context.Background(), who, "m1", "i2", hash("e")); ok && err == nil && name == "to-trinh.docx" {
 					out = append(out, who)
 				}
 			}
 			return out
 		}
 		assertEqual(t, "readers", readers(), []string{"desk", "member"})
-		assertEqual(t, "its stream", p.allowedReaders("desk/m1/i2"), []string{"desk"})
-		p.reopen()
-		line := p.registry.SubmissionRequests("member")[0]
-		if line.Awaited || len(line.Submissions) != 1 || line.Submissions[0].Pages != 3 || line.Submissions[0].State != "" {
-			t.Errorf("after a restart: %+v", line)
+		assertEqual(t, "its stream", fx.allowedReaders("desk/m1/i2"), []string{"desk"})
+		fx.reopen()
+		row := fx.registry.SubmissionRequests("member")[0]
+		if row.Awaited || len(row.Submissions) != 1 || row.Submissions[0].Pages != 3 || row.Submissions[0].State != "" {
+			t.Errorf("after a restart: %+v", row)
 		}
-		p.mustDo("desk", "m1", meeting.Publish{})
-		if s := string(p.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "to-trinh") {
+		fx.mustDo("desk", "m1", meeting.Publish{})
+		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "to-trinh") {
 			t.Errorf("the meeting reads %s", s)
 		}
-		p.mustDo("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
+		fx.mustDo("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
 		assertEqual(t, "approved", readers(), []string{"desk", "deputy", "member"})
-		p.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "member"})
-		if len(p.registry.SubmissionRequests("member")) != 0 || p.registry.MayUpload("member") {
+		fx.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "member"})
+		if len(fx.registry.SubmissionRequests("member")) != 0 || fx.registry.MayUpload("member") {
 			t.Error("who takes part no more still hands in")
 		}
-		p.mustDo("head", "m1", meeting.OpenSitting{})
-		p.mustDo("head", "m1", meeting.Close{})
-		if len(p.registry.SubmissionRequests("guest")) != 0 {
+		fx.mustDo("head", "m1", meeting.OpenSitting{})
+		fx.mustDo("head", "m1", meeting.Close{})
+		if len(fx.registry.SubmissionRequests("guest")) != 0 {
 			t.Error("for a closed meeting documents are waited for")
 		}
 	})

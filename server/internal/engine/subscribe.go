@@ -15,20 +15,20 @@ type subscribeRequest struct {
 	at         protocol.Position
 }
 
-func (s *subscribeRequest) handle(l *MeetingActor) {
+func (s *subscribeRequest) handle(actor *MeetingActor) {
 	stream := s.name.String()
 	who := meeting.PersonID(s.subscriber.Person())
 	// Pending changes arrive later as events, so a burst of subscriptions does not force a commit each. Commit only if
 	// the subscriber has no access yet, as a pending command may grant it.
-	if !mayRead(l.state, who, s.name) {
-		l.commit()
+	if !mayRead(actor.state, who, s.name) {
+		actor.commit()
 	}
-	if !mayRead(l.state, who, s.name) {
+	if !mayRead(actor.state, who, s.name) {
 		s.reply(refusedStream(stream, protocol.CodeNotFound))
 		return
 	}
-	f := l.feed(stream)
-	if l.isLayerHiddenFrom(who, s.name) {
+	f := actor.feed(stream)
+	if actor.isLayerHiddenFrom(who, s.name) {
 		msg, err := hiddenLayerMessage(stream)
 		if err != nil {
 			slog.Error("cannot encode stream message", "stream", stream, "err", err)
@@ -36,22 +36,22 @@ func (s *subscribeRequest) handle(l *MeetingActor) {
 		}
 		s.reply(msg)
 	} else {
-		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.at, l.encoder, l.snapshotEncoder(stream)))
+		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.at, actor.encoder, actor.snapshotEncoder(stream)))
 	}
 	f.subscribers.add(s.subscriber)
 	if isItemStream(s.name) {
-		l.sendInitialPresence(s.subscriber, s.name)
+		actor.sendInitialPresence(s.subscriber, s.name)
 	}
 }
 
 // reply sends a short message to the subscriber.
 func (s *subscribeRequest) reply(msg protocol.Message) {
-	fr, err := frameEncoder{}.frame(msg)
+	frame, err := frameEncoder{}.frame(msg)
 	if err != nil {
 		slog.Error("cannot encode stream message", "stream", msg.Stream, "err", err)
 		return
 	}
-	s.subscriber.Deliver(fr)
+	s.subscriber.Deliver(frame)
 }
 
 // isItemStream reports whether name is an item's main stream, whose subscribers are counted.
@@ -96,42 +96,42 @@ type unsubscribeRequest struct {
 	stream     string // empty: all
 }
 
-func (u *unsubscribeRequest) handle(l *MeetingActor) {
-	for name, f := range l.feeds {
+func (u *unsubscribeRequest) handle(actor *MeetingActor) {
+	for name, f := range actor.feeds {
 		if u.stream == "" || u.stream == name {
 			f.subscribers.remove(u.subscriber)
 			if n, ok := protocol.ParseStream(name); ok && isItemStream(n) {
-				l.presence.removeSubscriber(n.Item, u.subscriber)
+				actor.presence.removeSubscriber(n.Item, u.subscriber)
 			}
 		}
 	}
 }
 
 // dropExcluded unsubscribes everyone who has lost access to a stream.
-func (l *MeetingActor) dropExcluded() {
-	for stream, f := range l.feeds {
+func (a *MeetingActor) dropExcluded() {
+	for stream, f := range a.feeds {
 		if f.subscribers.len() == 0 {
 			continue
 		}
 		name, _ := protocol.ParseStream(stream)
-		var fr *Frame
-		for _, r := range slices.Collect(f.subscribers.all()) {
-			if mayRead(l.state, meeting.PersonID(r.Person()), name) {
+		var frame *Frame
+		for _, sub := range slices.Collect(f.subscribers.all()) {
+			if mayRead(a.state, meeting.PersonID(sub.Person()), name) {
 				continue
 			}
-			if fr == nil {
+			if frame == nil {
 				var err error
-				fr, err = l.encoder.frame(protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
+				frame, err = a.encoder.frame(protocol.Message{Type: protocol.TypeDropped, Stream: stream, Code: protocol.CodeNotFound})
 				if err != nil {
 					slog.Error("cannot encode dropped message", "stream", stream, "err", err)
 					return
 				}
 			}
-			f.subscribers.remove(r)
+			f.subscribers.remove(sub)
 			if isItemStream(name) {
-				l.presence.removeSubscriber(name.Item, r)
+				a.presence.removeSubscriber(name.Item, sub)
 			}
-			r.Deliver(fr)
+			sub.Deliver(frame)
 		}
 	}
 }

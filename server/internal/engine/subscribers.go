@@ -8,36 +8,36 @@ import (
 // subscriberSet holds a stream's subscribers in arrival order, so that existing clients are served before a burst of
 // new ones. The zero value is empty.
 type subscriberSet struct {
-	order []Subscriber
-	known map[Subscriber]struct{}
+	order   []Subscriber
+	members map[Subscriber]struct{}
 }
 
 func (rs *subscriberSet) len() int { return len(rs.order) }
 
-func (rs *subscriberSet) has(r Subscriber) bool {
-	_, ok := rs.known[r]
+func (rs *subscriberSet) has(sub Subscriber) bool {
+	_, ok := rs.members[sub]
 	return ok
 }
 
 // all iterates over the set, which must not change meanwhile.
 func (rs *subscriberSet) all() iter.Seq[Subscriber] { return slices.Values(rs.order) }
 
-func (rs *subscriberSet) add(r Subscriber) {
-	if rs.has(r) {
+func (rs *subscriberSet) add(sub Subscriber) {
+	if rs.has(sub) {
 		return
 	}
-	if rs.known == nil {
-		rs.known = map[Subscriber]struct{}{}
+	if rs.members == nil {
+		rs.members = map[Subscriber]struct{}{}
 	}
-	rs.known[r] = struct{}{}
-	rs.order = append(rs.order, r)
+	rs.members[sub] = struct{}{}
+	rs.order = append(rs.order, sub)
 }
 
-func (rs *subscriberSet) remove(r Subscriber) {
-	if !rs.has(r) {
+func (rs *subscriberSet) remove(sub Subscriber) {
+	if !rs.has(sub) {
 		return
 	}
-	delete(rs.known, r)
-	i := slices.Index(rs.order, r)
+	delete(rs.members, sub)
+	i := slices.Index(rs.order, sub)
 	rs.order = slices.Delete(rs.order, i, i+1)
 }

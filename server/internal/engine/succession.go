@@ -25,30 +25,30 @@ const (
 
 // checkChairPresence records when nobody who may chair is connected while someone who could take over is, and when the
 // chair returns. It reports whether to check again and whether it issued a command.
-func (l *MeetingActor) checkChairPresence() (again, told bool) {
-	s := l.state
+func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
+	s := a.state
 	if s.Phase != meeting.Open && s.Phase != meeting.Paused {
-		l.votes.chairAbsentSince = time.Time{}
+		a.votes.chairAbsentSince = time.Time{}
 		return false, false
 	}
-	runs, helps := false, false
-	if f, ok := l.feeds[protocol.MeetingStream(l.id)]; ok {
-		for r := range f.subscribers.all() {
-			who := meeting.PersonID(r.Person())
-			runs = runs || s.MayChair(who)
-			helps = helps || s.People[who].Has(meeting.Secretary) || s.People[who].Has(meeting.Chair)
+	chairConnected, substituteConnected := false, false
+	if f, ok := a.feeds[protocol.MeetingStream(a.id)]; ok {
+		for sub := range f.subscribers.all() {
+			who := meeting.PersonID(sub.Person())
+			chairConnected = chairConnected || s.MayChair(who)
+			substituteConnected = substituteConnected || s.People[who].Has(meeting.Secretary) || s.People[who].Has(meeting.Chair)
 		}
 	}
-	away := !s.ChairAway.IsZero()
+	reportedAway := !s.ChairAway.IsZero()
 	switch {
-	case runs || !helps:
-		l.votes.chairAbsentSince = time.Time{}
-	case l.votes.chairAbsentSince.IsZero():
-		l.votes.chairAbsentSince = time.Now()
+	case chairConnected || !substituteConnected:
+		a.votes.chairAbsentSince = time.Time{}
+	case a.votes.chairAbsentSince.IsZero():
+		a.votes.chairAbsentSince = time.Now()
 	}
-	late := !l.votes.chairAbsentSince.IsZero() && time.Since(l.votes.chairAbsentSince) >= chairAbsenceTimeout
-	if away && runs || !away && late {
-		l.issueServerCommand(fmt.Sprintf("chair-%d", l.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.ReportChairConnection{Away: !away})
+	timedOut := !a.votes.chairAbsentSince.IsZero() && time.Since(a.votes.chairAbsentSince) >= chairAbsenceTimeout
+	if reportedAway && chairConnected || !reportedAway && timedOut {
+		a.issueServerCommand(fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()), meeting.Actor{Server: true}, meeting.ReportChairConnection{Away: !reportedAway})
 		return true, true
 	}
 	return true, false
@@ -56,37 +56,37 @@ func (l *MeetingActor) checkChairPresence() (again, told bool) {
 
 // ReassignOrphans repairs meetings after people were removed from the roster. A meeting without a secretary goes to
 // successor, and a restricted item without a reader goes to someone in its meeting. It is idempotent.
-func (h *Registry) ReassignOrphans(ctx context.Context, successor roster.Person) error {
-	return h.reassignOrphans(ctx, successor, func(summaryBody) bool { return true })
+func (reg *Registry) ReassignOrphans(ctx context.Context, successor roster.Person) error {
+	return reg.reassignOrphans(ctx, successor, func(summaryBody) bool { return true })
 }
 
-// reassignOrphans implements ReassignOrphans. Meetings that still have a secretary are handled only if fits returns
+// reassignOrphans implements ReassignOrphans. Meetings that still have a secretary are handled only if include returns
 // true.
-func (h *Registry) reassignOrphans(ctx context.Context, successor roster.Person, fits func(summaryBody) bool) error {
-	people := h.rosterActor.State().People
-	left := map[string][]meeting.PersonID{}
-	h.mu.Lock()
-	for id, s := range h.summaries {
-		var gone []meeting.PersonID
-		kept := false
+func (reg *Registry) reassignOrphans(ctx context.Context, successor roster.Person, include func(summaryBody) bool) error {
+	people := reg.rosterActor.State().People
+	removedByMeeting := map[string][]meeting.PersonID{}
+	reg.mu.Lock()
+	for id, s := range reg.summaries {
+		var removed []meeting.PersonID
+		hasSecretary := false
 		for who, roles := range s.body.People {
-			if _, here := people[roster.PersonID(who)]; !here {
-				gone = append(gone, meeting.PersonID(who))
+			if _, inRoster := people[roster.PersonID(who)]; !inRoster {
+				removed = append(removed, meeting.PersonID(who))
 			} else {
-				kept = kept || slices.Contains(roles, string(meeting.Secretary))
+				hasSecretary = hasSecretary || slices.Contains(roles, string(meeting.Secretary))
 			}
 		}
-		if !kept || len(gone) > 0 && fits(s.body) {
-			left[id] = gone
+		if !hasSecretary || len(removed) > 0 && include(s.body) {
+			removedByMeeting[id] = removed
 		}
 	}
-	h.mu.Unlock()
-	for id, gone := range left {
-		err := h.withActor(ctx, id, false, func(l *MeetingActor) error {
-			return l.call(ctx, func() {
-				l.issueServerCommand(fmt.Sprintf("inherit-%d", l.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, Server: true},
-					meeting.Reassign{Successor: withRosterDetails(meeting.Participant{}, successor), Removed: gone})
-				l.commit()
+	reg.mu.Unlock()
+	for id, removed := range removedByMeeting {
+		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
+			return actor.call(ctx, func() {
+				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, Server: true},
+					meeting.Reassign{Successor: withRosterDetails(meeting.Participant{}, successor), Removed: removed})
+				actor.commit()
 			})
 		})
 		if err != nil {
@@ -98,12 +98,12 @@ func (h *Registry) reassignOrphans(ctx context.Context, successor roster.Person,
 
 // reassignOrphansAtStart finishes reassignments that a shutdown interrupted, with the first administrator as
 // successor. Closed meetings are handled only if they have no secretary.
-func (h *Registry) reassignOrphansAtStart(ctx context.Context) {
-	for _, p := range h.rosterActor.State().Sorted() {
+func (reg *Registry) reassignOrphansAtStart(ctx context.Context) {
+	for _, p := range reg.rosterActor.State().Sorted() {
 		if !p.Admin {
 			continue
 		}
-		if err := h.reassignOrphans(ctx, p, func(b summaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
+		if err := reg.reassignOrphans(ctx, p, func(b summaryBody) bool { return b.Phase != string(meeting.Closed) }); err != nil {
 			slog.Error("cannot reassign orphaned meetings", "err", err)
 		}
 		return

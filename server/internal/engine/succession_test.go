@@ -26,62 +26,62 @@ func eventSummaries(t *testing.T, r *fakeSubscriber) (out []string) {
 	return out
 }
 
-func (p *fixture) disconnect(r *fakeSubscriber) {
-	p.registry.UnsubscribeAll(r)
-	p.waitIdle("m1")
+func (fx *fixture) disconnect(r *fakeSubscriber) {
+	fx.registry.UnsubscribeAll(r)
+	fx.waitIdle("m1")
 }
 
 // When the chair's device disconnects, participants are notified and a secretary acts under their own name until the
 // chair returns and revokes that.
 func TestChairDisconnects(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		head, clerk := p.join("head", "meeting/m1"), p.join("clerk", "meeting/m1")
-		if r := p.do("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true}); r.Code != "not_allowed" {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		head, clerk := fx.join("head", "meeting/m1"), fx.join("clerk", "meeting/m1")
+		if r := fx.do("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true}); r.Code != "not_allowed" {
 			t.Errorf("a secretary took over from a chair who is there: %+v", r)
 		}
 		eventSummaries(t, clerk)
-		p.disconnect(head)
+		fx.disconnect(head)
 		time.Sleep(10 * time.Second)
-		head = p.join("head", "meeting/m1") // changed the access point
+		head = fx.join("head", "meeting/m1") // changed the access point
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) > 0 {
 			t.Fatalf("a short break is news: %q", all)
 		}
-		p.disconnect(head)
+		fx.disconnect(head)
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.cut_off" {
 			t.Fatalf("the secretary is told %q", all)
 		}
-		p.mustDo("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
-		p.mustDo("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
+		fx.mustDo("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
+		fx.mustDo("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "acting.taken clerk" || all[1] != "item.state_set clerk" {
 			t.Errorf("the log claims what was not so: %q", all)
 		}
-		p.join("head", "meeting/m1")
-		p.mustDo("head", "m1", meeting.AllowActing{Person: "clerk"})
-		if r := p.do("clerk", "m1", meeting.PauseSitting{}); r.Code != "not_allowed" {
+		fx.join("head", "meeting/m1")
+		fx.mustDo("head", "m1", meeting.AllowActing{Person: "clerk"})
+		if r := fx.do("clerk", "m1", meeting.PauseSitting{}); r.Code != "not_allowed" {
 			t.Errorf("after the chair stopped it: %+v", r)
 		}
-		p.checkSameAfterRestart(p.crash)
+		fx.checkSameAfterRestart(fx.crash)
 	})
 }
 
 // The chair's return clears the absence notice. A handover to a deputy is not recorded on anyone's behalf.
 func TestChairReconnects(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		clerk := p.join("clerk", "meeting/m1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		clerk := fx.join("clerk", "meeting/m1")
 		time.Sleep(time.Minute)
-		p.join("head", "meeting/m1")
+		fx.join("head", "meeting/m1")
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "chair.cut_off" || all[1] != "chair.back" {
 			t.Errorf("told %q", all)
 		}
-		p.mustDo("clerk", "m1", meeting.PassChair{To: "deputy"})
+		fx.mustDo("clerk", "m1", meeting.PassChair{To: "deputy"})
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.passed clerk" {
 			t.Errorf("handed over: %q", all)
 		}
@@ -90,61 +90,61 @@ func TestChairReconnects(t *testing.T) {
 
 // When the last secretary of a draft meeting is removed from the room, the meeting is reassigned.
 func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
-		p.createDraft()
+		fx.createDraft()
 		owner := roster.Actor{Owner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		for _, c := range []roster.Command{roster.SetPerson{Person: successor}, roster.RemovePerson{Person: "desk"}} {
-			if err := p.registry.Roster().Do(ctx, owner, c); err != nil {
+			if err := fx.registry.Roster().Do(ctx, owner, c); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if err := p.registry.ReassignOrphans(ctx, successor); err != nil || len(p.registry.Meetings("heir")) != 0 {
+		if err := fx.registry.ReassignOrphans(ctx, successor); err != nil || len(fx.registry.Meetings("heir")) != 0 {
 			t.Fatalf("taken from the clerk, who is still there: %v", err)
 		}
-		if err := p.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: "clerk"}); err != nil {
+		if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: "clerk"}); err != nil {
 			t.Fatal(err)
 		}
-		p.reopen() // the server stopped before the reassignment
-		if all := p.registry.Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
+		fx.reopen() // the server stopped before the reassignment
+		if all := fx.registry.Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
 			t.Fatalf("the heir has %+v", all)
 		}
-		p.mustDo("heir", "m1", meeting.Publish{})
+		fx.mustDo("heir", "m1", meeting.Publish{})
 	})
 }
 
 // When the last reader of a restricted item is removed, the meeting's secretary gets access, but not while another
 // reader remains.
 func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
+	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
-		p.createDraft()
-		p.mustDo("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
+		fx.createDraft()
+		fx.mustDo("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
 		owner := roster.Actor{Owner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
-		if err := p.registry.Roster().Do(ctx, owner, roster.SetPerson{Person: successor}); err != nil {
+		if err := fx.registry.Roster().Do(ctx, owner, roster.SetPerson{Person: successor}); err != nil {
 			t.Fatal(err)
 		}
 		reads := func(who string, item meeting.ItemID) bool {
-			return p.do(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Thư ký đọc"}}).Code != "not_found"
+			return fx.do(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Thư ký đọc"}}).Code != "not_found"
 		}
-		leaves := func(who roster.PersonID) {
-			if err := p.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: who}); err != nil {
+		removeFromRoster := func(who roster.PersonID) {
+			if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: who}); err != nil {
 				t.Fatal(err)
 			}
 		}
-		leaves("desk")
-		if err := p.registry.ReassignOrphans(ctx, successor); err != nil || reads("clerk", "i2") || reads("clerk", "i4") {
+		removeFromRoster("desk")
+		if err := fx.registry.ReassignOrphans(ctx, successor); err != nil || reads("clerk", "i2") || reads("clerk", "i4") {
 			t.Fatalf("an item that the deputy reads is given to somebody else: %v", err)
 		}
 		time.Sleep(time.Minute)
-		leaves("deputy")
-		p.reopen() // the server stopped before the reassignment
+		removeFromRoster("deputy")
+		fx.reopen() // the server stopped before the reassignment
 		if !reads("clerk", "i2") || !reads("clerk", "i4") {
 			t.Error("nobody can read the item any more")
 		}
-		if len(p.registry.Meetings("heir")) != 0 {
+		if len(fx.registry.Meetings("heir")) != 0 {
 			t.Error("the meeting has a secretary, and goes to another")
 		}
 	})

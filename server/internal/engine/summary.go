@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// summaryBody is what the list of meetings keeps of one. verify-log compares it with a
+// summaryBody is a meeting's stored entry in the meeting list. verify-log compares it with a
 // replay, so a new field needs the stored rows rebuilt (see verifylog.EnsureBaseline).
 type summaryBody struct {
 	protocol.MeetingSummary
@@ -78,14 +78,14 @@ func affectsSummary(e meeting.Event) bool {
 }
 
 // forPerson returns the list entry for person, and whether they may see it.
-func (b summaryBody) forPerson(person string, changed Summary) (protocol.MeetingSummary, bool) {
+func (b summaryBody) forPerson(person string, stored Summary) (protocol.MeetingSummary, bool) {
 	roles, ok := b.People[person]
 	if !ok {
 		return protocol.MeetingSummary{}, false
 	}
 	out := b.MeetingSummary
 	out.Roles, out.RSVP = roles, b.Answers[person]
-	out.Changed = changed.Changed
+	out.Changed = stored.Changed
 	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true
 	}
@@ -94,19 +94,19 @@ func (b summaryBody) forPerson(person string, changed Summary) (protocol.Meeting
 }
 
 // Meetings lists person's meetings, latest first. For a projector it lists all meetings that it may show.
-func (h *Registry) Meetings(person string) []protocol.MeetingSummary {
-	wall := slices.Contains(h.rosterActor.Projectors(), roster.PersonID(person))
-	now := h.Now()
-	h.mu.Lock()
-	defer h.mu.Unlock()
+func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
+	isProjector := slices.Contains(reg.rosterActor.Projectors(), roster.PersonID(person))
+	now := reg.Now()
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
 	out := []protocol.MeetingSummary{}
-	for _, s := range h.summaries {
-		line, ok := s.body.forPerson(person, s.Summary)
-		if _, takesPart := s.body.People[person]; wall && !takesPart {
-			line, ok = s.body.forProjector(s.Summary, now)
+	for _, s := range reg.summaries {
+		summary, ok := s.body.forPerson(person, s.Summary)
+		if _, isParticipant := s.body.People[person]; isProjector && !isParticipant {
+			summary, ok = s.body.forProjector(s.Summary, now)
 		}
 		if ok {
-			out = append(out, line)
+			out = append(out, summary)
 		}
 	}
 	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
@@ -120,11 +120,11 @@ const takeOverWindow = 90 * 24 * time.Hour
 
 // OtherMeetings lists the meetings of which person is not a secretary, with their secretaries: unfinished ones by
 // start time, then recently closed ones, latest first.
-func (h *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidate) {
-	now := h.Now()
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for id, s := range h.summaries {
+func (reg *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidate) {
+	now := reg.Now()
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for id, s := range reg.summaries {
 		secretaries := []string{}
 		for who, roles := range s.body.People {
 			if slices.Contains(roles, string(meeting.Secretary)) {
@@ -138,12 +138,12 @@ func (h *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidat
 		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries})
 	}
 	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
-		if over := isClosed(a.Phase); over != isClosed(b.Phase) {
-			if over {
+		if closed := isClosed(a.Phase); closed != isClosed(b.Phase) {
+			if closed {
 				return 1
 			}
 			return -1
-		} else if over {
+		} else if closed {
 			a, b = b, a
 		}
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.ID, b.ID))
@@ -154,26 +154,26 @@ func (h *Registry) OtherMeetings(person string) (out []protocol.TakeoverCandidat
 func isClosed(phase string) bool { return phase == string(meeting.Closed) }
 
 // NotifyListChanged notifies devices that they should fetch the meeting list again.
-func (h *Registry) NotifyListChanged() { h.rosterActor.meetingsChanged() }
+func (reg *Registry) NotifyListChanged() { reg.rosterActor.meetingsChanged() }
 
 // onSummary is called by an actor after a commit that changed its summary.
-func (h *Registry) onSummary(s Summary) {
-	if err := h.cacheSummary(s); err == nil {
-		h.rosterActor.meetingsChanged()
+func (reg *Registry) onSummary(s Summary) {
+	if err := reg.cacheSummary(s); err == nil {
+		reg.rosterActor.meetingsChanged()
 	}
 }
 
-func (h *Registry) cacheSummary(s Summary) error {
+func (reg *Registry) cacheSummary(s Summary) error {
 	e := summaryEntry{Summary: s}
 	if err := json.Unmarshal(s.Body, &e.body); err != nil {
 		return fmt.Errorf("summary of %s: %w", s.Meeting, err)
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if was := h.summaries[s.Meeting].body.Phase; was != e.body.Phase && was != "" && isInterrupted(e.body.Phase) {
-		h.breaks++
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	if previous := reg.summaries[s.Meeting].body.Phase; previous != e.body.Phase && previous != "" && isInterrupted(e.body.Phase) {
+		reg.interruptions++
 	}
-	h.summaries[s.Meeting] = e
+	reg.summaries[s.Meeting] = e
 	return nil
 }
 
@@ -183,19 +183,19 @@ func isInterrupted(phase string) bool {
 
 // Sittings reports whether any meeting is in a sitting (a break counts as part of
 // it), and how often a meeting has been paused, adjourned or closed since Open.
-func (h *Registry) Sittings() (active bool, breaks uint64) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for _, s := range h.summaries {
+func (reg *Registry) Sittings() (active bool, breaks uint64) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for _, s := range reg.summaries {
 		if s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused) {
-			return true, h.breaks
+			return true, reg.interruptions
 		}
 	}
-	return false, h.breaks
+	return false, reg.interruptions
 }
 
-func (h *Registry) storedSummary(id string) []byte {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.summaries[id].Body
+func (reg *Registry) storedSummary(id string) []byte {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	return reg.summaries[id].Body
 }

@@ -13,47 +13,47 @@ import (
 
 // A room administrator can list other secretaries' meetings and take one over.
 func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.createDraft()
-		if err := p.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		if err := fx.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
 			t.Fatal(err)
 		}
-		assertEqual(t, "of others", p.registry.OtherMeetings("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
-		if r := p.do("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
+		assertEqual(t, "of others", fx.registry.OtherMeetings("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
+		if r := fx.do("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
 			t.Errorf("a member takes over a draft: %+v", r)
 		}
-		p.mustDo("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
-		if len(p.registry.OtherMeetings("outsider")) != 0 || len(p.registry.Meetings("outsider")) != 1 {
+		fx.mustDo("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
+		if len(fx.registry.OtherMeetings("outsider")) != 0 || len(fx.registry.Meetings("outsider")) != 1 {
 			t.Error("the meeting is not his now")
 		}
-		if s := string(p.view("outsider", "m1")["meeting/m1"].Snapshot); !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
+		if s := string(fx.view("outsider", "m1")["meeting/m1"].Snapshot); !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
 			t.Errorf("named by himself: %s", s)
 		}
-		p.mustDo("outsider", "m1", meeting.Publish{})
+		fx.mustDo("outsider", "m1", meeting.Publish{})
 		for who, want := range map[string]string{"desk": "outsider", "clerk": "outsider", "outsider": "outsider", "member": ""} {
-			if got := p.registry.Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
+			if got := fx.registry.Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
 				t.Errorf("%s is told that it was taken over by %+v", who, got)
 			}
 		}
-		assertEqual(t, "of others, to the desk", p.registry.OtherMeetings("desk"), []protocol.TakeoverCandidate(nil))
+		assertEqual(t, "of others, to the desk", fx.registry.OtherMeetings("desk"), []protocol.TakeoverCandidate(nil))
 	})
 }
 
 // A finished meeting can still be taken over for a while. It is listed after upcoming meetings.
 func TestFinishedMeetingCanBeTakenOver(t *testing.T) { // [C35] [H14]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDo("head", "m1", meeting.EndSitting{})
-		p.mustDo("head", "m1", meeting.Close{})
-		p.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: p.registry.Now().Add(time.Hour), Ends: p.registry.Now().Add(2 * time.Hour)}})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDo("head", "m1", meeting.EndSitting{})
+		fx.mustDo("head", "m1", meeting.Close{})
+		fx.mustDo("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: fx.registry.Now().Add(time.Hour), Ends: fx.registry.Now().Add(2 * time.Hour)}})
 		offered := func() (ids []string) {
-			for _, m := range p.registry.OtherMeetings("outsider") {
+			for _, m := range fx.registry.OtherMeetings("outsider") {
 				ids = append(ids, m.ID+" "+m.Phase)
 			}
 			return ids
 		}
 		assertEqual(t, "just closed", offered(), []string{"m2 draft", "m1 closed"})
-		p.clockOffset.Store(int64(91 * 24 * time.Hour))
+		fx.clockOffset.Store(int64(91 * 24 * time.Hour))
 		assertEqual(t, "long closed", offered(), []string{"m2 draft"})
 	})
 }

@@ -28,22 +28,22 @@ type Tasks struct {
 	registry   *Registry
 	background sync.WaitGroup // background work
 
-	mu       sync.Mutex
-	closed   bool
-	streams  map[string]*taskStream
-	receipts *receiptCache
-	last     time.Time // of the newest event
+	mu          sync.Mutex
+	closed      bool
+	streams     map[string]*taskStream
+	receipts    *receiptCache
+	lastEventAt time.Time // of the newest event
 }
 
 // taskStream is a task stream and its current state.
 type taskStream struct {
 	feed    *feed
-	book    task.List
+	list    task.List
 	unsaved int
 }
 
-func newTasks(h *Registry) *Tasks {
-	return &Tasks{registry: h, streams: map[string]*taskStream{}, receipts: newReceiptCache()}
+func newTasks(reg *Registry) *Tasks {
+	return &Tasks{registry: reg, streams: map[string]*taskStream{}, receipts: newReceiptCache()}
 }
 
 // TaskCommand is a task command with its idempotency key.
@@ -61,12 +61,12 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 	if who.ID == "" {
 		return Result{Code: protocol.CodeNotAllowed, What: "person"}, nil
 	}
-	order := resolvedTaskCommand{command: c.Key.Command, raw: c.Payload}
+	resolved := resolvedTaskCommand{commandID: c.Key.Command, raw: c.Payload}
 	var err error
-	if order.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
-		order.resolved, err = t.registry.taskFacts(ctx, who, c.Payload)
+	if resolved.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
+		resolved.resolved, err = t.registry.taskFacts(ctx, who, c.Payload)
 	}
-	if err != nil && !errors.As(err, &order.refusal) {
+	if err != nil && !errors.As(err, &resolved.refusal) {
 		return Result{}, err
 	}
 	t.mu.Lock()
@@ -78,12 +78,12 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 	if err == nil && !answered && c.After != "" {
 		before := c.Key
 		before.Command = c.After
-		if _, there, err := t.receipt(ctx, before); err != nil || !there {
+		if _, found, err := t.receipt(ctx, before); err != nil || !found {
 			return Result{Code: protocol.CodeUnavailable, What: "after"}, nil
 		}
 	}
 	if err == nil && !answered {
-		r, err = t.execute(ctx, c.Key, order)
+		r, err = t.execute(ctx, c.Key, resolved)
 	}
 	switch {
 	case err == nil:
@@ -106,11 +106,11 @@ func (t *Tasks) receipt(ctx context.Context, k CommandKey) (Receipt, bool, error
 
 // resolvedTaskCommand is a task command with server-side facts added.
 type resolvedTaskCommand struct {
-	command  string
-	actor    task.Actor
-	raw      task.Command // as received
-	resolved task.Command // with names and file sizes filled in
-	refusal  *meeting.Refusal
+	commandID string
+	actor     task.Actor
+	raw       task.Command // as received
+	resolved  task.Command // with names and file sizes filled in
+	refusal   *meeting.Refusal
 }
 
 // decide returns the command's events. Permission errors take precedence over refusals based on facts, so that the
@@ -127,58 +127,58 @@ func (o resolvedTaskCommand) decide(b task.List, at time.Time) ([]task.Event, er
 }
 
 // execute decides a command and commits its events and receipt.
-func (t *Tasks) execute(ctx context.Context, k CommandKey, o resolvedTaskCommand) (Receipt, error) {
+func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskCommand) (Receipt, error) {
 	r := Receipt{CommandKey: k}
-	family, err := t.familyOf(ctx, o.raw)
+	family, err := t.familyOf(ctx, cmd.raw)
 	if err != nil {
 		return r, err
 	}
-	events, err := o.decide(family.book, t.now())
+	events, err := cmd.decide(family.list, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
 		r.Code, r.What = string(refusal.Code), refusal.What
 	} else if err != nil {
 		return r, err
 	}
-	all, err := t.planChanges(ctx, family, o.command, events)
+	plan, err := t.planChanges(ctx, family, cmd.commandID, events)
 	if err != nil {
 		return r, err
 	}
-	for _, g := range all.changes {
-		if g.feed.name == protocol.TasksStream(k.Person) {
-			r.Positions = setPosition(r.Positions, g.feed.name, g.entries[len(g.entries)-1].Seq)
+	for _, change := range plan.changes {
+		if change.feed.name == protocol.TasksStream(k.Person) {
+			r.Positions = setPosition(r.Positions, change.feed.name, change.entries[len(change.entries)-1].Seq)
 		}
 	}
 	if k != (CommandKey{}) {
-		all.batch.Receipts = []Receipt{r}
+		plan.batch.Receipts = []Receipt{r}
 	}
-	return r, t.commit(all)
+	return r, t.commit(plan)
 }
 
 // now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return latest(t.registry.opt.clock.now().UTC().Truncate(time.Millisecond), t.last)
+	return latest(t.registry.opt.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
 }
 
 // familyOf returns the stream of the task family that c refers to.
 func (t *Tasks) familyOf(ctx context.Context, c task.Command) (*taskStream, error) {
 	ids := []task.ID{c.TaskID()}
-	if give, ok := c.(task.Assign); ok && give.Parent != "" {
-		ids = append(ids, give.Parent)
+	if assign, ok := c.(task.Assign); ok && assign.Parent != "" {
+		ids = append(ids, assign.Parent)
 	}
 	for _, id := range ids {
 		if id == "" {
 			continue
 		}
-		lines, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Task: string(id)})
+		rows, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Task: string(id)})
 		if err != nil {
 			return nil, err
 		}
-		if len(lines) > 0 {
-			return t.loadStream(ctx, familyStreamPrefix+lines[0].Root)
+		if len(rows) > 0 {
+			return t.loadStream(ctx, familyStreamPrefix+rows[0].Root)
 		}
 	}
-	return &taskStream{feed: newFeed(familyStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), book: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
+	return &taskStream{feed: newFeed(familyStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
 }
 
 // loadStream returns a task stream from the cache or the log.
@@ -192,13 +192,13 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 	}
 	f := &taskStream{feed: newFeed(name, t.registry.epoch, 0), unsaved: len(saved.Entries)}
 	for _, s := range saved.Snapshots {
-		if f.book, err = task.Restore(s.State); err != nil {
+		if f.list, err = task.Restore(s.State); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 		f.feed.seq = s.Seq
 	}
 	if strings.HasPrefix(name, familyStreamPrefix) {
-		f.book = f.book.Unbounded()
+		f.list = f.list.Unbounded()
 	}
 	events := make([]task.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {
@@ -209,8 +209,8 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 		events = append(events, event)
 		f.feed.addRecent(protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
 	}
-	f.book = task.Apply(f.book, events...)
-	t.last = latest(t.last, saved.Last)
+	f.list = task.Apply(f.list, events...)
+	t.lastEventAt = latest(t.lastEventAt, saved.Last)
 	t.cacheStream(f)
 	return f, nil
 }

@@ -32,86 +32,86 @@ const reviewWindow = 40 * 24 * time.Hour
 
 // Board lists the tasks that who may browse, without steps and in order of assignment: those involving them, and those
 // from visible items of meetings where they are a secretary or chair.
-func (t *Tasks) Board(ctx context.Context, who roster.PersonID, look TaskQuery) ([]task.Task, error) {
-	look.IncludeFinished = look.IncludeFinished || look.Review
+func (t *Tasks) Board(ctx context.Context, who roster.PersonID, query TaskQuery) ([]task.Task, error) {
+	query.IncludeFinished = query.IncludeFinished || query.Review
 	found := map[string]TaskRow{}
-	add := func(f TaskFilter, keep func(task.Source) bool) error {
-		lines, err := t.registry.opt.Log.Tasks(ctx, f)
-		for _, line := range lines {
-			var of struct {
+	add := func(f TaskFilter, accept func(task.Source) bool) error {
+		rows, err := t.registry.opt.Log.Tasks(ctx, f)
+		for _, row := range rows {
+			var body struct {
 				Source task.Source `json:"source"`
 			}
-			if _, there := found[line.Task]; there {
+			if _, seen := found[row.Task]; seen {
 				continue
 			}
-			if keep != nil && (json.Unmarshal(line.Body, &of) != nil || !keep(of.Source)) {
+			if accept != nil && (json.Unmarshal(row.Body, &body) != nil || !accept(body.Source)) {
 				continue
 			}
-			found[line.Task] = line
+			found[row.Task] = row
 		}
 		return err
 	}
-	if err := add(TaskFilter{Person: string(who), Meeting: look.Meeting, Open: !look.IncludeFinished}, nil); err != nil {
+	if err := add(TaskFilter{Person: string(who), Meeting: query.Meeting, Open: !query.IncludeFinished}, nil); err != nil {
 		return nil, err
 	}
 	for _, id := range t.registry.meetingsRunBy(who) {
-		if look.OnlyOwn || look.Meeting != "" && id != look.Meeting {
+		if query.OnlyOwn || query.Meeting != "" && id != query.Meeting {
 			continue
 		}
-		if err := add(TaskFilter{Meeting: id, Open: !look.IncludeFinished}, t.registry.sourceFilter(ctx, who, id)); err != nil {
+		if err := add(TaskFilter{Meeting: id, Open: !query.IncludeFinished}, t.registry.sourceFilter(ctx, who, id)); err != nil {
 			return nil, err
 		}
 	}
-	all, err := DecodeTasks(slices.Collect(maps.Values(found)))
-	if look.Review {
+	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
+	if query.Review {
 		since := t.registry.Now().Add(-reviewWindow)
-		all = slices.DeleteFunc(all, func(x task.Task) bool {
-			old := x.IsFinished() && (x.State == task.Withdrawn || x.Since.Before(since))
-			return old || x.Parent != "" || !t.registry.isPublicSource(ctx, x.Source, look.Kind)
+		tasks = slices.DeleteFunc(tasks, func(candidate task.Task) bool {
+			old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
+			return old || candidate.Parent != "" || !t.registry.isPublicSource(ctx, candidate.Source, query.Kind)
 		})
 	}
-	return all, err
+	return tasks, err
 }
 
 // isPublicSource reports whether a task comes from an unrestricted part of a meeting of this kind.
-func (h *Registry) isPublicSource(ctx context.Context, of task.Source, kind string) bool {
-	if of.Meeting == "" {
+func (reg *Registry) isPublicSource(ctx context.Context, source task.Source, kind string) bool {
+	if source.Meeting == "" {
 		return false
 	}
-	s, err := h.state(ctx, of.Meeting)
-	item, there := s.Items[of.Item]
-	return err == nil && s.Exists() && s.Kind == kind && (of.Item == "" || there && !item.Restricted)
+	s, err := reg.state(ctx, source.Meeting)
+	item, exists := s.Items[source.Item]
+	return err == nil && s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
 }
 
 // rowsPerGoroutine is how many task rows one goroutine decodes. A whole city has many.
 const rowsPerGoroutine = 1000
 
 // DecodeTasks decodes task rows and sorts the tasks by time of assignment.
-func DecodeTasks(lines []TaskRow) ([]task.Task, error) {
-	out := make([]task.Task, len(lines))
-	errs := make([]error, len(lines)/rowsPerGoroutine+1)
-	var all sync.WaitGroup
-	for part := range errs {
-		all.Go(func() {
-			for i := part * rowsPerGoroutine; i < min((part+1)*rowsPerGoroutine, len(lines)) && errs[part] == nil; i++ {
-				if err := json.Unmarshal(lines[i].Body, &out[i]); err != nil {
-					errs[part] = fmt.Errorf("task %s: %w", lines[i].Task, err)
+func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
+	out := make([]task.Task, len(rows))
+	errs := make([]error, len(rows)/rowsPerGoroutine+1)
+	var wg sync.WaitGroup
+	for chunk := range errs {
+		wg.Go(func() {
+			for i := chunk * rowsPerGoroutine; i < min((chunk+1)*rowsPerGoroutine, len(rows)) && errs[chunk] == nil; i++ {
+				if err := json.Unmarshal(rows[i].Body, &out[i]); err != nil {
+					errs[chunk] = fmt.Errorf("task %s: %w", rows[i].Task, err)
 				}
 			}
 		})
 	}
-	all.Wait()
+	wg.Wait()
 	slices.SortFunc(out, func(a, b task.Task) int { return cmp.Or(a.AssignedAt.Compare(b.AssignedAt), cmp.Compare(a.ID, b.ID)) })
 	return out, errors.Join(errs...)
 }
 
 // meetingsRunBy lists the meetings in which who is a secretary or chair.
-func (h *Registry) meetingsRunBy(who roster.PersonID) (out []string) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for id, s := range h.summaries {
-		mine := s.body.People[string(who)]
-		if slices.Contains(mine, string(meeting.Chair)) || slices.Contains(mine, string(meeting.Secretary)) {
+func (reg *Registry) meetingsRunBy(who roster.PersonID) (out []string) {
+	reg.mu.Lock()
+	defer reg.mu.Unlock()
+	for id, s := range reg.summaries {
+		ownRoles := s.body.People[string(who)]
+		if slices.Contains(ownRoles, string(meeting.Chair)) || slices.Contains(ownRoles, string(meeting.Secretary)) {
 			out = append(out, id)
 		}
 	}
@@ -120,14 +120,14 @@ func (h *Registry) meetingsRunBy(who roster.PersonID) (out []string) {
 
 // sourceFilter returns a predicate for the task sources that who may see in a meeting. It loads the meeting lazily, as
 // most have no tasks.
-func (h *Registry) sourceFilter(ctx context.Context, who roster.PersonID, id string) func(task.Source) bool {
+func (reg *Registry) sourceFilter(ctx context.Context, who roster.PersonID, id string) func(task.Source) bool {
 	known := map[meeting.ItemID]bool{}
-	return func(of task.Source) bool {
-		sees, asked := known[of.Item]
-		if !asked {
-			sees = h.checkSourceVisible(ctx, who, task.Source{Meeting: id, Item: of.Item}) == nil
-			known[of.Item] = sees
+	return func(source task.Source) bool {
+		visible, cached := known[source.Item]
+		if !cached {
+			visible = reg.checkSourceVisible(ctx, who, task.Source{Meeting: id, Item: source.Item}) == nil
+			known[source.Item] = visible
 		}
-		return sees
+		return visible
 	}
 }

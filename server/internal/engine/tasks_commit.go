@@ -23,106 +23,106 @@ type taskChanges struct {
 	byStream map[string]*streamChange
 }
 
-// add appends event e to the named stream. after is the task with e applied. open loads the stream on first use.
-func (all *taskChanges) add(name, command string, e task.Event, after task.Task, open func(name string) (*taskStream, error)) error {
-	g := all.byStream[name]
-	if g == nil {
-		f, err := open(name)
+// add appends event e to the named stream. after is the task with e applied. load loads the stream on first use.
+func (c *taskChanges) add(name, command string, e task.Event, after task.Task, load func(name string) (*taskStream, error)) error {
+	change := c.byStream[name]
+	if change == nil {
+		stream, err := load(name)
 		if err != nil {
 			return err
 		}
-		g = &streamChange{taskStream: f, next: f.book}
-		all.byStream[name], all.changes = g, append(all.changes, g)
+		change = &streamChange{taskStream: stream, next: stream.list}
+		c.byStream[name], c.changes = change, append(c.changes, change)
 	}
-	e = g.next.AdaptEvent(e, after)
+	e = change.next.AdaptEvent(e, after)
 	body, err := task.EncodeBody(e.Body)
 	if err != nil {
 		return err
 	}
-	g.next = task.Apply(g.next, e)
-	g.entries = append(g.entries, Entry{
-		Stream: name, Seq: g.feed.seq + 1 + uint64(len(g.entries)), Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body,
+	change.next = task.Apply(change.next, e)
+	change.entries = append(change.entries, Entry{
+		Stream: name, Seq: change.feed.seq + 1 + uint64(len(change.entries)), Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body,
 	})
 	return nil
 }
 
 // planChanges computes the entries for the family's stream and for the streams of everyone involved.
 func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command string, events []task.Event) (taskChanges, error) {
-	all, book := taskChanges{batch: Batch{Owner: tasksOwner}, byStream: map[string]*streamChange{}}, family.book
-	its := func(string) (*taskStream, error) { return family, nil }
-	open := func(name string) (*taskStream, error) { return t.loadStream(ctx, name) }
-	lines := map[string]int{}
+	plan, list := taskChanges{batch: Batch{Owner: tasksOwner}, byStream: map[string]*streamChange{}}, family.list
+	loadFamily := func(string) (*taskStream, error) { return family, nil }
+	loadStream := func(name string) (*taskStream, error) { return t.loadStream(ctx, name) }
+	rowIndex := map[string]int{}
 	for _, e := range events {
-		before, _ := book.Task(e.Body.TaskID())
-		book = task.Apply(book, e)
-		after, _ := book.Task(e.Body.TaskID())
-		if err := all.add(family.feed.name, command, e, after, its); err != nil {
-			return all, err
+		before, _ := list.Task(e.Body.TaskID())
+		list = task.Apply(list, e)
+		after, _ := list.Task(e.Body.TaskID())
+		if err := plan.add(family.feed.name, command, e, after, loadFamily); err != nil {
+			return plan, err
 		}
 		for _, c := range task.FanOut(before, after, e) {
-			if err := all.add(protocol.TasksStream(string(c.To)), command, c.Event, after, open); err != nil {
-				return all, err
+			if err := plan.add(protocol.TasksStream(string(c.To)), command, c.Event, after, loadStream); err != nil {
+				return plan, err
 			}
 		}
-		line, err := taskRowOf(after)
+		row, err := taskRowOf(after)
 		if err != nil {
-			return all, err
+			return plan, err
 		}
-		if at, there := lines[line.Task]; there {
-			all.batch.Tasks[at] = line
+		if i, ok := rowIndex[row.Task]; ok {
+			plan.batch.Tasks[i] = row
 			continue
 		}
-		lines[line.Task] = len(all.batch.Tasks)
-		all.batch.Tasks = append(all.batch.Tasks, line)
+		rowIndex[row.Task] = len(plan.batch.Tasks)
+		plan.batch.Tasks = append(plan.batch.Tasks, row)
 	}
-	for _, g := range all.changes {
-		all.batch.With = append(all.batch.With, Batch{Owner: g.feed.name, Entries: g.entries})
+	for _, change := range plan.changes {
+		plan.batch.With = append(plan.batch.With, Batch{Owner: change.feed.name, Entries: change.entries})
 	}
-	return all, nil
+	return plan, nil
 }
 
 // taskRowOf returns the index row of a task, which omits its steps.
-func taskRowOf(x task.Task) (TaskRow, error) {
-	x.Steps, x.Result = nil, task.Step{ID: x.Result.ID, Kind: x.Result.Kind, By: x.Result.By, At: x.Result.At}
-	line := TaskRow{
-		Task: string(x.ID), Root: string(x.Root), Assigner: string(x.Assigner.Person), Meeting: x.Source.Meeting, Due: x.Due, Finished: x.IsFinished(), Changed: x.UpdatedAt,
+func taskRowOf(t task.Task) (TaskRow, error) {
+	t.Steps, t.Result = nil, task.Step{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.Result.At}
+	row := TaskRow{
+		Task: string(t.ID), Root: string(t.Root), Assigner: string(t.Assigner.Person), Meeting: t.Source.Meeting, Due: t.Due, Finished: t.IsFinished(), Changed: t.UpdatedAt,
 	}
-	if line.Root == "" {
-		line.Root = line.Task
+	if row.Root == "" {
+		row.Root = row.Task
 	}
-	for _, who := range x.People() {
-		line.People = append(line.People, string(who))
+	for _, who := range t.People() {
+		row.People = append(row.People, string(who))
 	}
 	var err error
-	line.Body, err = json.Marshal(x)
-	return line, err
+	row.Body, err = json.Marshal(t)
+	return row, err
 }
 
 // commit persists the changes, then publishes them.
-func (t *Tasks) commit(all taskChanges) error {
-	if len(all.changes)+len(all.batch.Receipts) == 0 {
+func (t *Tasks) commit(plan taskChanges) error {
+	if len(plan.changes)+len(plan.batch.Receipts) == 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	if err := t.registry.opt.Log.Append(ctx, all.batch); err != nil {
+	if err := t.registry.opt.Log.Append(ctx, plan.batch); err != nil {
 		return err
 	}
-	for _, r := range all.batch.Receipts {
+	for _, r := range plan.batch.Receipts {
 		t.receipts.put(r)
 	}
-	for _, g := range all.changes {
-		g.book = g.next
-		if _, held := t.streams[g.feed.name]; !held {
-			t.cacheStream(g.taskStream)
+	for _, change := range plan.changes {
+		change.list = change.next
+		if _, cached := t.streams[change.feed.name]; !cached {
+			t.cacheStream(change.taskStream)
 		}
-		for _, e := range g.entries {
-			t.last = latest(t.last, e.At)
-			t.broadcast(g.feed, e)
+		for _, e := range change.entries {
+			t.lastEventAt = latest(t.lastEventAt, e.At)
+			t.broadcast(change.feed, e)
 		}
-		t.registry.opt.Stats.Events.Add(int64(len(g.entries)))
-		if g.unsaved += len(g.entries); g.unsaved >= taskSnapshotEvents {
-			t.saveSnapshot(ctx, g.taskStream)
+		t.registry.opt.Stats.Events.Add(int64(len(change.entries)))
+		if change.unsaved += len(change.entries); change.unsaved >= taskSnapshotEvents {
+			t.saveSnapshot(ctx, change.taskStream)
 		}
 	}
 	return nil
@@ -133,19 +133,19 @@ func (t *Tasks) broadcast(f *feed, e Entry) {
 	if f.subscribers.len() == 0 {
 		return
 	}
-	fr, err := frameEncoder{t.registry.opt.Prepare}.frame(protocol.Message{
+	frame, err := frameEncoder{t.registry.opt.Prepare}.frame(protocol.Message{
 		Type: protocol.TypeEvent, Stream: e.Stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
 	})
 	if err != nil {
 		slog.Error("cannot encode event message", "stream", e.Stream, "err", err)
 		return
 	}
-	f.deliver(fr)
+	f.deliver(frame)
 }
 
 // saveSnapshot saves a snapshot to speed up the next load.
 func (t *Tasks) saveSnapshot(ctx context.Context, f *taskStream) {
-	state, err := f.book.Snapshot()
+	state, err := f.list.Snapshot()
 	if err == nil {
 		err = t.registry.opt.Log.SaveSnapshots(ctx, f.feed.name, task.ReducerVersion, []Snapshot{{Stream: f.feed.name, Seq: f.feed.seq, State: state}})
 	}
@@ -156,16 +156,16 @@ func (t *Tasks) saveSnapshot(ctx context.Context, f *taskStream) {
 	f.unsaved = 0
 }
 
-// subscribe subscribes r to its own task stream.
-func (t *Tasks) subscribe(ctx context.Context, r Subscriber, at protocol.Position) error {
+// subscribe subscribes sub to its own task stream.
+func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
 	refuse := func(code string) error {
-		fr, err := frameEncoder{}.frame(refusedStream(at.Stream, code))
+		frame, err := frameEncoder{}.frame(refusedStream(at.Stream, code))
 		if err == nil {
-			r.Deliver(fr)
+			sub.Deliver(frame)
 		}
 		return err
 	}
-	if at.Stream != protocol.TasksStream(r.Person()) {
+	if at.Stream != protocol.TasksStream(sub.Person()) {
 		return refuse(protocol.CodeNotFound)
 	}
 	t.mu.Lock()
@@ -178,17 +178,17 @@ func (t *Tasks) subscribe(ctx context.Context, r Subscriber, at protocol.Positio
 		slog.Error("cannot load task stream", "stream", at.Stream, "err", err)
 		return refuse(protocol.CodeUnavailable)
 	}
-	r.Deliver(f.feed.subscribeResponse(r, at, frameEncoder{t.registry.opt.Prepare}, f.book.Snapshot))
-	f.feed.subscribers.add(r)
+	sub.Deliver(f.feed.subscribeResponse(sub, at, frameEncoder{t.registry.opt.Prepare}, f.list.Snapshot))
+	f.feed.subscribers.add(sub)
 	return nil
 }
 
-// unsubscribe removes r from its task stream.
-func (t *Tasks) unsubscribe(r Subscriber) {
+// unsubscribe removes sub from its task stream.
+func (t *Tasks) unsubscribe(sub Subscriber) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if f, ok := t.streams[protocol.TasksStream(r.Person())]; ok {
-		f.feed.subscribers.remove(r)
+	if f, ok := t.streams[protocol.TasksStream(sub.Person())]; ok {
+		f.feed.subscribers.remove(sub)
 	}
 }
 
@@ -201,7 +201,7 @@ func (t *Tasks) MayRead(ctx context.Context, person string, id task.ID, hash str
 	if err != nil {
 		return "", false, err
 	}
-	x, _ := f.book.Task(id)
+	x, _ := f.list.Task(id)
 	for _, s := range append([]task.Step{x.Result}, x.Steps...) {
 		for _, file := range s.Files {
 			if file.Hash == hash {
@@ -216,6 +216,6 @@ func (t *Tasks) MayRead(ctx context.Context, person string, id task.ID, hash str
 func (t *Tasks) hasOpenTask(person string) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	lines, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Person: person, Open: true})
-	return err == nil && len(lines) > 0
+	rows, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Person: person, Open: true})
+	return err == nil && len(rows) > 0
 }

@@ -15,17 +15,17 @@ import (
 
 // taskActor returns a person's task permissions. Chairs and administrators may assign tasks in their own name, and a
 // meeting's secretary in the name of its chairs.
-func (h *Registry) taskActor(ctx context.Context, who roster.Person, c task.Command) (task.Actor, error) {
+func (reg *Registry) taskActor(ctx context.Context, who roster.Person, c task.Command) (task.Actor, error) {
 	a := task.Actor{Person: who.ID, Admin: who.Admin, MayAssign: who.Admin}
-	give, ok := c.(task.Assign)
+	assign, ok := c.(task.Assign)
 	if !ok {
 		return a, nil
 	}
-	h.mu.Lock()
-	for _, s := range h.summaries {
-		mine := s.body.People[string(who.ID)]
-		a.MayAssign = a.MayAssign || slices.Contains(mine, string(meeting.Chair))
-		if !slices.Contains(mine, string(meeting.Secretary)) {
+	reg.mu.Lock()
+	for _, s := range reg.summaries {
+		ownRoles := s.body.People[string(who.ID)]
+		a.MayAssign = a.MayAssign || slices.Contains(ownRoles, string(meeting.Chair))
+		if !slices.Contains(ownRoles, string(meeting.Secretary)) {
 			continue
 		}
 		for other, roles := range s.body.People {
@@ -34,128 +34,128 @@ func (h *Registry) taskActor(ctx context.Context, who roster.Person, c task.Comm
 			}
 		}
 	}
-	h.mu.Unlock()
-	giver := who.ID
-	if !give.Assigner.IsZero() {
-		giver = give.Assigner.Person
+	reg.mu.Unlock()
+	assigner := who.ID
+	if !assign.Assigner.IsZero() {
+		assigner = assign.Assigner.Person
 	}
-	open, err := h.opt.Log.Tasks(ctx, TaskFilter{Assigner: string(giver), Open: true})
+	open, err := reg.opt.Log.Tasks(ctx, TaskFilter{Assigner: string(assigner), Open: true})
 	a.OpenTasks = len(open)
 	return a, err
 }
 
 // taskFacts overwrites the fields that clients are not trusted with: names come from the roster, page and byte counts
 // from the user's own uploads. The user must be able to see the task's source.
-func (h *Registry) taskFacts(ctx context.Context, who roster.Person, c task.Command) (task.Command, error) {
+func (reg *Registry) taskFacts(ctx context.Context, who roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
 	case task.Assign:
 		if c.Assigner.IsZero() {
 			c.Assigner.Person = who.ID
 		}
-		if err = h.resolveParties("people", &c.Assigner, &c.Assignee); err == nil {
-			c.Helpers, err = h.resolveHelpers(c.Helpers)
+		if err = reg.resolveParties("people", &c.Assigner, &c.Assignee); err == nil {
+			c.Helpers, err = reg.resolveHelpers(c.Helpers)
 		}
 		if err == nil {
-			err = h.checkSourceVisible(ctx, who.ID, c.Source)
+			err = reg.checkSourceVisible(ctx, who.ID, c.Source)
 		}
 		return c, err
 	case task.Reassign:
-		err = h.resolveParties("to", &c.To)
+		err = reg.resolveParties("to", &c.To)
 		return c, err
 	case task.Amend:
-		c.Helpers, err = h.resolveHelpers(c.Helpers)
+		c.Helpers, err = reg.resolveHelpers(c.Helpers)
 		return c, err
 	case task.TakeOver:
 		c.By.Person = who.ID
-		err = h.resolveParties("by", &c.By)
+		err = reg.resolveParties("by", &c.By)
 		return c, err
 	case task.Report:
-		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
 		return c, err
 	case task.Ask:
-		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
 		return c, err
 	case task.Answer:
-		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
 		return c, err
 	case task.Submit:
-		c.Files, err = h.taskFiles(ctx, who.ID, c.Files)
+		c.Files, err = reg.taskFiles(ctx, who.ID, c.Files)
 		return c, err
 	}
 	return c, nil
 }
 
 // resolveParties fills in people's details from the roster. It refuses projectors.
-func (h *Registry) resolveParties(field string, all ...*task.Party) error {
-	people := h.rosterActor.State().People
-	for _, p := range all {
-		r, there := people[p.Person]
-		if !there || r.Kind == roster.KindProjector {
+func (reg *Registry) resolveParties(field string, parties ...*task.Party) error {
+	people := reg.rosterActor.State().People
+	for _, p := range parties {
+		person, inRoster := people[p.Person]
+		if !inRoster || person.Kind == roster.KindProjector {
 			return &meeting.Refusal{Code: meeting.NotFound, What: field}
 		}
-		*p = task.Party{Person: r.ID, Name: r.Name, Position: r.Position, Unit: r.Unit}
+		*p = task.Party{Person: person.ID, Name: person.Name, Position: person.Position, Unit: person.Unit}
 	}
 	return nil
 }
 
-func (h *Registry) resolveHelpers(all []task.Party) ([]task.Party, error) {
-	if len(all) > task.MaxHelpers {
-		return all, &meeting.Refusal{Code: meeting.TooMany, What: "helpers"}
+func (reg *Registry) resolveHelpers(helpers []task.Party) ([]task.Party, error) {
+	if len(helpers) > task.MaxHelpers {
+		return helpers, &meeting.Refusal{Code: meeting.TooMany, What: "helpers"}
 	}
-	all = slices.Clone(all)
-	for i := range all {
-		if err := h.resolveParties("helpers", &all[i]); err != nil {
-			return all, err
+	helpers = slices.Clone(helpers)
+	for i := range helpers {
+		if err := reg.resolveParties("helpers", &helpers[i]); err != nil {
+			return helpers, err
 		}
 	}
-	return all, nil
+	return helpers, nil
 }
 
 // checkSourceVisible refuses a task source that who may not see.
-func (h *Registry) checkSourceVisible(ctx context.Context, who roster.PersonID, of task.Source) error {
-	if of.Meeting == "" {
+func (reg *Registry) checkSourceVisible(ctx context.Context, who roster.PersonID, source task.Source) error {
+	if source.Meeting == "" {
 		return nil
 	}
-	s, err := h.state(ctx, of.Meeting)
-	sees := s.MaySeeMeeting(who) && (of.Item == "" || s.MaySee(who, of.Item))
-	if err == nil && !sees {
+	s, err := reg.state(ctx, source.Meeting)
+	visible := s.MaySeeMeeting(who) && (source.Item == "" || s.MaySee(who, source.Item))
+	if err == nil && !visible {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
 	}
 	return err
 }
 
 // taskFiles fills in file metadata. Knowing a hash is not enough: who must have uploaded the file.
-func (h *Registry) taskFiles(ctx context.Context, who roster.PersonID, all []task.File) ([]task.File, error) {
-	if len(all) > task.MaxFiles {
-		return all, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
+func (reg *Registry) taskFiles(ctx context.Context, who roster.PersonID, files []task.File) ([]task.File, error) {
+	if len(files) > task.MaxFiles {
+		return files, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
 	}
-	all = slices.Clone(all)
-	for i := range all {
-		f, err := h.file(ctx, all[i].Hash)
+	files = slices.Clone(files)
+	for i := range files {
+		f, err := reg.file(ctx, files[i].Hash)
 		if err != nil {
-			return all, err
+			return files, err
 		}
-		sent, err := h.opt.Files.HasSent(ctx, all[i].Hash, string(who))
+		sent, err := reg.opt.Files.HasSent(ctx, files[i].Hash, string(who))
 		if err == nil && !sent {
 			err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 		}
 		if err != nil {
-			return all, err
+			return files, err
 		}
-		all[i].Pages, all[i].Bytes = f.Pages, f.Bytes
+		files[i].Pages, files[i].Bytes = f.Pages, f.Bytes
 	}
-	return all, nil
+	return files, nil
 }
 
 // onPersonRemoved records in the background, on all of a person's open tasks, that they were removed from the roster.
 // Work interrupted by shutdown resumes at the next start.
 func (t *Tasks) onPersonRemoved(who roster.PersonID) {
 	t.goBackground(func() {
-		lines, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Person: string(who), Open: true})
-		for _, line := range lines {
+		rows, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Person: string(who), Open: true})
+		for _, row := range rows {
 			if err == nil {
-				err = t.leave(task.RemovePerson{Ref: task.Ref{Task: task.ID(line.Task)}, Person: who})
+				err = t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.Task)}, Person: who})
 			}
 		}
 		if err != nil && !errors.Is(err, ErrClosed) {
@@ -173,7 +173,7 @@ func (t *Tasks) goBackground(f func()) {
 	}
 }
 
-func (t *Tasks) leave(c task.RemovePerson) error {
+func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
@@ -186,42 +186,42 @@ func (t *Tasks) leave(c task.RemovePerson) error {
 // reconcileRemovedPeople updates the tasks of people whose removal was interrupted by a shutdown.
 func (t *Tasks) reconcileRemovedPeople() {
 	t.goBackground(func() {
-		lines, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Open: true})
+		rows, err := t.registry.opt.Log.Tasks(context.Background(), TaskFilter{Open: true})
 		if err != nil {
 			slog.Warn("cannot list open tasks", "err", err)
 			return
 		}
-		people, gone := t.registry.rosterActor.State().People, map[roster.PersonID]bool{}
-		for _, line := range lines {
-			for _, id := range line.People {
-				if _, there := people[roster.PersonID(id)]; !there && stillInvolves(line, roster.PersonID(id)) {
-					gone[roster.PersonID(id)] = true
+		people, removed := t.registry.rosterActor.State().People, map[roster.PersonID]bool{}
+		for _, row := range rows {
+			for _, id := range row.People {
+				if _, ok := people[roster.PersonID(id)]; !ok && stillInvolves(row, roster.PersonID(id)) {
+					removed[roster.PersonID(id)] = true
 				}
 			}
 		}
-		for who := range gone {
+		for who := range removed {
 			t.onPersonRemoved(who)
 		}
 	})
 }
 
 // stillInvolves reports whether a task still has who in an active role.
-func stillInvolves(line TaskRow, who roster.PersonID) bool {
-	var x task.Task
-	if err := json.Unmarshal(line.Body, &x); err != nil {
+func stillInvolves(row TaskRow, who roster.PersonID) bool {
+	var t task.Task
+	if err := json.Unmarshal(row.Body, &t); err != nil {
 		return false
 	}
-	counts := func(p task.Party) bool { return p.Person == who && p.RemovedAt.IsZero() }
-	return counts(x.Assigner) || counts(x.Assignee) || x.IsHelper(who) || x.Clerk == who
+	isActive := func(p task.Party) bool { return p.Person == who && p.RemovedAt.IsZero() }
+	return isActive(t.Assigner) || isActive(t.Assignee) || t.IsHelper(who) || t.Clerk == who
 }
 
 // ListOpen returns all unfinished tasks, without their steps.
 func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
-	lines, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Open: true})
+	rows, err := t.registry.opt.Log.Tasks(ctx, TaskFilter{Open: true})
 	if err != nil {
 		return nil, err
 	}
-	return DecodeTasks(lines)
+	return DecodeTasks(rows)
 }
 
 // DaysOff returns the room's holiday calendar, used to count working days.

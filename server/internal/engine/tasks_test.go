@@ -16,68 +16,68 @@ import (
 var t1 = task.Ref{Task: "t1"}
 
 // doTask runs a task command and returns its result.
-func (p *fixture) doTask(key engine.CommandKey, c task.Command) engine.Result {
-	p.t.Helper()
-	r, err := p.registry.Tasks().Do(context.Background(), engine.TaskCommand{Key: key, Payload: c})
+func (fx *fixture) doTask(key engine.CommandKey, c task.Command) engine.Result {
+	fx.t.Helper()
+	r, err := fx.registry.Tasks().Do(context.Background(), engine.TaskCommand{Key: key, Payload: c})
 	if err != nil {
-		p.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
 	return r
 }
 
-func (p *fixture) mustDoTasks(who string, all ...task.Command) {
-	p.t.Helper()
+func (fx *fixture) mustDoTasks(who string, all ...task.Command) {
+	fx.t.Helper()
 	for _, c := range all {
-		if r := p.doTask(p.key(who), c); r.Code != "" || len(r.Positions) != 1 {
-			p.t.Fatalf("%s by %s: %+v", c.Kind(), who, r)
+		if r := fx.doTask(fx.key(who), c); r.Code != "" || len(r.Positions) != 1 {
+			fx.t.Fatalf("%s by %s: %+v", c.Kind(), who, r)
 		}
 	}
 }
 
-func give(lead roster.PersonID) task.Assign {
+func assignTask(lead roster.PersonID) task.Assign {
 	return task.Assign{Ref: t1, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
 }
 
 // tasksOf returns the task list that a newly connected client receives.
-func (p *fixture) tasksOf(who string) task.List {
-	p.t.Helper()
-	r := p.join(who, protocol.TasksStream(who))
-	all := r.take(p.t)
+func (fx *fixture) tasksOf(who string) task.List {
+	fx.t.Helper()
+	r := fx.join(who, protocol.TasksStream(who))
+	all := r.take(fx.t)
 	if len(all) != 1 || all[0].Snapshot == nil {
-		p.t.Fatalf("%s gets %+v", who, all)
+		fx.t.Fatalf("%s gets %+v", who, all)
 	}
 	b, err := task.Restore(all[0].Snapshot)
-	must(p.t, err)
+	must(fx.t, err)
 	return b
 }
 
 // A task that the secretary records for the chair reaches the assignee at once, or on reconnection.
 func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		member, head, guest := p.join("member", "tasks/member"), p.join("head", "tasks/head"), p.join("guest", "tasks/guest", "tasks/member")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		member, head, guest := fx.join("member", "tasks/member"), fx.join("head", "tasks/head"), fx.join("guest", "tasks/guest", "tasks/member")
 		expect(t, "nobody has any", member.take(t), "stream tasks/member")
 		expect(t, "another's are not his", guest.take(t), "stream tasks/guest", "stream tasks/member not_found")
 		head.take(t)
-		p.mustDoTasks("clerk", give("member"))
-		told := member.take(t)
-		expect(t, "who leads it", told, "event tasks/member task.given")
+		fx.mustDoTasks("clerk", assignTask("member"))
+		messages := member.take(t)
+		expect(t, "who leads it", messages, "event tasks/member task.given")
 		expect(t, "who gives it", head.take(t), "event tasks/head task.given")
 		expect(t, "nobody else", guest.take(t))
-		if told[0].By != "clerk" || told[0].For != "head" {
-			t.Errorf("given by %q for %q", told[0].By, told[0].For)
+		if messages[0].By != "clerk" || messages[0].For != "head" {
+			t.Errorf("given by %q for %q", messages[0].By, messages[0].For)
 		}
-		must(t, p.registry.Unsubscribe(context.Background(), member, "tasks/member"))
-		p.mustDoTasks("member", task.Accept{Ref: t1}, task.Submit{Ref: t1, Message: task.Message{Step: "s1", Text: "Xong"}})
-		p.mustDoTasks("head", task.Confirm{Ref: t1, Result: "s1"})
+		must(t, fx.registry.Unsubscribe(context.Background(), member, "tasks/member"))
+		fx.mustDoTasks("member", task.Accept{Ref: t1}, task.Submit{Ref: t1, Message: task.Message{Step: "s1", Text: "Xong"}})
+		fx.mustDoTasks("head", task.Confirm{Ref: t1, Result: "s1"})
 		expect(t, "away", member.take(t))
-		at := protocol.Position{Stream: "tasks/member", Epoch: p.registry.Epoch().Name(), Seq: 1}
-		p.subscribe(member, at)
+		at := protocol.Position{Stream: "tasks/member", Epoch: fx.registry.Epoch().Name(), Seq: 1}
+		fx.subscribe(member, at)
 		missed := member.take(t)
 		if len(missed) != 1 || len(missed[0].Events) != 3 || missed[0].Seq != 4 {
 			t.Errorf("back again: %+v", missed)
 		}
-		got, _ := p.tasksOf("member").Task("t1")
+		got, _ := fx.tasksOf("member").Task("t1")
 		if got.State != task.Confirmed || got.Assignee.Name != "Ủy viên" || got.Assigner.Name != "Chủ tịch" {
 			t.Errorf("he has %+v", got)
 		}
@@ -85,32 +85,32 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 }
 
 func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDoTasks("clerk", give("member"))
-		key := p.key("member")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDoTasks("clerk", assignTask("member"))
+		key := fx.key("member")
 		report := task.Report{Ref: t1, Message: task.Message{Step: "s1", Text: "Đang làm"}}
-		p.log.FailNext(engine.ErrStorageFull)
-		if r := p.doTask(key, report); r.Code != protocol.CodeStorageFull {
+		fx.log.FailNext(engine.ErrStorageFull)
+		if r := fx.doTask(key, report); r.Code != protocol.CodeStorageFull {
 			t.Errorf("on a full disk: %+v", r)
 		}
-		first := p.doTask(key, report)
-		refused := p.key("guest")
-		if r := p.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
+		first := fx.doTask(key, report)
+		refused := fx.key("guest")
+		if r := fx.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
 			t.Errorf("not his: %+v", r)
 		}
-		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": p.reopen, "after a crash": p.crash} {
+		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": fx.reopen, "after a crash": fx.crash} {
 			restart()
-			assertEqual(t, name, p.doTask(key, report), first)
-			if r := p.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
+			assertEqual(t, name, fx.doTask(key, report), first)
+			if r := fx.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%s: %+v", name, r)
 			}
-			if got, _ := p.tasksOf("member").Task("t1"); len(got.Steps) != 2 || got.State != task.Accepted {
+			if got, _ := fx.tasksOf("member").Task("t1"); len(got.Steps) != 2 || got.State != task.Accepted {
 				t.Errorf("%s: %+v", name, got)
 			}
 		}
-		early := engine.TaskCommand{Key: p.key("member"), Payload: task.Accept{Ref: t1}, After: "unheard"}
-		if r, err := p.registry.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
+		early := engine.TaskCommand{Key: fx.key("member"), Payload: task.Accept{Ref: t1}, After: "unheard"}
+		if r, err := fx.registry.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
 			t.Errorf("it has overtaken another: %+v, %v", r, err)
 		}
 	})
@@ -118,64 +118,64 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 
 // The server sets names, permissions and file details itself.
 func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
 		file := func(c string) task.Command {
 			return task.Report{Ref: t1, Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash(c), Name: "a.pdf", Pages: 77}}}}
 		}
-		hidden, own, nobody, screen := give("member"), give("member"), give("nobody"), give("wall")
+		hidden, own, nobody, projector := assignTask("member"), assignTask("member"), assignTask("nobody"), assignTask("wall")
 		hidden.Source.Item, own.Assigner = "i2", task.Party{}
 		for name, c := range map[string]struct {
 			who  string
-			wish task.Command
+			cmd  task.Command
 			code string
 		}{
 			"an item that he does not see":  {"clerk", hidden, "not_found"},
-			"in whose name he may not":      {"member", give("guest"), "not_allowed"},
+			"in whose name he may not":      {"member", assignTask("guest"), "not_allowed"},
 			"in his own name":               {"member", own, "not_allowed"},
 			"somebody who is not there":     {"clerk", nobody, "not_found"},
-			"a big screen":                  {"clerk", screen, "not_found"},
+			"a big screen":                  {"clerk", projector, "not_found"},
 			"somebody who is not a person":  {"nobody", own, "not_allowed"},
-			"a meeting that he is not in":   {"outsider", give("guest"), "not_allowed"},
+			"a meeting that he is not in":   {"outsider", assignTask("guest"), "not_allowed"},
 			"a task that is not there":      {"head", task.Withdraw{Ref: t1, Text: "Thôi"}, "not_found"},
 			"what only the server can know": {"head", task.RemovePerson{Ref: t1, Person: "member"}, "not_found"},
 		} {
-			if r := p.doTask(p.key(c.who), c.wish); r.Code != c.code {
+			if r := fx.doTask(fx.key(c.who), c.cmd); r.Code != c.code {
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
 			}
 		}
-		p.mustDoTasks("clerk", give("member"))
-		if r := p.doTask(p.key("member"), file("a")); r.Code != protocol.CodeNotFound {
+		fx.mustDoTasks("clerk", assignTask("member"))
+		if r := fx.doTask(fx.key("member"), file("a")); r.Code != protocol.CodeNotFound {
 			t.Errorf("a file that he only knows the hash of: %+v", r)
 		}
-		p.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 30}
-		p.mustDoTasks("member", file("e"))
-		if got, _ := p.tasksOf("head").Task("t1"); got.Steps[1].Files[0] != (task.File{Hash: hash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
+		fx.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 30}
+		fx.mustDoTasks("member", file("e"))
+		if got, _ := fx.tasksOf("head").Task("t1"); got.Steps[1].Files[0] != (task.File{Hash: hash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
 			t.Errorf("the file is %+v", got.Steps[1].Files)
 		}
 	})
 }
 
 func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDoTasks("clerk", give("member"))
-		must(t, p.registry.Roster().Do(context.Background(), owner, removed("member")))
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDoTasks("clerk", assignTask("member"))
+		must(t, fx.registry.Roster().Do(context.Background(), owner, removePerson("member")))
 		synctest.Wait()
-		if got, _ := p.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
+		if got, _ := fx.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("nobody knows that he is gone: %+v", got.Assignee)
 		}
 		// The server is killed before the tasks are updated.
-		p.mustDoTasks("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
+		fx.mustDoTasks("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
 		body, err := roster.EncodeEvent(roster.PersonRemoved{Person: "guest"})
 		must(t, err)
-		saved, err := p.log.Load(context.Background(), "room", 0)
+		saved, err := fx.log.Load(context.Background(), "room", 0)
 		must(t, err)
-		p.registry.Close()
-		must(t, p.log.Append(context.Background(), engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.Last, Body: body}}}))
-		p.open()
+		fx.registry.Close()
+		must(t, fx.log.Append(context.Background(), engine.Batch{Owner: "room", Entries: []engine.Entry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.Last, Body: body}}}))
+		fx.open()
 		synctest.Wait()
-		got, _ := p.tasksOf("head").Task("t1")
+		got, _ := fx.tasksOf("head").Task("t1")
 		if got.Assignee.Person != "guest" || got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("after the next start: %+v", got.Assignee)
 		}
@@ -183,24 +183,24 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 }
 
 func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.mustDoTasks("clerk", give("member"))
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.mustDoTasks("clerk", assignTask("member"))
 		for n := range 350 {
 			time.Sleep(time.Minute)
-			p.mustDoTasks("head", task.Amend{Ref: t1, Description: "Việc " + string(rune('a'+n%20))})
+			fx.mustDoTasks("head", task.Amend{Ref: t1, Description: "Việc " + string(rune('a'+n%20))})
 		}
-		want, err := json.Marshal(p.tasksOf("member").All())
+		want, err := json.Marshal(fx.tasksOf("member").All())
 		must(t, err)
-		p.crash()
-		if got, err := json.Marshal(p.tasksOf("member").All()); err != nil || string(got) != string(want) {
+		fx.crash()
+		if got, err := json.Marshal(fx.tasksOf("member").All()); err != nil || string(got) != string(want) {
 			t.Errorf("after a crash\n%s\nwant\n%s", got, want)
 		}
 		part := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Một phần", Assignee: task.Party{Person: "guest"}, Parent: "t1"}
-		p.mustDoTasks("member", part)
-		p.crash()
-		p.mustDoTasks("head", task.Withdraw{Ref: t1, Text: "Thôi"})
-		if got, _ := p.tasksOf("guest").Task("t2"); got.State != task.Withdrawn {
+		fx.mustDoTasks("member", part)
+		fx.crash()
+		fx.mustDoTasks("head", task.Withdraw{Ref: t1, Text: "Thôi"})
+		if got, _ := fx.tasksOf("guest").Task("t2"); got.State != task.Withdrawn {
 			t.Errorf("a part has outlived its whole: %+v", got)
 		}
 	})

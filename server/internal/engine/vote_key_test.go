@@ -12,7 +12,7 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 	for _, c := range []struct {
 		mode    poll.Mode
 		state   meeting.VoteState
-		wish    meeting.Command
+		cmd     meeting.Command
 		refused bool
 	}{
 		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, true},
@@ -26,8 +26,8 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 		l := &MeetingActor{}
 		v := meeting.Voting{ID: "v", State: c.state, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: c.mode}}}
 		l.batch.state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{v}}}
-		if got := l.checkVoteKey(c.wish); (got != nil) != c.refused {
-			t.Errorf("%s of a vote that is %s and %s: %v", c.wish.Kind(), c.mode, c.state, got)
+		if got := l.checkVoteKey(c.cmd); (got != nil) != c.refused {
+			t.Errorf("%s of a vote that is %s and %s: %v", c.cmd.Kind(), c.mode, c.state, got)
 		}
 	}
 }

@@ -99,71 +99,71 @@ func affectsVoteScheduler(b meeting.Body) bool {
 }
 
 // checkVotes closes expired votes, starts counting closed secret votes, and sets the timer for the next deadline.
-func (l *MeetingActor) checkVotes() {
-	l.votes.stale = false
-	waits := l.extendVotesAfterStall()
-	counts := hasCountdown(l.state)
-	l.setCountdown(counts)
-	now := l.eventTime()
+func (a *MeetingActor) checkVotes() {
+	a.votes.stale = false
+	extended := a.extendVotesAfterStall()
+	countingDown := hasCountdown(a.state)
+	a.setCountdown(countingDown)
+	now := a.eventTime()
 	next := time.Duration(-1)
-	soon := func(d time.Duration) {
+	checkWithin := func(d time.Duration) {
 		if d = min(max(d, time.Millisecond), maxDeadlineWait); next < 0 || d < next {
 			next = d
 		}
 	}
-	if counts {
-		soon(countdownInterval)
+	if countingDown {
+		checkWithin(countdownInterval)
 	}
-	again, tried := l.checkChairPresence()
-	if again {
-		soon(chairCheckInterval)
+	watchChair, issued := a.checkChairPresence()
+	if watchChair {
+		checkWithin(chairCheckInterval)
 	}
-	for item, c := range l.state.Contents {
+	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
 			switch {
 			case v.State == meeting.Polling && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0:
-				if left := v.Deadline.Sub(now); left > 0 {
-					soon(left)
+				if remaining := v.Deadline.Sub(now); remaining > 0 {
+					checkWithin(remaining)
 					continue
 				}
-				l.issueVoteCommand("end", item, v, meeting.EndVote{Item: item, Vote: v.ID, CutOff: l.disconnectedVoters(item, v)})
-				tried = true
+				a.issueVoteCommand("end", item, v, meeting.EndVote{Item: item, Vote: v.ID, CutOff: a.disconnectedVoters(item, v)})
+				issued = true
 			case v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret:
-				soon(l.countSecretVote(item, v))
+				checkWithin(a.countSecretVote(item, v))
 			case v.State == meeting.Cancelled && v.Key != "":
-				l.discardBallots(item, v)
+				a.discardBallots(item, v)
 			}
 		}
 	}
-	if tried || waits {
-		l.commit()
-		soon(retryInterval) // in case the commit failed
+	if issued || extended {
+		a.commit()
+		checkWithin(retryInterval) // in case the commit failed
 	}
-	l.votes.nextCheck = time.Time{}
+	a.votes.nextCheck = time.Time{}
 	if next >= 0 {
-		l.votes.timer.Reset(next)
-		l.votes.nextCheck = l.opt.Now().Add(next)
+		a.votes.timer.Reset(next)
+		a.votes.nextCheck = a.opt.Now().Add(next)
 	}
 }
 
 // connectedPeople returns the people subscribed to an item, except projectors.
-func (l *MeetingActor) connectedPeople(item meeting.ItemID) map[meeting.PersonID]bool {
-	here := map[meeting.PersonID]bool{}
-	if f, ok := l.feeds[protocol.ItemStream(l.id, string(item))]; ok {
-		for r := range f.subscribers.all() {
-			if who := meeting.PersonID(r.Person()); !l.state.IsProjector(who) {
-				here[who] = true
+func (a *MeetingActor) connectedPeople(item meeting.ItemID) map[meeting.PersonID]bool {
+	connected := map[meeting.PersonID]bool{}
+	if f, ok := a.feeds[protocol.ItemStream(a.id, string(item))]; ok {
+		for sub := range f.subscribers.all() {
+			if who := meeting.PersonID(sub.Person()); !a.state.IsProjector(who) {
+				connected[who] = true
 			}
 		}
 	}
-	return here
+	return connected
 }
 
 // disconnectedVoters lists the voters who have not voted and are not connected.
-func (l *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting) (out []meeting.PersonID) {
-	here := l.connectedPeople(item)
+func (a *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting) (out []meeting.PersonID) {
+	connected := a.connectedPeople(item)
 	for _, who := range v.PendingVoters() {
-		if !here[who] {
+		if !connected[who] {
 			out = append(out, who)
 		}
 	}
@@ -171,90 +171,90 @@ func (l *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting)
 }
 
 // issueVoteCommand issues a server command, at most once per vote and deadline.
-func (l *MeetingActor) issueVoteCommand(what string, item meeting.ItemID, v meeting.Voting, cmd meeting.Command) {
-	l.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", what, item, v.ID, v.Deadline.UnixMilli()), meeting.Actor{Server: true}, cmd) // IDs contain no slash
+func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v meeting.Voting, cmd meeting.Command) {
+	a.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", action, item, v.ID, v.Deadline.UnixMilli()), meeting.Actor{Server: true}, cmd) // IDs contain no slash
 }
 
 // issueServerCommand issues a command on behalf of the server. Clients cannot send these.
-func (l *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
+func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd meeting.Command) {
 	(&Command{Key: CommandKey{Client: "room", Command: name}, Actor: by, Payload: cmd, OnResult: func(r Result) {
 		if r.Code != "" {
-			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", l.owner, "code", r.Code)
+			slog.Warn("the server's own command was rejected", "kind", cmd.Kind(), "owner", a.owner, "code", r.Code)
 		}
-	}}).handle(l)
+	}}).handle(a)
 }
 
 // callBallotBox runs f in a new goroutine, one at a time per vote, and handles the request it returns on the actor's
 // goroutine.
-func (l *MeetingActor) callBallotBox(name string, f func(ctx context.Context) request) {
-	if l.opt.BallotBox == nil || l.votes.busy[name] {
+func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) request) {
+	if a.opt.BallotBox == nil || a.votes.busy[name] {
 		return
 	}
-	l.votes.busy[name] = true
-	l.votes.wg.Go(func() {
-		r := f(l.votes.ctx)
+	a.votes.busy[name] = true
+	a.votes.wg.Go(func() {
+		r := f(a.votes.ctx)
 		// An error means shutdown; the call is repeated after the restart.
-		_ = l.send(l.votes.ctx, funcRequest(func() {
-			delete(l.votes.busy, name)
-			r.handle(l)
+		_ = a.send(a.votes.ctx, funcRequest(func() {
+			delete(a.votes.busy, name)
+			r.handle(a)
 		}))
 	})
 }
 
 // countSecretVote counts a closed secret vote once all issued ballots have arrived or the wait has timed out. It
 // returns the delay until the next check.
-func (l *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) time.Duration {
-	name := VoteName(l.id, item, v.ID)
-	since, ok := l.votes.waitingSince[name]
+func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) time.Duration {
+	name := VoteName(a.id, item, v.ID)
+	since, ok := a.votes.waitingSince[name]
 	if !ok {
 		since = time.Now()
-		l.votes.waitingSince[name] = since
+		a.votes.waitingSince[name] = since
 	}
-	waits := time.Since(since) < lateBallotTimeout
-	l.callBallotBox(name, func(ctx context.Context) request {
-		if waits && v.Voted.Len() > 0 {
-			if n, err := l.opt.BallotBox.Count(ctx, name); err != nil || n < v.Voted.Len() {
+	stillWaiting := time.Since(since) < lateBallotTimeout
+	a.callBallotBox(name, func(ctx context.Context) request {
+		if stillWaiting && v.Voted.Len() > 0 {
+			if n, err := a.opt.BallotBox.Count(ctx, name); err != nil || n < v.Voted.Len() {
 				return funcRequest(func() {})
 			}
 		}
-		list, err := l.opt.BallotBox.Seal(ctx, name)
+		list, err := a.opt.BallotBox.Seal(ctx, name)
 		return funcRequest(func() {
 			if err != nil {
-				l.logAndRetry("secret ballots not counted", name, err)
+				a.logAndRetry("cannot count secret ballots", name, err)
 				return
 			}
-			delete(l.votes.waitingSince, name)
-			l.issueVoteCommand("count", item, v, meeting.CountVote{Item: item, Vote: v.ID, Name: name, List: list})
+			delete(a.votes.waitingSince, name)
+			a.issueVoteCommand("count", item, v, meeting.CountVote{Item: item, Vote: v.ID, Name: name, List: list})
 		})
 	})
-	if waits {
+	if stillWaiting {
 		return ballotPollInterval
 	}
 	return retryInterval
 }
 
 // discardBallots destroys the ballots of a cancelled vote.
-func (l *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
-	name := VoteName(l.id, item, v.ID)
-	delete(l.votes.waitingSince, name) // stop waiting for ballots
-	if l.votes.discarded[name] {
+func (a *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
+	name := VoteName(a.id, item, v.ID)
+	delete(a.votes.waitingSince, name) // stop waiting for ballots
+	if a.votes.discarded[name] {
 		return
 	}
-	l.callBallotBox(name, func(ctx context.Context) request {
-		err := l.opt.BallotBox.Discard(ctx, name)
+	a.callBallotBox(name, func(ctx context.Context) request {
+		err := a.opt.BallotBox.Discard(ctx, name)
 		return funcRequest(func() {
 			if err != nil {
-				l.logAndRetry("the ballots of a cancelled vote are still there", name, err)
+				a.logAndRetry("cannot destroy the ballots of a cancelled vote", name, err)
 				return
 			}
-			l.votes.discarded[name] = true
+			a.votes.discarded[name] = true
 		})
 	})
 }
 
-func (l *MeetingActor) logAndRetry(what, name string, err error) {
-	slog.Error(what, "vote", name, "err", err)
-	l.votes.timer.Reset(retryInterval)
+func (a *MeetingActor) logAndRetry(message, name string, err error) {
+	slog.Error(message, "vote", name, "err", err)
+	a.votes.timer.Reset(retryInterval)
 }
 
 // hasPendingVote reports whether a meeting must keep running to close or count a vote, even without clients.
@@ -287,19 +287,19 @@ type VoteView struct {
 }
 
 // Vote returns a vote as person may see it. ok is false if it does not exist or is hidden from them.
-func (h *Registry) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
-	var seen VoteView
+func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
+	var view VoteView
 	var found bool
-	err = h.query(ctx, id, func(l *MeetingActor) {
-		seen, found = voteViewFor(l.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
-		if seen.CanManage {
-			seen.Connected = slices.Sorted(maps.Keys(l.connectedPeople(meeting.ItemID(item))))
+	err = reg.query(ctx, id, func(actor *MeetingActor) {
+		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
+		if view.CanManage {
+			view.Connected = slices.Sorted(maps.Keys(actor.connectedPeople(meeting.ItemID(item))))
 		}
 	})
 	if err != nil {
 		return s, false, err
 	}
-	return seen, found, nil
+	return view, found, nil
 }
 
 func voteViewFor(s meeting.State, who meeting.PersonID, item meeting.ItemID, vote meeting.VoteID) (out VoteView, ok bool) {
@@ -314,15 +314,15 @@ func voteViewFor(s meeting.State, who meeting.PersonID, item meeting.ItemID, vot
 	if b, voted := s.Choice(item, vote, who); voted {
 		out.OwnBallot = &b
 	}
-	kept := s.Sealed[item].Votes[vote]
+	sealed := s.Sealed[item].Votes[vote]
 	switch {
 	case out.Voting.State == meeting.Announced:
 		r := out.Voting.Result
 		out.Result, out.Digest = &r, out.Voting.Digest
 	case out.Voting.State == meeting.Tallied && out.CanManage:
-		out.Result, out.Digest = &kept.Result, kept.Digest
+		out.Result, out.Digest = &sealed.Result, sealed.Digest
 		if out.Voting.Plan.InAdvance && out.Voting.Plan.Poll.Mode == poll.NamedAfterResult {
-			out.Voting.Choices = kept.Choices // needed to summarize the written opinions
+			out.Voting.Choices = sealed.Choices // needed to summarize the written opinions
 		}
 	}
 	return out, true
@@ -330,37 +330,37 @@ func voteViewFor(s meeting.State, who meeting.PersonID, item meeting.ItemID, vot
 
 // NotifyBallotCast notifies a meeting that an anonymous ballot arrived, so that an auto-closing vote can close on the
 // last one.
-func (h *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string) error {
-	return h.withActor(ctx, id, false, func(l *MeetingActor) error { return h.closeIfAllVoted(ctx, l, item, vote) })
+func (reg *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string) error {
+	return reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return reg.closeIfAllVoted(ctx, actor, item, vote) })
 }
 
-func (h *Registry) closeIfAllVoted(ctx context.Context, l *MeetingActor, item, vote string) error {
+func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, item, vote string) error {
 	var v meeting.Voting
-	err := l.call(ctx, func() { v, _ = l.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
+	err := actor.call(ctx, func() { v, _ = actor.state.Contents[meeting.ItemID(item)].FindVote(meeting.VoteID(vote)) })
 	if err != nil || v.State != meeting.Polling || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
 		return err
 	}
-	n, err := h.opt.BallotBox.Count(ctx, VoteName(l.id, meeting.ItemID(item), v.ID))
+	n, err := reg.opt.BallotBox.Count(ctx, VoteName(actor.id, meeting.ItemID(item), v.ID))
 	if err != nil || n < v.Voted.Len() {
 		return err
 	}
-	return l.send(ctx, funcRequest(func() {
-		now, _ := l.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
-		if now.Voted.Len() != v.Voted.Len() || len(now.PendingVoters()) > 0 {
+	return actor.send(ctx, funcRequest(func() {
+		current, _ := actor.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
+		if current.Voted.Len() != v.Voted.Len() || len(current.PendingVoters()) > 0 {
 			return // a voter was admitted meanwhile; their ballot will close the vote
 		}
-		l.issueVoteCommand("full", meeting.ItemID(item), v, meeting.EndVote{Item: meeting.ItemID(item), Vote: v.ID, Full: true})
+		actor.issueVoteCommand("full", meeting.ItemID(item), v, meeting.EndVote{Item: meeting.ItemID(item), Vote: v.ID, Full: true})
 	}))
 }
 
 // checkVoteKey refuses, with a retryable error, to open a secret vote without a key. That happens if the vote became
 // secret after the key lookup.
-func (l *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
+func (a *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
 	open, ok := c.(meeting.OpenVote)
 	if !ok || open.Key != "" {
 		return nil
 	}
-	v, ok := l.batch.state.Contents[open.Item].FindVote(open.Vote)
+	v, ok := a.batch.state.Contents[open.Item].FindVote(open.Vote)
 	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.Posed {
 		return nil
 	}
@@ -368,21 +368,21 @@ func (l *MeetingActor) checkVoteKey(c meeting.Command) *meeting.Refusal {
 }
 
 // withVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
-func (h *Registry) withVoteKey(ctx context.Context, l *MeetingActor, c meeting.OpenVote, who meeting.PersonID) (meeting.OpenVote, error) {
+func (reg *Registry) withVoteKey(ctx context.Context, actor *MeetingActor, c meeting.OpenVote, who meeting.PersonID) (meeting.OpenVote, error) {
 	c.Key = ""
 	var secret bool
-	err := l.call(ctx, func() {
-		s, _ := voteViewFor(l.state, who, c.Item, c.Vote)
+	err := actor.call(ctx, func() {
+		s, _ := voteViewFor(actor.state, who, c.Item, c.Vote)
 		v := s.Voting
 		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.Posed)
 	})
 	if err != nil || !secret {
 		return c, err
 	}
-	if h.opt.BallotBox == nil {
+	if reg.opt.BallotBox == nil {
 		return c, &meeting.Refusal{Code: meeting.BadState, What: "ballot box"}
 	}
-	key, err := h.opt.BallotBox.Key(ctx, VoteName(l.id, c.Item, c.Vote))
+	key, err := reg.opt.BallotBox.Key(ctx, VoteName(actor.id, c.Item, c.Vote))
 	c.Key = base64.StdEncoding.EncodeToString(key)
 	return c, err
 }

@@ -22,7 +22,7 @@ type fakeBallotBox struct {
 	sealed    int
 	discarded []string
 	broken    bool
-	counting  func(n int) // called while n ballots are being counted
+	onCount   func(n int) // called while n ballots are being counted
 }
 
 var errBroken = errors.New("the box is broken")
@@ -55,7 +55,7 @@ func (b *fakeBallotBox) Seal(ctx context.Context, _ string) ([]poll.ListedBallot
 
 func (b *fakeBallotBox) Count(context.Context, string) (int, error) {
 	b.mu.Lock()
-	n, meanwhile, broken := len(b.ballots), b.counting, b.broken
+	n, meanwhile, broken := len(b.ballots), b.onCount, b.broken
 	b.mu.Unlock()
 	if broken {
 		return 0, errBroken
@@ -81,66 +81,66 @@ func listedBallot(token byte, mark int) poll.ListedBallot {
 }
 
 // openVote prepares and opens vote v1 of item i1. The voters are head, deputy and member.
-func (p *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
-	p.t.Helper()
+func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
+	fx.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
 		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
 	if change != nil {
 		change(&plan)
 	}
-	p.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
-	p.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1", Key: "forged"})
+	fx.mustDo("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
+	fx.mustDo("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1", Key: "forged"})
 }
 
-func (p *fixture) cast(who string, mark int) {
-	p.t.Helper()
-	p.mustDo(who, "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}})
+func (fx *fixture) cast(who string, mark int) {
+	fx.t.Helper()
+	fx.mustDo(who, "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{mark}}})
 }
 
-func (p *fixture) voteView(who string) engine.VoteView {
-	p.t.Helper()
-	s, ok, err := p.registry.Vote(context.Background(), who, "m1", "i1", "v1")
+func (fx *fixture) voteView(who string) engine.VoteView {
+	fx.t.Helper()
+	s, ok, err := fx.registry.Vote(context.Background(), who, "m1", "i1", "v1")
 	if err != nil || !ok {
-		p.t.Fatalf("the vote is not there for %s: %v", who, err)
+		fx.t.Fatalf("the vote is not there for %s: %v", who, err)
 	}
 	return s
 }
 
-func minute(p *meeting.VotePlan) { p.Seconds = 60 }
+func withOneMinuteLimit(p *meeting.VotePlan) { p.Seconds = 60 }
 
 func TestVoteEndsByItself(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		r := p.join("member", "item/m1/i1")
-		p.openVote(poll.NamedAfterResult, minute)
-		p.cast("member", 0)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		r := fx.join("member", "item/m1/i1")
+		fx.openVote(poll.NamedAfterResult, withOneMinuteLimit)
+		fx.cast("member", 0)
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Fatalf("%s after 59 seconds", s.Voting.State)
 		}
 		time.Sleep(time.Second)
 		synctest.Wait()
-		s := p.voteView("head")
+		s := fx.voteView("head")
 		if s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil || s.Result.For != 1 {
 			t.Errorf("%+v", s)
 		}
-		if s := p.voteView("member"); s.Result != nil || s.OwnBallot == nil || s.OwnBallot.Marks[0] != 0 {
+		if s := fx.voteView("member"); s.Result != nil || s.OwnBallot == nil || s.OwnBallot.Marks[0] != 0 {
 			t.Errorf("the member, before the announcement: %+v", s)
 		}
-		if s := p.voteView("deputy"); s.OwnBallot != nil || s.Voting.Choices.Len() > 0 {
+		if s := fx.voteView("deputy"); s.OwnBallot != nil || s.Voting.Choices.Len() > 0 {
 			t.Errorf("the deputy: %+v", s)
 		}
 		last := withoutPresence(r.take(t))
 		if n := len(last); n < 2 || !strings.Contains(string(last[n-2].Body), "vote.closed") || last[n-2].By != "" {
 			t.Errorf("the room was told %q", describe(last))
 		}
-		p.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
-		if s := p.voteView("deputy"); s.Result == nil || s.Voting.Choices.Len() != 1 {
+		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
+		if s := fx.voteView("deputy"); s.Result == nil || s.Voting.Choices.Len() != 1 {
 			t.Errorf("the deputy, after it: %+v", s)
 		}
-		p.checkSameAfterRestart(p.crash)
+		fx.checkSameAfterRestart(fx.crash)
 	})
 }
 
@@ -148,32 +148,32 @@ func TestVoteEndsByItself(t *testing.T) {
 func TestVoteEndsAfterARestart(t *testing.T) {
 	for name, away := range map[string]time.Duration{"in time": 10 * time.Second, "over it": time.Hour} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.openSitting()
-				p.openVote(poll.NamedLive, minute)
-				p.cast("head", 0)
-				p.registry.Close()
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.openSitting()
+				fx.openVote(poll.NamedLive, withOneMinuteLimit)
+				fx.cast("head", 0)
+				fx.registry.Close()
 				time.Sleep(away)
-				before := p.log.Appends() // expired votes end while the registry opens
-				p.open()
+				before := fx.log.Appends() // expired votes end while the registry opens
+				fx.open()
 				if away < time.Minute {
 					time.Sleep(time.Minute - away - time.Second)
 					synctest.Wait()
-					if p.log.Appends() != before {
+					if fx.log.Appends() != before {
 						t.Fatal("it ended early")
 					}
 				}
 				time.Sleep(9 * time.Second)
 				synctest.Wait()
 				if away > time.Minute {
-					p.cast("member", 0) // the ballot that the client queued while the server was down
+					fx.cast("member", 0) // the ballot that the client queued while the server was down
 				}
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
-				if p.log.Appends() == before {
+				if fx.log.Appends() == before {
 					t.Fatal("nothing ended it")
 				}
-				if s := p.voteView("head"); s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil {
+				if s := fx.voteView("head"); s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil {
 					t.Errorf("%+v", s.Voting)
 				}
 			})
@@ -182,19 +182,19 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 }
 
 func TestExtendedVoteEndsLater(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.NamedLive, minute)
-		p.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.NamedLive, withOneMinuteLimit)
+		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(2 * time.Minute)})
 		time.Sleep(119 * time.Second)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Fatal("it ended at its old time")
 		}
-		p.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
+		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
 		time.Sleep(24 * time.Hour)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Error("it ended without a limit")
 		}
 	})
@@ -202,94 +202,94 @@ func TestExtendedVoteEndsLater(t *testing.T) {
 
 // A disconnected voter keeps the vote open; a connected voter who does not vote does not.
 func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.join("head", "item/m1/i1")
-		deputy := p.join("deputy", "item/m1/i1")
-		p.join("member", "item/m1/i1")
-		p.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
-		p.cast("head", 0)
-		p.registry.UnsubscribeAll(deputy)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.join("head", "item/m1/i1")
+		deputy := fx.join("deputy", "item/m1/i1")
+		fx.join("member", "item/m1/i1")
+		fx.openVote(poll.NamedLive, func(plan *meeting.VotePlan) { plan.Seconds, plan.WaitForOffline = 60, true })
+		fx.cast("head", 0)
+		fx.registry.UnsubscribeAll(deputy)
 		time.Sleep(time.Hour)
 		synctest.Wait()
-		s := p.voteView("head")
+		s := fx.voteView("head")
 		if s.Voting.State != meeting.Polling || !slices.Equal(s.Voting.OfflineVoters, []meeting.PersonID{"deputy"}) {
 			t.Fatalf("%s, held for %v", s.Voting.State, s.Voting.OfflineVoters)
 		}
-		p.join("deputy", "item/m1/i1")
-		p.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(time.Minute)})
+		fx.join("deputy", "item/m1/i1")
+		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(time.Minute)})
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
 			t.Errorf("%s with everybody there", s.Voting.State)
 		}
 	})
 }
 
 func TestVoteEndIsRetriedAfterFullDisk(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.NamedLive, minute)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.NamedLive, withOneMinuteLimit)
 		for range 3 {
-			p.log.FailNext(engine.ErrStorageFull)
+			fx.log.FailNext(engine.ErrStorageFull)
 		}
 		time.Sleep(61 * time.Second)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Polling {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Fatalf("%s, and nothing of it is kept", s.Voting.State)
 		}
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.Tallied {
+		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
 			t.Errorf("%s", s.Voting.State)
 		}
 	})
 }
 
 func TestSecretVoteIsCounted(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.Secret, nil)
-		if s := p.voteView("head"); s.Voting.Key != "a2V5IG9mIG0xL2kxL3Yx" { // "key of m1/i1/v1"
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.Secret, nil)
+		if s := fx.voteView("head"); s.Voting.Key != "a2V5IG9mIG0xL2kxL3Yx" { // "key of m1/i1/v1"
 			t.Errorf("the key is %q", s.Voting.Key)
 		}
 		for _, who := range []string{"head", "deputy", "member"} {
-			p.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+			fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
-		p.box.put(listedBallot(7, 0), listedBallot(3, 1))
-		p.box.fail(true)
-		p.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+		fx.box.put(listedBallot(7, 0), listedBallot(3, 1))
+		fx.box.fail(true)
+		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		synctest.Wait()
-		if s := p.voteView("head"); s.Voting.State != meeting.PollClosed {
+		if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 			t.Fatalf("%s of a broken box", s.Voting.State)
 		}
-		p.crash() // it goes on after a restart
-		p.box.fail(false)
+		fx.crash() // it goes on after a restart
+		fx.box.fail(false)
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
-		s := p.voteView("head")
+		s := fx.voteView("head")
 		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.Silent != 1 || s.Result.Reason != poll.TiedSecret {
 			t.Fatalf("%s %+v", s.Voting.State, s.Result)
 		}
 		if want := poll.Digest("m1/i1/v1", []poll.ListedBallot{listedBallot(3, 1), listedBallot(7, 0)}); s.Digest != want {
 			t.Errorf("digest %s, want %s", s.Digest, want)
 		}
-		for stream, v := range p.view("head", "m1") {
+		for stream, v := range fx.view("head", "m1") {
 			if text := string(v.Snapshot); strings.Contains(text, "0700000000") || strings.Contains(text, `"cast":`) {
 				t.Errorf("%s tells too early: %s", stream, text)
 			}
 		}
-		p.checkSameAfterRestart(p.reopen)
-		if p.box.sealed != 1 {
-			t.Errorf("counted %d times", p.box.sealed)
+		fx.checkSameAfterRestart(fx.reopen)
+		if fx.box.sealed != 1 {
+			t.Errorf("counted %d times", fx.box.sealed)
 		}
 	})
 }
 
 // Two votes whose item and vote IDs concatenate to the same string are both closed and counted.
 func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.SetCommittee)
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
 			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
@@ -297,17 +297,17 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 			item meeting.ItemID
 			vote meeting.VoteID
 		}{{"a", "b-c"}, {"a-b", "c"}} {
-			p.mustDo("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: string(at.item)}})
-			p.mustDo("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
-			p.mustDo("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
-			p.mustDo("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
-			p.mustDo("head", "m1", meeting.CloseVote{Item: at.item, Vote: at.vote})
+			fx.mustDo("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: string(at.item)}})
+			fx.mustDo("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
+			fx.mustDo("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
+			fx.mustDo("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
+			fx.mustDo("head", "m1", meeting.CloseVote{Item: at.item, Vote: at.vote})
 			synctest.Wait()
-			s, _, err := p.registry.Vote(context.Background(), "head", "m1", string(at.item), string(at.vote))
+			s, _, err := fx.registry.Vote(context.Background(), "head", "m1", string(at.item), string(at.vote))
 			if err != nil || s.Voting.State != meeting.Tallied {
 				t.Fatalf("the vote %s of %s is %s: %v", at.vote, at.item, s.Voting.State, err)
 			}
-			p.mustDo("head", "m1", meeting.AnnounceVote{Item: at.item, Vote: at.vote})
+			fx.mustDo("head", "m1", meeting.AnnounceVote{Item: at.item, Vote: at.vote})
 		}
 	})
 }
@@ -317,28 +317,28 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	for name, meanwhile := range map[string]func(*fixture){"": func(*fixture) {}, "after a power cut": (*fixture).crash} {
 		t.Run(name, func(t *testing.T) {
-			withFixture(t, func(t *testing.T, p *fixture) {
-				p.openSitting()
-				p.openVote(poll.Secret, nil)
+			withFixture(t, func(t *testing.T, fx *fixture) {
+				fx.openSitting()
+				fx.openVote(poll.Secret, nil)
 				for _, who := range []string{"head", "deputy", "member"} {
-					p.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+					fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 				}
-				p.box.put(listedBallot(1, 0))
-				p.box.fail(true) // this does not reflect ballots in flight
-				p.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+				fx.box.put(listedBallot(1, 0))
+				fx.box.fail(true) // this does not reflect ballots in flight
+				fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				time.Sleep(2 * time.Second)
-				p.box.fail(false)
-				meanwhile(p)
-				p.box.put(listedBallot(2, 0))
+				fx.box.fail(false)
+				meanwhile(fx)
+				fx.box.put(listedBallot(2, 0))
 				time.Sleep(2 * time.Second)
 				synctest.Wait()
-				if s := p.voteView("head"); s.Voting.State != meeting.PollClosed {
+				if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 					t.Fatalf("%s with a ballot on its way", s.Voting.State)
 				}
-				p.box.put(listedBallot(3, 0))
+				fx.box.put(listedBallot(3, 0))
 				time.Sleep(time.Second)
 				synctest.Wait()
-				if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
+				if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 3 {
 					t.Errorf("%s %+v", s.Voting.State, s.Result)
 				}
 			})
@@ -347,26 +347,26 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 }
 
 func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose = true })
-		come := func(token byte) {
-			p.box.put(listedBallot(token, 0))
-			if err := p.registry.NotifyBallotCast(context.Background(), "m1", "i1", "v1"); err != nil {
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose = true })
+		castBallot := func(token byte) {
+			fx.box.put(listedBallot(token, 0))
+			if err := fx.registry.NotifyBallotCast(context.Background(), "m1", "i1", "v1"); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
 		}
-		p.mustDo("head", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
-		come(1)
-		p.mustDo("deputy", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
-		p.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
-		come(2) // one is still on its way
-		if s := p.voteView("head"); s.Voting.State != meeting.Polling {
+		fx.mustDo("head", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		castBallot(1)
+		fx.mustDo("deputy", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		fx.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+		castBallot(2) // one is still on its way
+		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 			t.Fatalf("%s with a ballot on its way", s.Voting.State)
 		}
-		come(3)
-		if s := p.voteView("head"); s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedAllVoted || s.Result.For != 3 {
+		castBallot(3)
+		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedAllVoted || s.Result.For != 3 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
 	})
@@ -374,83 +374,83 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 
 // A voter admitted while the last ballot is being counted can still vote, and that ballot closes the vote.
 func TestAutoCloseWaitsForLateVoter(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.AllowLate = true, true })
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.AllowLate = true, true })
 		for _, who := range []string{"head", "deputy", "member"} {
-			p.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+			fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
-		p.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
-		p.box.counting = func(n int) {
+		fx.mustDo("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
+		fx.box.onCount = func(n int) {
 			if n == 3 {
-				p.mustDo("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
+				fx.mustDo("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 			}
 		}
 		for token := range byte(4) {
-			if s := p.voteView("head"); s.Voting.State != meeting.Polling {
+			if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
 				t.Fatalf("%s with %d ballots of 4", s.Voting.State, token)
 			}
-			p.box.put(listedBallot(token, 0))
-			if err := p.registry.NotifyBallotCast(context.Background(), "m1", "i1", "v1"); err != nil {
+			fx.box.put(listedBallot(token, 0))
+			if err := fx.registry.NotifyBallotCast(context.Background(), "m1", "i1", "v1"); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
 		}
-		if s := p.voteView("head"); s.Voting.Cause != meeting.ClosedAllVoted || s.Result == nil || s.Result.For != 4 {
+		if s := fx.voteView("head"); s.Voting.Cause != meeting.ClosedAllVoted || s.Result == nil || s.Result.For != 4 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
 	})
 }
 
 func TestBallotsOfACancelledVoteAreDestroyed(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.Secret, nil)
-		p.box.fail(true)
-		p.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Nhầm câu hỏi"})
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.Secret, nil)
+		fx.box.fail(true)
+		fx.mustDo("head", "m1", meeting.CancelVote{Item: "i1", Vote: "v1", Reason: "Nhầm câu hỏi"})
 		time.Sleep(5 * time.Second)
-		p.box.fail(false)
+		fx.box.fail(false)
 		time.Sleep(5 * time.Second)
 		synctest.Wait()
-		if !slices.Equal(p.box.discarded, []string{"m1/i1/v1"}) {
-			t.Errorf("destroyed %v", p.box.discarded)
+		if !slices.Equal(fx.box.discarded, []string{"m1/i1/v1"}) {
+			t.Errorf("destroyed %v", fx.box.discarded)
 		}
 	})
 }
 
 // An item has two log streams: a readable one, and a sealed one that clients cannot subscribe to.
 func TestSealedStreamCannotBeAskedFor(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.NamedAfterResult, nil)
-		p.cast("member", 1)
-		r := p.join("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.NamedAfterResult, nil)
+		fx.cast("member", 1)
+		r := fx.join("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
 		for _, m := range r.take(t) {
 			if m.Code == "" || len(m.Snapshot) > 0 {
 				t.Errorf("%s %s %s", m.Type, m.Stream, m.Snapshot)
 			}
 		}
-		if res := p.do("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}); len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
+		if res := fx.do("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}); len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
 			t.Errorf("the client is to wait for %v", res.Positions)
 		}
 	})
 }
 
 func TestVoteIsForItsAudience(t *testing.T) {
-	withFixture(t, func(t *testing.T, p *fixture) {
-		p.openSitting()
-		p.openVote(poll.NamedLive, nil)
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.openSitting()
+		fx.openVote(poll.NamedLive, nil)
 		for who, want := range map[string]bool{"head": true, "guest": true, "outsider": false, "nobody": false} {
-			if _, ok, err := p.registry.Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
+			if _, ok, err := fx.registry.Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
 				t.Errorf("%s: %v, %v", who, ok, err)
 			}
 		}
 		for _, at := range [][3]string{{"m1", "i1", "none"}, {"m1", "none", "v1"}, {"none", "i1", "v1"}, {"m 1", "i1", "v1"}} {
-			if _, ok, err := p.registry.Vote(context.Background(), "head", at[0], at[1], at[2]); ok || err != nil {
+			if _, ok, err := fx.registry.Vote(context.Background(), "head", at[0], at[1], at[2]); ok || err != nil {
 				t.Errorf("%v: %v, %v", at, ok, err)
 			}
 		}
-		if s := p.voteView("guest"); s.MayVote || s.CanManage {
+		if s := fx.voteView("guest"); s.MayVote || s.CanManage {
 			t.Errorf("%+v", s)
 		}
 	})
@@ -459,16 +459,16 @@ func TestVoteIsForItsAudience(t *testing.T) {
 // Two chairs open and close a vote concurrently while members vote. Every acknowledged ballot is counted.
 func TestOpenAndCloseAtOnce(t *testing.T) {
 	for range 20 {
-		withFixture(t, func(t *testing.T, p *fixture) {
-			p.openSitting()
-			p.openVote(poll.NamedAfterResult, nil)
+		withFixture(t, func(t *testing.T, fx *fixture) {
+			fx.openSitting()
+			fx.openVote(poll.NamedAfterResult, nil)
 			var wait []<-chan engine.Result
 			for _, who := range []string{"head", "deputy", "member"} {
-				wait = append(wait, p.send(p.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))
-				p.send(p.key("head"), "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
+				wait = append(wait, fx.send(fx.key(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))
+				fx.send(fx.key("head"), "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				if who == "deputy" {
-					p.send(p.key("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
-					p.send(p.key("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+					fx.send(fx.key("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
+					fx.send(fx.key("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				}
 			}
 			counted := 0
@@ -477,7 +477,7 @@ func TestOpenAndCloseAtOnce(t *testing.T) {
 					counted++
 				}
 			}
-			if s := p.voteView("head"); s.Result == nil || s.Result.Cast != counted || counted != 2 {
+			if s := fx.voteView("head"); s.Result == nil || s.Result.Cast != counted || counted != 2 {
 				t.Errorf("%d acknowledged, %+v", counted, s.Result)
 			}
 		})

@@ -62,17 +62,17 @@ func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
 // A command does not run before a delayed earlier one.
 func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 	s := newService(privatenotes.NewMemoryStore())
-	keep := func(id, after string, page int) error {
+	savePage := func(id, after string, page int) error {
 		_, err := s.Submit(t.Context(), privatenotes.Command{
 			BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, After: after,
 			Payload: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}},
 		})
 		return err
 	}
-	if err := keep("k2", "k1", 9); !errors.Is(err, privatenotes.ErrOutOfOrder) {
+	if err := savePage("k2", "k1", 9); !errors.Is(err, privatenotes.ErrOutOfOrder) {
 		t.Fatalf("it overtook the first: %v", err)
 	}
-	if err := errors.Join(keep("k1", "", 5), keep("k2", "k1", 9)); err != nil || lastPage(t, s, "d") != 9 {
+	if err := errors.Join(savePage("k1", "", 5), savePage("k2", "k1", 9)); err != nil || lastPage(t, s, "d") != 9 {
 		t.Errorf("%v, last read at %d", err, lastPage(t, s, "d"))
 	}
 }

@@ -68,8 +68,8 @@ func TestPositionsAreCompacted(t *testing.T) {
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
 	savePosition(t, s, "one more", "d0", 499)
-	if told := r.take(); len(told) != 1 || told[0].Seq != turns+26+1 {
-		t.Errorf("told %+v", told)
+	if received := r.take(); len(received) != 1 || received[0].Seq != turns+26+1 {
+		t.Errorf("told %+v", received)
 	}
 }
 

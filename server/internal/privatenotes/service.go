@@ -18,23 +18,23 @@ import (
 const (
 	writeTimeout       = 10 * time.Second // a slower disk is considered failed
 	snapshotInterval   = 500              // entries between snapshots
-	maxCachedBooks     = 300              // above this, books without subscribers are evicted
-	evictionSampleSize = 32               // books examined per eviction
-	maxPendingResults  = 200              // no-op results per book that may wait for the next write
+	maxCachedNotebooks = 300              // above this, notebooks without subscribers are evicted
+	evictionSampleSize = 32               // notebooks examined per eviction
+	maxPendingResults  = 200              // no-op results per notebook that may wait for the next write
 )
 
-// Meetings provides what a book's owner may know about a meeting.
+// Meetings provides what a notebook's owner may know about a meeting.
 type Meetings interface {
 	// PageBounds reports whether the person takes part in the meeting, and returns the page bounds of a document only
 	// if they may see it.
-	PageBounds(ctx context.Context, person, meeting, item, document string) (on ink.PageBounds, isParticipant bool, err error)
+	PageBounds(ctx context.Context, person, meeting, item, document string) (bounds ink.PageBounds, isParticipant bool, err error)
 }
 
 // Epoch identifies the tenant's current event history.
 type Epoch interface {
 	Name() string
 	// HandleClientAhead is called when a subscriber's position is beyond the end of the stream.
-	HandleClientAhead(person string, at protocol.Position, have uint64)
+	HandleClientAhead(person string, at protocol.Position, logSeq uint64)
 	// CommonPrefix returns how much of another epoch's stream this epoch contains, or nil if unknown.
 	CommonPrefix(person string, at protocol.Position) *protocol.Position
 }
@@ -54,16 +54,16 @@ type Config struct {
 	Log      *slog.Logger
 }
 
-// Service manages the books. It is safe for concurrent use.
+// Service manages the notebooks. It is safe for concurrent use.
 type Service struct {
 	config Config
 
-	mu    sync.Mutex
-	books map[BookID]*book
+	mu        sync.Mutex
+	notebooks map[BookID]*notebook
 }
 
-// book is the in-memory state of one person's notes in one meeting.
-type book struct {
+// notebook is the in-memory state of one person's notes in one meeting.
+type notebook struct {
 	id   BookID
 	refs int // calls in progress; guarded by Service.mu
 
@@ -71,7 +71,7 @@ type book struct {
 	loaded      bool
 	state       notes.State
 	seq         uint64
-	lastAt      time.Time
+	lastEventAt time.Time
 	recent      []protocol.Event
 	unsaved     int
 	subscribers map[Subscriber]struct{}
@@ -89,17 +89,17 @@ func New(config Config) *Service {
 	if config.Log == nil {
 		config.Log = slog.New(slog.DiscardHandler)
 	}
-	return &Service{config: config, books: map[BookID]*book{}}
+	return &Service{config: config, notebooks: map[BookID]*notebook{}}
 }
 
-// withBook loads a book if needed and runs f with exclusive access to it.
-func (s *Service) withBook(ctx context.Context, id BookID, f func(*book) error) error {
+// withNotebook loads a notebook if needed and runs f with exclusive access to it.
+func (s *Service) withNotebook(ctx context.Context, id BookID, f func(*notebook) error) error {
 	s.mu.Lock()
-	b, ok := s.books[id]
+	b, ok := s.notebooks[id]
 	if !ok {
 		s.evict()
-		b = &book{id: id, subscribers: map[Subscriber]struct{}{}, lastPositionSeq: map[meeting.LayerID]uint64{}}
-		s.books[id] = b
+		b = &notebook{id: id, subscribers: map[Subscriber]struct{}{}, lastPositionSeq: map[meeting.LayerID]uint64{}}
+		s.notebooks[id] = b
 	}
 	b.refs++
 	s.mu.Unlock()
@@ -118,15 +118,15 @@ func (s *Service) withBook(ctx context.Context, id BookID, f func(*book) error) 
 	return f(b)
 }
 
-// evict removes unused books from a full cache. It examines only a random sample: in a large meeting all books are in
+// evict removes unused notebooks from a full cache. It examines only a random sample: in a large meeting all notebooks are in
 // use, and full scans would take quadratic time.
 func (s *Service) evict() {
-	if len(s.books) < maxCachedBooks {
+	if len(s.notebooks) < maxCachedNotebooks {
 		return
 	}
-	left := evictionSampleSize
-	for id, b := range s.books {
-		if left--; left < 0 {
+	remaining := evictionSampleSize
+	for id, b := range s.notebooks {
+		if remaining--; remaining < 0 {
 			return
 		}
 		if b.refs > 0 || !b.mu.TryLock() {
@@ -134,16 +134,16 @@ func (s *Service) evict() {
 		}
 		if len(b.subscribers) == 0 {
 			s.saveSnapshot(b)
-			delete(s.books, id)
+			delete(s.notebooks, id)
 		}
 		b.mu.Unlock()
-		if len(s.books) < maxCachedBooks {
+		if len(s.notebooks) < maxCachedNotebooks {
 			return
 		}
 	}
 }
 
-func (s *Service) load(ctx context.Context, b *book) error {
+func (s *Service) load(ctx context.Context, b *notebook) error {
 	saved, err := s.config.Store.Load(ctx, b.id, notes.ReducerVersion)
 	if err != nil {
 		return fmt.Errorf("load notes: %w", err)
@@ -177,7 +177,7 @@ func (s *Service) load(ctx context.Context, b *book) error {
 }
 
 // trackPosition marks a document's previous reading position entry as obsolete if e is a new one.
-func (b *book) trackPosition(e notes.Event, seq uint64) {
+func (b *notebook) trackPosition(e notes.Event, seq uint64) {
 	if _, ok := e.Body.(notes.PositionSaved); !ok {
 		return
 	}
@@ -188,31 +188,33 @@ func (b *book) trackPosition(e notes.Event, seq uint64) {
 }
 
 // addRecent buffers an entry for clients that resume.
-func (b *book) addRecent(e Entry) protocol.Event {
+func (b *notebook) addRecent(e Entry) protocol.Event {
 	if len(b.recent) >= 2*protocol.MaxResume {
 		b.recent = append(b.recent[:0:0], b.recent[len(b.recent)-protocol.MaxResume:]...)
 	}
 	event := protocol.Event{Seq: e.Seq, Command: e.Command, At: e.At, By: b.id.Person, Body: e.Body}
 	b.recent = append(b.recent, event)
-	if e.At.After(b.lastAt) {
-		b.lastAt = e.At
+	if e.At.After(b.lastEventAt) {
+		b.lastEventAt = e.At
 	}
 	return event
 }
 
-// Subscribe sends r the missed events or a snapshot of its person's book, and then every new event.
-func (s *Service) Subscribe(ctx context.Context, r Subscriber, at protocol.Position) error {
+// Subscribe sends sub the missed events or a snapshot of its person's notebook, and then every new event.
+func (s *Service) Subscribe(ctx context.Context, sub Subscriber, at protocol.Position) error {
 	name, ok := protocol.ParseStream(at.Stream)
-	refuse := func(code string) { r.Send(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: code}) }
+	refuse := func(code string) {
+		sub.Send(protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: code})
+	}
 	if !ok || !name.Private {
 		refuse(protocol.CodeNotFound)
 		return nil
 	}
-	_, isParticipant, err := s.config.Meetings.PageBounds(ctx, r.Person(), name.Meeting, "", "")
+	_, isParticipant, err := s.config.Meetings.PageBounds(ctx, sub.Person(), name.Meeting, "", "")
 	if err != nil {
 		return err
 	}
-	err = s.withBook(ctx, BookID{r.Person(), name.Meeting}, func(b *book) error {
+	err = s.withNotebook(ctx, BookID{sub.Person(), name.Meeting}, func(b *notebook) error {
 		if at.Seq > b.seq {
 			s.config.Epoch.HandleClientAhead(b.id.Person, at, b.seq)
 		}
@@ -224,8 +226,8 @@ func (s *Service) Subscribe(ctx context.Context, r Subscriber, at protocol.Posit
 		if err != nil {
 			return err
 		}
-		b.subscribers[r] = struct{}{}
-		r.Send(m)
+		b.subscribers[sub] = struct{}{}
+		sub.Send(m)
 		return nil
 	})
 	if err != nil && ctx.Err() == nil {
@@ -236,7 +238,7 @@ func (s *Service) Subscribe(ctx context.Context, r Subscriber, at protocol.Posit
 	return err
 }
 
-func (s *Service) catchUpMessage(b *book, at protocol.Position) (protocol.Message, error) {
+func (s *Service) catchUpMessage(b *notebook, at protocol.Position) (protocol.Message, error) {
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.config.Epoch.Name(), Seq: b.seq}
 	if n := b.seq - at.Seq; at.Epoch == m.Epoch && at.Seq > 0 && at.Seq <= b.seq && n <= min(uint64(len(b.recent)), protocol.MaxResume) {
 		if missed := b.recent[uint64(len(b.recent))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
@@ -250,36 +252,36 @@ func (s *Service) catchUpMessage(b *book, at protocol.Position) (protocol.Messag
 	return m, err
 }
 
-// Unsubscribe ends r's subscription to its person's book of a meeting.
-func (s *Service) Unsubscribe(r Subscriber, meeting string) {
+// Unsubscribe ends sub's subscription to its person's notebook of a meeting.
+func (s *Service) Unsubscribe(sub Subscriber, meeting string) {
 	s.mu.Lock()
-	b, ok := s.books[BookID{r.Person(), meeting}]
+	b, ok := s.notebooks[BookID{sub.Person(), meeting}]
 	s.mu.Unlock()
 	if ok {
 		b.mu.Lock()
-		delete(b.subscribers, r)
+		delete(b.subscribers, sub)
 		b.mu.Unlock()
 	}
 }
 
-// UnsubscribeAll ends all subscriptions of r. Call it when the connection closes.
-func (s *Service) UnsubscribeAll(r Subscriber) {
+// UnsubscribeAll ends all subscriptions of sub. Call it when the connection closes.
+func (s *Service) UnsubscribeAll(sub Subscriber) {
 	s.mu.Lock()
-	var mine []*book
-	for id, b := range s.books {
-		if id.Person == r.Person() {
-			mine = append(mine, b)
+	var own []*notebook
+	for id, b := range s.notebooks {
+		if id.Person == sub.Person() {
+			own = append(own, b)
 		}
 	}
 	s.mu.Unlock()
-	for _, b := range mine {
+	for _, b := range own {
 		b.mu.Lock()
-		delete(b.subscribers, r)
+		delete(b.subscribers, sub)
 		b.mu.Unlock()
 	}
 }
 
-// Command is a request from a book's owner.
+// Command is a request from a notebook's owner.
 type Command struct {
 	BookID
 	Client, Command string
@@ -296,25 +298,25 @@ var ErrOutOfOrder = errors.New("privatenotes: preceding command has no result")
 // error is a *meeting.Refusal, wraps engine.ErrStorageFull, or is another error after which nothing has changed. The
 // same command may be submitted again.
 func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
-	sheet := meeting.TargetLayer(c.Payload)
-	on, isParticipant, err := s.config.Meetings.PageBounds(ctx, c.Person, c.Meeting, string(sheet.Item), string(sheet.Document))
+	layer := meeting.TargetLayer(c.Payload)
+	bounds, isParticipant, err := s.config.Meetings.PageBounds(ctx, c.Person, c.Meeting, string(layer.Item), string(layer.Document))
 	if err != nil {
 		return nil, err
 	}
 	var out []protocol.Position
-	err = s.withBook(ctx, c.BookID, func(b *book) error {
+	err = s.withNotebook(ctx, c.BookID, func(b *notebook) error {
 		if !isParticipant && b.seq == 0 {
 			return &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 		}
-		a, err := s.executeOnce(ctx, b, c, on)
+		result, err := s.executeOnce(ctx, b, c, bounds)
 		if err != nil {
 			return err
 		}
-		if a.Code != "" {
-			return &meeting.Refusal{Code: meeting.Code(a.Code), What: a.What}
+		if result.Code != "" {
+			return &meeting.Refusal{Code: meeting.Code(result.Code), What: result.What}
 		}
-		if a.Seq > 0 {
-			out = []protocol.Position{{Stream: protocol.PrivateStream(b.id.Meeting), Epoch: s.config.Epoch.Name(), Seq: a.Seq}}
+		if result.Seq > 0 {
+			out = []protocol.Position{{Stream: protocol.PrivateStream(b.id.Meeting), Epoch: s.config.Epoch.Name(), Seq: result.Seq}}
 		}
 		return nil
 	})
@@ -322,45 +324,45 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 }
 
 // findResult returns the earlier result of a command, if any.
-func (s *Service) findResult(ctx context.Context, b *book, client, command string) (a Result, done bool, err error) {
-	for _, a := range b.pendingResults {
-		if a.Client == client && a.Command == command {
-			return a, true, nil
+func (s *Service) findResult(ctx context.Context, b *notebook, client, command string) (result Result, done bool, err error) {
+	for _, result := range b.pendingResults {
+		if result.Client == client && result.Command == command {
+			return result, true, nil
 		}
 	}
-	if a, done, err = s.config.Store.Find(ctx, b.id, client, command); err != nil {
-		return a, false, fmt.Errorf("look up command result: %w", err)
+	if result, done, err = s.config.Store.Find(ctx, b.id, client, command); err != nil {
+		return result, false, fmt.Errorf("look up command result: %w", err)
 	}
-	return a, done, nil
+	return result, done, nil
 }
 
 // executeOnce returns the earlier result of a command, or executes it.
-func (s *Service) executeOnce(ctx context.Context, b *book, c Command, on ink.PageBounds) (Result, error) {
-	a, done, err := s.findResult(ctx, b, c.Client, c.Command)
+func (s *Service) executeOnce(ctx context.Context, b *notebook, c Command, bounds ink.PageBounds) (Result, error) {
+	result, done, err := s.findResult(ctx, b, c.Client, c.Command)
 	if err != nil || done {
-		return a, err
+		return result, err
 	}
 	if c.After != "" {
 		if _, done, err := s.findResult(ctx, b, c.Client, c.After); err != nil || !done {
-			return a, errors.Join(ErrOutOfOrder, err)
+			return result, errors.Join(ErrOutOfOrder, err)
 		}
 	}
-	a = Result{Client: c.Client, Command: c.Command}
-	a.Seq, err = s.execute(ctx, b, c, on)
+	result = Result{Client: c.Client, Command: c.Command}
+	result.Seq, err = s.execute(ctx, b, c, bounds)
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
-		a.Code, a.What, err = string(refusal.Code), refusal.What, nil
+		result.Code, result.What, err = string(refusal.Code), refusal.What, nil
 	}
-	if err == nil && a.Seq == 0 {
-		if b.pendingResults = append(b.pendingResults, a); len(b.pendingResults) > maxPendingResults {
+	if err == nil && result.Seq == 0 {
+		if b.pendingResults = append(b.pendingResults, result); len(b.pendingResults) > maxPendingResults {
 			s.flushResults(b)
 		}
 	}
-	return a, err
+	return result, err
 }
 
 // flushResults stores the pending results without an entry.
-func (s *Service) flushResults(b *book) {
+func (s *Service) flushResults(b *notebook) {
 	if len(b.pendingResults) == 0 {
 		return
 	}
@@ -373,12 +375,12 @@ func (s *Service) flushResults(b *book) {
 }
 
 // execute decides a command, stores its event and notifies the subscribers.
-func (s *Service) execute(ctx context.Context, b *book, c Command, on ink.PageBounds) (uint64, error) {
+func (s *Service) execute(ctx context.Context, b *notebook, c Command, bounds ink.PageBounds) (uint64, error) {
 	at := s.config.Now().UTC().Truncate(time.Millisecond)
-	if at.Before(b.lastAt) {
-		at = b.lastAt
+	if at.Before(b.lastEventAt) {
+		at = b.lastEventAt
 	}
-	event, err := notes.Decide(b.state, c.Payload, on, at)
+	event, err := notes.Decide(b.state, c.Payload, bounds, at)
 	if err != nil || event == nil {
 		return 0, err
 	}
@@ -387,21 +389,21 @@ func (s *Service) execute(ctx context.Context, b *book, c Command, on ink.PageBo
 		return 0, err
 	}
 	e := Entry{Seq: b.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
-	keep, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
+	writeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.Append(keep, b.id, e, b.pendingResults...); err != nil {
+	if err := s.config.Store.Append(writeCtx, b.id, e, b.pendingResults...); err != nil {
 		// After a conflict the cached state is stale, so reload it next time.
 		b.loaded = !errors.Is(err, ErrConflict)
 		return 0, fmt.Errorf("save note: %w", err)
 	}
 	b.pendingResults = nil
 	b.state, b.seq = notes.Apply(b.state, *event), e.Seq
-	sent := b.addRecent(e)
+	recent := b.addRecent(e)
 	b.trackPosition(*event, e.Seq)
-	for r := range b.subscribers {
-		r.Send(protocol.Message{
-			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(b.id.Meeting), Seq: sent.Seq,
-			Command: sent.Command, At: sent.At, By: sent.By, Body: sent.Body,
+	for sub := range b.subscribers {
+		sub.Send(protocol.Message{
+			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(b.id.Meeting), Seq: recent.Seq,
+			Command: recent.Command, At: recent.At, By: recent.By, Body: recent.Body,
 		})
 	}
 	if b.unsaved++; b.unsaved >= snapshotInterval {
@@ -410,7 +412,7 @@ func (s *Service) execute(ctx context.Context, b *book, c Command, on ink.PageBo
 	return e.Seq, nil
 }
 
-func (s *Service) saveSnapshot(b *book) {
+func (s *Service) saveSnapshot(b *notebook) {
 	s.flushResults(b)
 	if b.unsaved == 0 || !b.loaded {
 		return
@@ -434,7 +436,7 @@ func (s *Service) saveSnapshot(b *book) {
 // Notes returns a person's private notes in a meeting, for export.
 func (s *Service) Notes(ctx context.Context, person, meeting string) (notes.State, error) {
 	var out notes.State
-	err := s.withBook(ctx, BookID{person, meeting}, func(b *book) error {
+	err := s.withNotebook(ctx, BookID{person, meeting}, func(b *notebook) error {
 		out = b.state
 		return nil
 	})
@@ -445,7 +447,7 @@ func (s *Service) Notes(ctx context.Context, person, meeting string) (notes.Stat
 func (s *Service) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, b := range s.books {
+	for _, b := range s.notebooks {
 		b.mu.Lock()
 		s.saveSnapshot(b)
 		b.mu.Unlock()

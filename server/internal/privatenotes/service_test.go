@@ -22,9 +22,9 @@ func (fakeMeetings) PageBounds(_ context.Context, _, id, _, _ string) (ink.PageB
 }
 
 type fakeSubscriber struct {
-	person string
-	mu     sync.Mutex
-	all    []protocol.Message
+	person   string
+	mu       sync.Mutex
+	messages []protocol.Message
 }
 
 func (r *fakeSubscriber) Person() string { return r.person }
@@ -34,14 +34,14 @@ func (r *fakeSubscriber) Revision() int { return protocol.Revision }
 func (r *fakeSubscriber) Send(m protocol.Message) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.all = append(r.all, m)
+	r.messages = append(r.messages, m)
 }
 
 func (r *fakeSubscriber) take() []protocol.Message {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	out := r.all
-	r.all = nil
+	out := r.messages
+	r.messages = nil
 	return out
 }
 
@@ -150,7 +150,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 		t.Fatal(err)
 	}
 	last := 0
-	give := func(c meeting.Command) {
+	submit := func(c meeting.Command) {
 		last++
 		_, err := s.Submit(t.Context(), privatenotes.Command{BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Payload: c})
 		if err != nil {
@@ -159,12 +159,12 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	}
 	for size := 0; size < protocol.MaxResumeSize; size += len(long) {
 		id := fmt.Sprint("s", size)
-		give(meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: long}})
-		give(meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{id}})
+		submit(meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: long}})
+		submit(meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{id}})
 	}
-	for from, whole := range map[int]bool{1: true, last - 10: false} {
+	for from, wantSnapshot := range map[int]bool{1: true, last - 10: false} {
 		m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // small test value
-		if (len(m.Snapshot) > 0) != whole || int(m.Seq) != last {                                              //nolint:gosec // as above
+		if (len(m.Snapshot) > 0) != wantSnapshot || int(m.Seq) != last {                                       //nolint:gosec // as above
 			t.Errorf("from %d: %d events to %d of %d, snapshot of %d bytes", from, len(m.Events), m.Seq, last, len(m.Snapshot))
 		}
 	}
@@ -198,17 +198,17 @@ func TestCommandsAreIdempotent(t *testing.T) {
 
 func TestUnsubscribe(t *testing.T) {
 	s := newService(privatenotes.NewMemoryStore())
-	left, off, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
-	for _, r := range []*fakeSubscriber{left, off, stays} {
+	disconnected, unsubscribed, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
+	for _, r := range []*fakeSubscriber{disconnected, unsubscribed, stays} {
 		subscribe(t, s, r, protocol.Position{})
 	}
-	s.UnsubscribeAll(left)
-	s.Unsubscribe(off, "m1")
-	s.Unsubscribe(off, "never")
+	s.UnsubscribeAll(disconnected)
+	s.Unsubscribe(unsubscribed, "m1")
+	s.Unsubscribe(unsubscribed, "never")
 	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
-	if len(left.take())+len(off.take()) != 0 || len(stays.take()) != 1 {
+	if len(disconnected.take())+len(unsubscribed.take()) != 0 || len(stays.take()) != 1 {
 		t.Error("told the wrong devices")
 	}
 	for _, stream := range []string{"person/none", "meeting/m1", "nonsense"} {
@@ -233,32 +233,32 @@ func (c loadCountingStore) Load(ctx context.Context, book privatenotes.BookID, r
 	return c.MemoryStore.Load(ctx, book, reducer)
 }
 
-func TestBooksWithoutSubscribersAreEvicted(t *testing.T) {
-	const hall = 1000
+func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
+	const people = 1000
 	loads := 0
 	s := newService(loadCountingStore{privatenotes.NewMemoryStore(), &loads})
-	come := func(name string) (all []*fakeSubscriber) {
-		for i := range hall {
+	subscribeAll := func(name string) (all []*fakeSubscriber) {
+		for i := range people {
 			all = append(all, &fakeSubscriber{person: fmt.Sprint(name, i)})
 			subscribe(t, s, all[i], protocol.Position{})
 		}
 		return all
 	}
-	all := append(come("a"), come("a")...)
-	if loads != hall {
-		t.Fatalf("%d books were read for %d people who stay", loads, hall)
+	all := append(subscribeAll("a"), subscribeAll("a")...)
+	if loads != people {
+		t.Fatalf("%d books were read for %d people who stay", loads, people)
 	}
 	for _, r := range all {
 		s.UnsubscribeAll(r)
 	}
-	come("b")
+	subscribeAll("b")
 	loads = 0
-	if come("a"); loads < hall*3/4 {
-		t.Errorf("%d books of those who had left were still held", hall-loads)
+	if subscribeAll("a"); loads < people*3/4 {
+		t.Errorf("%d books of those who had left were still held", people-loads)
 	}
 }
 
-func TestManyBooks(t *testing.T) {
+func TestConcurrentNotebooks(t *testing.T) {
 	store := privatenotes.NewMemoryStore()
 	s := newService(store)
 	var wait sync.WaitGroup

@@ -1,5 +1,5 @@
-// Package privatenotes stores each person's private notes: one event log (a book) per person and meeting, separate
-// from the meeting's log. Callers always pass the signed-in person, so nobody can address another person's book.
+// Package privatenotes stores each person's private notes: one event log (a notebook) per person and meeting, separate
+// from the meeting's log. Callers always pass the signed-in person, so nobody can address another person's notebook.
 package privatenotes
 
 import (
@@ -17,7 +17,7 @@ type BookID struct{ Person, Meeting string }
 
 // Entry is a stored event. Client and Command together are the idempotency key of the command that caused it.
 type Entry struct {
-	Seq             uint64 // from 1, per book; gaps come only from compaction
+	Seq             uint64 // from 1, per notebook; gaps come only from compaction
 	Client, Command string
 	At              time.Time // UTC, milliseconds
 	Body            []byte
@@ -30,21 +30,21 @@ type Result struct {
 	Code, What      string
 }
 
-// Snapshot is the state of a book after Seq.
+// Snapshot is the state of a notebook after Seq.
 type Snapshot struct {
 	Seq   uint64
 	State []byte
 }
 
-// Saved is the stored content of a book, as returned by Load.
+// Saved is the stored content of a notebook, as returned by Load.
 type Saved struct {
 	Snapshot *Snapshot // nil if there is none for this reducer version
 	Entries  []Entry   // after the snapshot, in order
 }
 
-// Store persists books. Implementations must be safe for concurrent use.
+// Store persists notebooks. Implementations must be safe for concurrent use.
 type Store interface {
-	// Load returns a book. An unknown book is empty.
+	// Load returns a notebook. An unknown notebook is empty.
 	Load(ctx context.Context, b BookID, reducer int) (Saved, error)
 	// Append durably stores an entry, together with the results of commands that changed nothing. If it returns an
 	// error, the entry is not stored. It returns ErrConflict if the sequence number is not the next one or the command
@@ -53,8 +53,8 @@ type Store interface {
 	// SaveResults stores the results of commands that changed nothing, without an entry.
 	SaveResults(ctx context.Context, b BookID, noOps ...Result) error
 	// Find returns the stored result of a command.
-	Find(ctx context.Context, b BookID, client, command string) (a Result, ok bool, err error)
-	// SaveSnapshot replaces a book's snapshot. Snapshots are only a cache.
+	Find(ctx context.Context, b BookID, client, command string) (result Result, ok bool, err error)
+	// SaveSnapshot replaces a notebook's snapshot. Snapshots are only a cache.
 	SaveSnapshot(ctx context.Context, b BookID, reducer int, s Snapshot) error
 	// Compact permanently deletes entries that later ones have made obsolete, ignoring missing ones. It always keeps
 	// the newest entry, which holds the last sequence number. It also keeps the commands' results, so that a repeated

@@ -66,24 +66,24 @@ var mayKnowReason = map[string]bool{servertest.Secretary: true, servertest.Chair
 // checkReasonAudience checks snapshots, resuming from before the answer, and HTTP.
 func checkReasonAudience(t *testing.T, r *servertest.Room, before protocol.Position) {
 	t.Helper()
-	for person, may := range mayKnowReason {
+	for person, allowed := range mayKnowReason {
 		d := signedIn(t, r, person)
 		for how, got := range map[string][]byte{
 			"snapshot": d.connect(everyStream(person, protocol.Position{})...).rawUntilQuiet(),
 			"resume":   d.connect(everyStream(person, before)...).rawUntilQuiet(),
 			"HTTP":     d.rawGet("/v1/meetings/m1"),
 		} {
-			if has := bytes.Contains(got, []byte(privateReason)); has != may || !bytes.Contains(got, []byte(`"reply":"absent"`)) {
-				t.Errorf("%s, %s: has the reason: %v, want %v, and the reply: %.300s", person, how, has, may, got)
+			if has := bytes.Contains(got, []byte(privateReason)); has != allowed || !bytes.Contains(got, []byte(`"reply":"absent"`)) {
+				t.Errorf("%s, %s: has the reason: %v, want %v, and the reply: %.300s", person, how, has, allowed, got)
 			}
 		}
 		for _, path := range []string{"/v1/meetings", "/read/m1", "/v1/search?q=vien", "/v1/meetings/m1/search?q=vien", "/v1/meetings/m1/calendar", "/v1/meetings/m1/invitations"} {
-			if !may && bytes.Contains(d.rawGet(path), []byte(privateReason)) {
+			if !allowed && bytes.Contains(d.rawGet(path), []byte(privateReason)) {
 				t.Errorf("%s gets the reason from %s", person, path)
 			}
 		}
 		for _, path := range []string{"attendance", "phones", "papers/minutes.docx", "papers/minutes/text", "papers/attendance.pdf"} {
-			if !may {
+			if !allowed {
 				d.expectError("GET", "/v1/meetings/m1/"+path, nil, 403, protocol.CodeNotAllowed)
 			}
 		}
@@ -100,8 +100,8 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 		live[person].rawUntilQuiet()
 	}
 	signedIn(t, r, servertest.Delegate).command(theMeeting, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateReason})
-	for person, may := range mayKnowReason {
-		if got := live[person].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) != may {
+	for person, allowed := range mayKnowReason {
+		if got := live[person].rawUntilQuiet(); bytes.Contains(got, []byte(privateReason)) != allowed {
 			t.Errorf("%s receives the events %s", person, got)
 		}
 	}

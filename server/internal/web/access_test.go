@@ -64,10 +64,10 @@ func TestDocumentAccess(t *testing.T) {
 	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
 	secretary.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
 	secretary.command("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
-	on, office := task.Ref{Task: "t-1"}, secretary.connect()
-	office.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
+	ref, adminSocket := task.Ref{Task: "t-1"}, secretary.connect()
+	adminSocket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
-	if m := office.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: on, Message: file}); m.Type != protocol.TypeDone {
+	if m := adminSocket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: file}); m.Type != protocol.TypeDone {
 		t.Fatalf("%+v", m)
 	}
 
@@ -125,7 +125,7 @@ func TestContentRoutesTableIsComplete(t *testing.T) {
 
 // Metrics are served only to local programs and on the operator's own port.
 func TestMetricsAreForTheOperator(t *testing.T) {
-	door, ok := servertest.New(t).Handler().(interface {
+	handler, ok := servertest.New(t).Handler().(interface {
 		http.Handler
 		Metrics() http.Handler
 	})
@@ -138,22 +138,22 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 		maps.Copy(req.Header, header)
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, req)
-		if told := strings.Contains(w.Body.String(), "phonghop_sockets"); told != (w.Code == 200) {
+		if hasMetrics := strings.Contains(w.Body.String(), "phonghop_sockets"); hasMetrics != (w.Code == 200) {
 			t.Errorf("from %q: %d %.200s", from, w.Code, w.Body)
 		}
 		return w.Code
 	}
 	for from, want := range map[string]int{"127.0.0.1:4000": 200, "[::1]:4000": 200, "[::ffff:127.0.0.1]:4000": 200, "192.168.1.20:4000": 404, "[fe80::1%eth0]:4000": 404, "": 404} {
-		if got := scrape(door, from, nil); got != want {
+		if got := scrape(handler, from, nil); got != want {
 			t.Errorf("from %q: %d, want %d", from, got, want)
 		}
 	}
 	for _, header := range []string{"X-Forwarded-For", "Forwarded", "Via", "X-Real-Ip", "X-Forwarded-Proto"} {
-		if got := scrape(door, "127.0.0.1:4000", http.Header{header: {"192.168.1.20"}}); got != 404 {
+		if got := scrape(handler, "127.0.0.1:4000", http.Header{header: {"192.168.1.20"}}); got != 404 {
 			t.Errorf("passed on with %s: %d", header, got)
 		}
 	}
-	if got := scrape(door.Metrics(), "192.168.1.20:4000", nil); got != 200 {
+	if got := scrape(handler.Metrics(), "192.168.1.20:4000", nil); got != 200 {
 		t.Errorf("at the operator's own address: %d", got)
 	}
 }

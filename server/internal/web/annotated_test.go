@@ -34,8 +34,8 @@ func (d *device) exportAnnotated(item, hash, layer string) (header http.Header, 
 		return resp.Header, nil
 	}
 	last := len(strokes) - 1
-	if says := strokes[last]; says.Page != 1 || says.Text != "Bản sao có ghi chú, không thay bản gốc" {
-		d.t.Errorf("%s of %s does not say that it is a copy: %+v", layer, item, says)
+	if label := strokes[last]; label.Page != 1 || label.Text != "Bản sao có ghi chú, không thay bản gốc" {
+		d.t.Errorf("%s of %s does not say that it is a copy: %+v", layer, item, label)
 	}
 	return resp.Header, strokes[:last]
 }

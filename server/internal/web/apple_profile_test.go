@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// values returns a profile's keys and values. Keys of the installed payload have the prefix "root ".
-func values(t *testing.T, profile []byte) map[string]string {
+// profileValues returns a profile's keys and values. Keys of the installed payload have the prefix "root ".
+func profileValues(t *testing.T, profile []byte) map[string]string {
 	t.Helper()
 	out, key, within := map[string]string{}, "", ""
 	for d := xml.NewDecoder(bytes.NewReader(profile)); ; {
@@ -72,7 +72,7 @@ func TestAppleProfile(t *testing.T) {
 		}
 		return data
 	}
-	first := values(t, fetch("/phonghop.mobileconfig"))
+	first := profileValues(t, fetch("/phonghop.mobileconfig"))
 	block, _ := pem.Decode(fetch("/authority.pem"))
 	for key, want := range map[string]string{
 		"PayloadType": "Configuration", "PayloadVersion": "1", "PayloadDisplayName": "Phòng họp số 1", "root PayloadType": "com.apple.security.root",
@@ -89,7 +89,7 @@ func TestAppleProfile(t *testing.T) {
 	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{Owner: true}, roster.SetRoomName{Name: name}); err != nil {
 		t.Fatal(err)
 	}
-	later := values(t, fetch("/phonghop.mobileconfig"))
+	later := profileValues(t, fetch("/phonghop.mobileconfig"))
 	if later["PayloadDisplayName"] != name {
 		t.Errorf("the room's new name: %q", later["PayloadDisplayName"])
 	}

@@ -73,7 +73,7 @@ func (b *noScriptBrowser) sendFiles(path string, files map[string][]byte) (int, 
 	}
 	req.Header.Set("Content-Type", form.FormDataContentType())
 	req.Header.Set("Origin", b.base)
-	return b.ask(req)
+	return b.do(req)
 }
 
 // An uploaded certificate takes effect at once without dropping connections.

@@ -27,15 +27,15 @@ func deviceOf(t *testing.T, all []protocol.DeviceState, person string) protocol.
 	return all[at]
 }
 
-func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
+func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	r := servertest.NewDurable(t)
-	desk, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	admin, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	socket := chair.connect()
 	if status := chair.call("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	chair.expectError("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
-	all := desk.allDevices()
+	all := admin.allDevices()
 	if len(all) != 3 || all[0].Person != servertest.Chair {
 		t.Fatalf("who is connected does not come first: %+v", all)
 	}
@@ -53,7 +53,7 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 	_ = socket.ws.Close()
 	r.Stop()
 	r.Start()
-	if c := deviceOf(t, desk.allDevices(), servertest.Chair); c.Online || c.Seen.IsZero() || c.Ready != 11 {
+	if c := deviceOf(t, admin.allDevices(), servertest.Chair); c.Online || c.Seen.IsZero() || c.Ready != 11 {
 		t.Errorf("after a restart: %+v", c)
 	}
 }
@@ -61,20 +61,20 @@ func TestDevicesOfTheRoom(t *testing.T) { // [H37] [H38]
 // A remote sign-out is logged and does not wipe the device.
 func TestRemoteSignOut(t *testing.T) { // [H37]
 	r := servertest.NewDurable(t)
-	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	socket := chair.connect()
-	id := desk.devicesOf(servertest.Chair)[0].ID
+	id := admin.devicesOf(servertest.Chair)[0].ID
 	path := "/v1/people/" + servertest.Chair + "/devices/" + id + "/sign-in"
 	chair.expectError("DELETE", path, nil, http.StatusForbidden, protocol.CodeNotAllowed)
-	if status := desk.call("DELETE", path, nil, nil); status != http.StatusNoContent {
+	if status := admin.call("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
-	desk.expectError("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
+	admin.expectError("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	if code := socket.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("its socket was closed with %d", code)
 	}
 	chair.expectWipe("")
-	if lines := desk.signIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
+	if lines := admin.signIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
 		t.Errorf("%+v", lines)
 	}
 }
@@ -82,11 +82,11 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 // A sign-out does not cancel a wipe order.
 func TestALostDeviceStaysLost(t *testing.T) { // [H28] [H37]
 	r := servertest.New(t)
-	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
-	path := "/v1/people/" + servertest.Chair + "/devices/" + desk.devicesOf(servertest.Chair)[0].ID
-	if status := desk.call("DELETE", path, nil, nil); status != http.StatusNoContent {
+	admin, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	path := "/v1/people/" + servertest.Chair + "/devices/" + admin.devicesOf(servertest.Chair)[0].ID
+	if status := admin.call("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
-	desk.expectError("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
+	admin.expectError("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
 	chair.expectWipe(protocol.WipeAll)
 }

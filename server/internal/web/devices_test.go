@@ -28,17 +28,17 @@ func (d *device) expectWipe(want string) {
 
 func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	r := servertest.NewDurable(t)
-	desk, lost, other := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Chair)
+	admin, lost, other := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Chair)
 	socket := lost.connect()
-	all := desk.devicesOf(servertest.Chair)
+	all := admin.devicesOf(servertest.Chair)
 	if len(all) != 2 || all[0].Wipe != "" || all[0].Device.ID == "" {
 		t.Fatalf("%+v", all)
 	}
 	path := "/v1/people/" + servertest.Chair + "/devices/"
-	desk.expectError("DELETE", path+"unknown", nil, http.StatusNotFound, protocol.CodeNotFound)
-	desk.expectError("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+all[1].ID, nil, http.StatusNotFound, protocol.CodeNotFound)
+	admin.expectError("DELETE", path+"unknown", nil, http.StatusNotFound, protocol.CodeNotFound)
+	admin.expectError("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+all[1].ID, nil, http.StatusNotFound, protocol.CodeNotFound)
 	for range 2 { // the request is idempotent
-		if status := desk.call("DELETE", path+all[1].ID, nil, nil); status != http.StatusNoContent {
+		if status := admin.call("DELETE", path+all[1].ID, nil, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 	}
@@ -49,17 +49,17 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if other.call("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("his other device was signed out")
 	}
-	if all = desk.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeAll {
+	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeAll {
 		t.Errorf("%+v", all)
 	}
 	if status := lost.call("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("it says that it has wiped: %d", status)
 	}
 	lost.expectWipe("")
-	if all = desk.devicesOf(servertest.Chair); len(all) != 1 {
+	if all = admin.devicesOf(servertest.Chair); len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
-	lines := desk.signIns("person=" + servertest.Chair)
+	lines := admin.signIns("person=" + servertest.Chair)
 	if len(lines) != 4 || lines[0].What != protocol.DeviceWiped || lines[1].What != protocol.DeviceLost || lines[1].By == "" {
 		t.Errorf("the log has %+v", lines)
 	}
@@ -67,14 +67,14 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 
 func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	r := servertest.New(t)
-	desk, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
-	if desk.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
+	admin, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
+	if admin.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("PIN by the desk")
 	}
 	chair.expectWipe(protocol.WipeSynced)
 	r.AccountStore().FailNext(http.ErrAbortHandler) // the person is removed, but their sessions still exist
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {
-		if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
+		if status := admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != want {
 			t.Errorf("remove: %d, want %d", status, want)
 		}
 		delegate.expectWipe(protocol.WipeSynced)

@@ -15,7 +15,7 @@ import (
 func TestHealthReport(t *testing.T) {
 	r := servertest.New(t)
 	r.Health = func(language string) protocol.HealthReport { return protocol.HealthReport{Version: language} }
-	desk := r.SignIn(servertest.Secretary)
+	admin := r.SignIn(servertest.Secretary)
 	for _, test := range []struct {
 		name, from, token, query string
 		header                   [2]string
@@ -27,9 +27,9 @@ func TestHealthReport(t *testing.T) {
 		{name: "passed on from outside", from: "127.0.0.1:5000", header: [2]string{"X-Forwarded-For", "192.0.2.9"}, status: http.StatusUnauthorized},
 		{name: "a delegate at the machine", from: "127.0.0.1:5000", token: r.SignIn(servertest.Delegate), status: http.StatusForbidden},
 		{name: "a device without a name", from: "192.0.2.9:5000", status: http.StatusUnauthorized},
-		{name: "a secretary", from: "192.0.2.9:5000", token: desk, header: [2]string{"Accept-Language", "en-GB,en;q=0.9"}, status: http.StatusOK, language: "en"},
-		{name: "whose wish counts more", from: "192.0.2.9:5000", token: desk, query: "?lang=vi", header: [2]string{"Accept-Language", "en"}, status: http.StatusOK, language: "vi"},
-		{name: "in a language that nobody has", from: "192.0.2.9:5000", token: desk, query: "?lang=fr", status: http.StatusOK, language: "vi"},
+		{name: "a secretary", from: "192.0.2.9:5000", token: admin, header: [2]string{"Accept-Language", "en-GB,en;q=0.9"}, status: http.StatusOK, language: "en"},
+		{name: "whose wish counts more", from: "192.0.2.9:5000", token: admin, query: "?lang=vi", header: [2]string{"Accept-Language", "en"}, status: http.StatusOK, language: "vi"},
+		{name: "in a language that nobody has", from: "192.0.2.9:5000", token: admin, query: "?lang=fr", status: http.StatusOK, language: "vi"},
 	} {
 		req := httptest.NewRequest(http.MethodGet, "https://localhost/v1/health-report"+test.query, nil)
 		req.RemoteAddr = test.from

@@ -69,11 +69,11 @@ func (d *device) do(method, path string, body io.Reader, header map[string]strin
 }
 
 // call sends JSON and reads JSON.
-func (d *device) call(method, path string, in, out any) int {
+func (d *device) call(method, path string, reqBody, respBody any) int {
 	d.t.Helper()
 	var body io.Reader
-	if in != nil {
-		data, err := json.Marshal(in)
+	if reqBody != nil {
+		data, err := json.Marshal(reqBody)
 		if err != nil {
 			d.t.Fatal(err)
 		}
@@ -85,8 +85,8 @@ func (d *device) call(method, path string, in, out any) int {
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	if out != nil && len(data) > 0 {
-		if err := json.Unmarshal(data, out); err != nil {
+	if respBody != nil && len(data) > 0 {
+		if err := json.Unmarshal(data, respBody); err != nil {
 			d.t.Fatalf("%s %s: %d %v: %s", method, path, resp.StatusCode, err, data)
 		}
 	}
@@ -102,7 +102,7 @@ func (d *device) expectError(method, path string, in any, status int, code strin
 	}
 }
 
-func encoded(t testing.TB, c meeting.Command) json.RawMessage {
+func encodeCommand(t testing.TB, c meeting.Command) json.RawMessage {
 	t.Helper()
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
@@ -117,13 +117,13 @@ func (d *device) command(id string, c meeting.Command) {
 	d.count++
 	var p protocol.Problem
 	status := d.call("POST", "/v1/meetings/"+id+"/commands",
-		protocol.CommandRequest{Client: "http", Command: protocolID(d.count), Body: encoded(d.t, c)}, &p)
+		protocol.CommandRequest{Client: "http", Command: commandID(d.count), Body: encodeCommand(d.t, c)}, &p)
 	if status != http.StatusOK {
 		d.t.Fatalf("%s: %d %s %s", c.Kind(), status, p.Code, p.What)
 	}
 }
 
-func protocolID(n int) string { return "c" + strconv.Itoa(n) }
+func commandID(n int) string { return "c" + strconv.Itoa(n) }
 
 // upload sends a file and returns its hash.
 func (d *device) upload(name string, data []byte) protocol.UploadResponse {

@@ -128,38 +128,38 @@ func TestCookie(t *testing.T) {
 
 func TestPeople(t *testing.T) {
 	r := servertest.New(t)
-	desk, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, chair := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
 	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
 	for range 2 { // the request is idempotent
-		if status := desk.call("POST", "/v1/people", p, &got); status != http.StatusCreated || got.Name != "Lê Thanh Bình" {
+		if status := admin.call("POST", "/v1/people", p, &got); status != http.StatusCreated || got.Name != "Lê Thanh Bình" {
 			t.Fatalf("add: %d %+v", status, got)
 		}
 	}
 	p.Person.Name = "Another"
-	desk.expectError("POST", "/v1/people", p, http.StatusConflict, "exists")
+	admin.expectError("POST", "/v1/people", p, http.StatusConflict, "exists")
 	p.Person.ID, p.PIN = "cuong", "123456"
-	desk.expectError("POST", "/v1/people", p, http.StatusUnprocessableEntity, protocol.CodeWeakPIN)
+	admin.expectError("POST", "/v1/people", p, http.StatusUnprocessableEntity, protocol.CodeWeakPIN)
 	p.Person.ID = "a/b"
-	desk.expectError("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
+	admin.expectError("POST", "/v1/people", p, http.StatusBadRequest, protocol.CodeInvalid)
 
 	d := signedIn(t, r, "")
 	d.call("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, nil)
 	s := chair.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	got.Position = "Chuyên viên"
-	if desk.call("PUT", "/v1/people/binh", got, nil) != 200 {
+	if admin.call("PUT", "/v1/people/binh", got, nil) != 200 {
 		t.Error("change")
 	}
 	if m := s.readUntil(protocol.TypeEvent); m.By != servertest.Secretary || !strings.Contains(string(m.Body), "Chuyên viên") {
 		t.Errorf("event: %+v", m)
 	}
-	if desk.call("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
+	if admin.call("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
 		t.Error("remove")
 	}
 	d.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
-	desk.expectError("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
+	admin.expectError("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
 	chair.expectError("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
 	chair.expectError("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
 	if chair.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
@@ -168,7 +168,7 @@ func TestPeople(t *testing.T) {
 	if chair.call("GET", "/v1/me", nil, nil) != 200 {
 		t.Error("the session in which the PIN was changed has ended")
 	}
-	if desk.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
+	if admin.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("PIN by the desk")
 	}
 	if code := s.waitForClose(); code != protocol.CloseSignIn {
@@ -180,16 +180,16 @@ func TestPeople(t *testing.T) {
 func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
-	desk, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate)
+	admin, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.MeetingStream("m1")})
 	s.readUntil(protocol.TypeStream)
 	r.AccountStore().FailNext(engine.ErrStorageFull)
-	desk.expectError("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
+	admin.expectError("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
 	if code := s.waitForClose(); code != protocol.CloseSignIn {
 		t.Errorf("the socket was closed with %d", code)
 	}
 	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
-	if desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
+	if admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("the same wish again")
 	}
 	delegate.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
@@ -209,13 +209,13 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
-	for path, least := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=mine": 2 * time.Minute} {
+	for path, minimum := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=mine": 2 * time.Minute} {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		req := httptest.NewRequest("GET", "/v1/meetings/m1/items/open/documents/"+open+path, nil)
 		req.Header.Set("Authorization", "Bearer "+d.token)
 		began := time.Now()
 		r.Handler().ServeHTTP(w, req)
-		if w.Code != http.StatusOK || w.read.Sub(began) < least {
+		if w.Code != http.StatusOK || w.read.Sub(began) < minimum {
 			t.Errorf("%s: %d, read within %s, written within %s", path, w.Code, w.read.Sub(began), w.write.Sub(began))
 		}
 	}
@@ -342,11 +342,11 @@ func TestUpload(t *testing.T) {
 	}
 }
 
-func TestCommandTwice(t *testing.T) {
+func TestRepeatedCommandIsIdempotent(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	chair := signedIn(t, r, servertest.Chair)
-	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encoded(t, meeting.OpenSitting{})}
+	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encodeCommand(t, meeting.OpenSitting{})}
 	var first, second protocol.CommandResponse
 	if chair.call("POST", "/v1/meetings/m1/commands", req, &first) != 200 || chair.call("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
 		t.Fatal("open")
@@ -354,6 +354,6 @@ func TestCommandTwice(t *testing.T) {
 	if first.Positions[0] != second.Positions[0] {
 		t.Errorf("%+v and then %+v", first, second)
 	}
-	req.Command, req.Body = "show-1", encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
+	req.Command, req.Body = "show-1", encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
 	chair.expectError("POST", "/v1/meetings/m1/commands", req, http.StatusConflict, "bad_state")
 }

@@ -62,8 +62,8 @@ func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protoc
 	return out
 }
 
-// states formats the delivery state of each person's e-mail.
-func states(i protocol.Invitations) string {
+// formatDeliveryStates formats the delivery state of each person's e-mail.
+func formatDeliveryStates(i protocol.Invitations) string {
 	var out []string
 	for _, p := range i.People {
 		out = append(out, string(p.Person)+":"+p.State+p.Code)
@@ -84,8 +84,8 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 		t.Errorf("%+v", before)
 	}
 	got := sendNow(t, d, protocol.SendInvitations{ID: "s1"})
-	if states(got) != "chair:sent delegate:refusedno_mailbox guest:" || got.Due != 0 || got.People[1].ServerReply != "550 5.1.1 no such user" {
-		t.Errorf("%s, %d due", states(got), got.Due)
+	if formatDeliveryStates(got) != "chair:sent delegate:refusedno_mailbox guest:" || got.Due != 0 || got.People[1].ServerReply != "550 5.1.1 no such user" {
+		t.Errorf("%s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	sendNow(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
 	sendNow(t, d, protocol.SendInvitations{ID: "s2"}) // somebody is impatient
@@ -94,8 +94,8 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	}
 
 	d.call("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); states(got) != "chair:sent delegate:sent guest:" || len(r.Mail.Messages()) != 2 {
-		t.Errorf("with the right address: %s", states(got))
+	if got = sendNow(t, d, protocol.SendInvitations{ID: "s3"}); formatDeliveryStates(got) != "chair:sent delegate:sent guest:" || len(r.Mail.Messages()) != 2 {
+		t.Errorf("with the right address: %s", formatDeliveryStates(got))
 	}
 
 	d.command(theMeeting, meeting.Describe{Description: plannedFor(14)})
@@ -104,22 +104,22 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	if before.Due != 2 || !before.People[0].Outdated {
 		t.Errorf("after a change: %+v", before)
 	}
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4"}); states(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
-		t.Errorf("after a change: %s, %d due", states(got), got.Due)
+	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4"}); formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
+		t.Errorf("after a change: %s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	// The cancellation goes to the address that received the invitation, even if the last e-mail was rejected.
 	r.Mail.Set(func(s *smtptest.Server) {
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
 	d.command(theMeeting, meeting.Describe{Description: plannedFor(15)})
-	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4a"}); states(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
-		t.Errorf("to a full mailbox: %s", states(got))
+	if got = sendNow(t, d, protocol.SendInvitations{ID: "s4a"}); formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
+		t.Errorf("to a full mailbox: %s", formatDeliveryStates(got))
 	}
 	r.Mail.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
 	d.call("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
 	got = sendNow(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
-	if states(got) != "chair:withdrawn guest: delegate:withdrawn" || !got.Withdrawn || !strings.Contains(got.Text, "thu hồi giấy mời") {
-		t.Errorf("withdrawn: %s, %+v", states(got), got)
+	if formatDeliveryStates(got) != "chair:withdrawn guest: delegate:withdrawn" || !got.Withdrawn || !strings.Contains(got.Text, "thu hồi giấy mời") {
+		t.Errorf("withdrawn: %s, %+v", formatDeliveryStates(got), got)
 	}
 	if n := len(r.Mail.Messages()); n != 5 {
 		t.Errorf("%d letters came", n)

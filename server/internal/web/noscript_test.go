@@ -36,7 +36,7 @@ func newNoScriptBrowser(t *testing.T, r *servertest.Room) *noScriptBrowser {
 	return &noScriptBrowser{t, r.URL, &http.Client{Transport: tr, Jar: jar}}
 }
 
-func (b *noScriptBrowser) ask(req *http.Request) (int, string) {
+func (b *noScriptBrowser) do(req *http.Request) (int, string) {
 	b.t.Helper()
 	resp, err := b.http.Do(req)
 	if err != nil {
@@ -56,7 +56,7 @@ func (b *noScriptBrowser) open(path string) (int, string) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	return b.ask(req)
+	return b.do(req)
 }
 
 func (b *noScriptBrowser) send(path string, form url.Values, origin string) (int, string) {
@@ -67,7 +67,7 @@ func (b *noScriptBrowser) send(path string, form url.Values, origin string) (int
 	}
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	req.Header.Set("Origin", origin)
-	return b.ask(req)
+	return b.do(req)
 }
 
 // link returns the target of the first link whose text contains word.

@@ -30,7 +30,7 @@ func noteStroke(t testing.TB, item, document, id string, page int) meeting.AddSt
 // command sends a command on a stream and waits for the response.
 func (s *socket) command(stream, id string, c meeting.Command) protocol.Message {
 	s.t.Helper()
-	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: stream, Body: encoded(s.t, c)})
+	s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: stream, Body: encodeCommand(s.t, c)})
 	for {
 		if m := s.receive(); m.Command == id && (m.Type == protocol.TypeDone || m.Type == protocol.TypeRefused) {
 			return m
@@ -133,7 +133,7 @@ func TestNotesAreRefused(t *testing.T) {
 	s.readUntil(protocol.TypeStream)
 	for name, c := range map[string]struct {
 		stream string
-		wish   meeting.Command
+		cmd    meeting.Command
 		code   string
 	}{
 		"no such page":       {myNotes, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
@@ -144,7 +144,7 @@ func TestNotesAreRefused(t *testing.T) {
 		"the shared layer":   {"ink/" + theMeeting + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
 		"no name of an item": {myNotes, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
 	} {
-		m := s.command(c.stream, strings.ReplaceAll(name, " ", "-"), c.wish)
+		m := s.command(c.stream, strings.ReplaceAll(name, " ", "-"), c.cmd)
 		if m.Code != c.code {
 			t.Errorf("%s: %+v", name, m)
 		}

@@ -13,13 +13,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ask opens a written opinion poll.
-func (h *voteFixture) ask(id meeting.VoteID) {
+// openOpinionPoll opens a written opinion poll.
+func (h *voteFixture) openOpinionPoll(id meeting.VoteID) {
 	h.t.Helper()
 	plan, _ := meeting.VoteTemplate(meeting.TemplateOpinion)
 	plan.Question = "Cho ý kiến dự thảo Quyết định?"
 	h.secretary.command(theMeeting, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
-	h.chair.expectError("GET", votes+string(id)+"/opinions/"+servertest.Chair, nil, 409, string(meeting.BadState))
+	h.chair.expectError("GET", votesPath+string(id)+"/opinions/"+servertest.Chair, nil, 409, string(meeting.BadState))
 	h.secretary.command(theMeeting, meeting.OpenVote{Item: "open", Vote: id})
 }
 
@@ -37,8 +37,8 @@ func (d *device) pdf(path string) []byte {
 
 func TestOpinionReports(t *testing.T) { // [Q14]
 	h := newVoteFixture(t, servertest.New(t), 3)
-	h.ask("v1")
-	const of = votes + "v1/opinions"
+	h.openOpinionPoll("v1")
+	const of = votesPath + "v1/opinions"
 	own := func(i int) string { return fmt.Sprintf("%s/voter-%02d", of, i) }
 	blank := h.members[0].pdf(own(0))
 	h.members[0].command(theMeeting, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn.\nĐề nghị làm rõ."}})
@@ -52,7 +52,7 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 	h.members[1].expectError("GET", of+"?form=forms", nil, 403, protocol.CodeNotAllowed)
 	h.secretary.command(theMeeting, meeting.CloseVote{Item: "open", Vote: "v1"})
-	h.tallied("v1")
+	h.waitUntilTallied("v1")
 	h.secretary.pdf(of)
 	h.secretary.pdf(of + "?form=forms")
 	answered, silent := h.secretary.pdf(own(0)), h.secretary.pdf(own(2))
@@ -70,11 +70,11 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 
 func TestNoFormsWhereNobodyAnswered(t *testing.T) {
 	h := newVoteFixture(t, servertest.New(t), 1)
-	h.ask("v1")
+	h.openOpinionPoll("v1")
 	h.secretary.command(theMeeting, meeting.CloseVote{Item: "open", Vote: "v1"})
-	h.tallied("v1")
-	h.secretary.pdf(votes + "v1/opinions")
-	h.secretary.expectError("GET", votes+"v1/opinions?form=forms", nil, 404, protocol.CodeNotFound)
+	h.waitUntilTallied("v1")
+	h.secretary.pdf(votesPath + "v1/opinions")
+	h.secretary.expectError("GET", votesPath+"v1/opinions?form=forms", nil, 404, protocol.CodeNotFound)
 	h.open("v2", poll.Secret)
-	h.secretary.expectError("GET", votes+"v2/opinions", nil, 404, protocol.CodeNotFound)
+	h.secretary.expectError("GET", votesPath+"v2/opinions", nil, 404, protocol.CodeNotFound)
 }

@@ -24,7 +24,7 @@ func (d *device) tryPIN(person, pin, deviceID string) string {
 
 func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
 	r := servertest.NewDurable(t)
-	desk, attacker := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, attacker := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	start, checked := r.Now(), 0
 	for i := range 60 {
 		id := fmt.Sprintf("attacker-device-%04d", i)
@@ -39,13 +39,13 @@ func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
 			r.Start()
 		}
 	}
-	if most := 15 + int(r.Now().Sub(start).Minutes()); checked > most {
-		t.Errorf("%d guesses were checked, want at most %d", checked, most)
+	if limit := 15 + int(r.Now().Sub(start).Minutes()); checked > limit {
+		t.Errorf("%d guesses were checked, want at most %d", checked, limit)
 	}
-	if got := desk.signIns("person=chair"); !bytes.Contains(fmt.Append(nil, got), []byte("guessing")) {
+	if got := admin.signIns("person=chair"); !bytes.Contains(fmt.Append(nil, got), []byte("guessing")) {
 		t.Errorf("the sign-in log has no warning: %+v", got)
 	}
-	if got := desk.rawGet("/v1/meetings"); !bytes.Contains(got, []byte(`"guessed":["chair"]`)) {
+	if got := admin.rawGet("/v1/meetings"); !bytes.Contains(got, []byte(`"guessed":["chair"]`)) {
 		t.Errorf("the desk is not warned: %s", got)
 	}
 	if got := signedIn(t, r, servertest.Delegate).rawGet("/v1/meetings"); bytes.Contains(got, []byte("guess")) {
@@ -55,14 +55,14 @@ func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
 
 func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	r := servertest.NewDurable(t)
-	desk := signedIn(t, r, servertest.Secretary)
-	if status := desk.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
+	admin := signedIn(t, r, servertest.Secretary)
+	if status := admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 	for range 2 {
 		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "860214"}
-		desk.expectError("POST", "/v1/people", again, http.StatusConflict, "exists")
-		if code := desk.tryPIN(servertest.Delegate, "860214", "d"); code != protocol.CodeWrongPIN {
+		admin.expectError("POST", "/v1/people", again, http.StatusConflict, "exists")
+		if code := admin.tryPIN(servertest.Delegate, "860214", "d"); code != protocol.CodeWrongPIN {
 			t.Errorf("signing in under the removed id: %q", code)
 		}
 		r.Stop()
@@ -73,14 +73,14 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 	for _, by := range []string{servertest.Delegate, servertest.Secretary} {
 		r := servertest.New(t)
-		beside := r.NewSibling() // the PIN is changed in another room of the installation
+		otherRoom := r.NewSibling() // the PIN is changed in another room of the installation
 		owner, reader := signedIn(t, r, servertest.Delegate), signedIn(t, r, "")
 		var calendar, shown protocol.TaskCalendar
 		owner.call("POST", "/v1/task-calendar", nil, &calendar)
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		if status := signedIn(t, beside, by).call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
+		if status := signedIn(t, otherRoom, by).call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "860214"}, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
@@ -104,8 +104,8 @@ func TestNewPINEndsTheCalendarAddress(t *testing.T) { // [Z9]
 
 func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 	r := servertest.NewDurable(t)
-	desk, d := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
-	desk.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
+	admin, d := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin.call("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "860214"}, nil)
 	var session struct {
 		Token  string
 		Resets []struct{ Name string } `json:"pin_resets"`
@@ -127,7 +127,7 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 
 func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	r := servertest.New(t)
-	desk, browser := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, browser := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -146,12 +146,12 @@ func TestSecretaryAdmitsABlockedPersonWithoutScripts(t *testing.T) { // [G4a]
 	browser.http.Jar = jar
 	submit("730164", "xin thư ký mã mở khóa")
 	var admission protocol.Admission
-	if status := desk.call("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
+	if status := admin.call("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
 		t.Fatal(status)
 	}
 	submit(admission.Code[:3]+"+"+admission.Code[3:], "Đã nhận mã mở khóa")
 	submit(servertest.PIN, "/read/sign-out")
-	log := fmt.Sprint(desk.signIns("person=chair"))
+	log := fmt.Sprint(admin.signIns("person=chair"))
 	for _, want := range []string{" admission chair", " admitted chair", "Trần Thu Vân"} {
 		if !strings.Contains(log, want) || strings.Contains(log, admission.Code) {
 			t.Errorf("the log lacks %q, or has the code: %s", want, log)

@@ -23,11 +23,11 @@ func servePlainHTTP(t *testing.T, r *servertest.Room) (*httptest.Server, *http.C
 
 func servePlainHTTPAs(t *testing.T, r *servertest.Room, person string) (*httptest.Server, *http.Cookie) {
 	t.Helper()
-	door, ok := r.Handler().(interface{ PlainHTTPHandler() http.Handler })
+	handler, ok := r.Handler().(interface{ PlainHTTPHandler() http.Handler })
 	if !ok {
 		t.Fatal("the door has no side without encryption")
 	}
-	s := httptest.NewServer(door.PlainHTTPHandler())
+	s := httptest.NewServer(handler.PlainHTTPHandler())
 	t.Cleanup(s.Close)
 	body, err := json.Marshal(protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	if err != nil {
@@ -40,14 +40,14 @@ func servePlainHTTPAs(t *testing.T, r *servertest.Room, person string) (*httptes
 	return s, resp.cookies[0]
 }
 
-// answer holds the parts of a response that tests check.
-type answer struct {
+// plainResponse holds the parts of a response that tests check.
+type plainResponse struct {
 	StatusCode int
 	Header     http.Header
 	cookies    []*http.Cookie
 }
 
-func plainHTTPRequest(t *testing.T, method, url string, body []byte, header map[string]string) answer {
+func plainHTTPRequest(t *testing.T, method, url string, body []byte, header map[string]string) plainResponse {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), method, url, bytes.NewReader(body))
 	if err != nil {
@@ -63,7 +63,7 @@ func plainHTTPRequest(t *testing.T, method, url string, body []byte, header map[
 	if err := resp.Body.Close(); err != nil {
 		t.Error(err)
 	}
-	return answer{resp.StatusCode, resp.Header, resp.Cookies()}
+	return plainResponse{resp.StatusCode, resp.Header, resp.Cookies()}
 }
 
 // Each port accepts only its own cookie.

@@ -15,7 +15,7 @@ func newEditor(d *device, paper string) *editor {
 	return e
 }
 
-func (e *editor) must(id, text string) {
+func (e *editor) mustWrite(id, text string) {
 	e.t.Helper()
 	if status := e.write(id, text); status != http.StatusOK {
 		e.t.Fatalf("%s: %d", id, status)
@@ -30,27 +30,27 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	d.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	d.command(theMeeting, meeting.Publish{})
 	invitation := newEditor(d, "invitation")
-	invitation.must("programme/item a/text.0", "1. Xem xét việc của ông Y.")
+	invitation.mustWrite("programme/item a/text.0", "1. Xem xét việc của ông Y.")
 	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
 	minutes := newEditor(d, "minutes")
-	minutes.must("item a/subheading.0", "Nội dung 1. Việc của ông Y")
-	minutes.must("item a/concluded/blank.0", "Đồng ý với ông Y.")
+	minutes.mustWrite("item a/subheading.0", "Nội dung 1. Việc của ông Y")
+	minutes.mustWrite("item a/concluded/blank.0", "Đồng ý với ông Y.")
 
 	d.command(theMeeting, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
 	for name, e := range map[string]*editor{"invitation": invitation, "minutes": minutes} {
-		if strings.Contains(e.printed(), "ông Y") {
+		if strings.Contains(e.exportedXML(), "ông Y") {
 			t.Errorf("the %s for all has it", name)
 		}
 	}
-	his := newEditor(other, "minutes")
-	for _, p := range append(his.now.Passages, his.now.Orphaned...) {
+	otherEditor := newEditor(other, "minutes")
+	for _, p := range append(otherEditor.current.Passages, otherEditor.current.Orphaned...) {
 		if strings.Contains(p.Text, "ông Y") {
 			t.Errorf("a secretary who may not see the item reads %s: %q", p.ID, p.Text)
 		}
 	}
-	his.must("kind", "BIÊN BẢN PHIÊN HỌP")
+	otherEditor.mustWrite("kind", "BIÊN BẢN PHIÊN HỌP")
 	d.command(theMeeting, meeting.SetAudience{ID: "a"})
-	if text := minutes.printed(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
+	if text := minutes.exportedXML(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
 		t.Error("it is lost")
 	}
 }
@@ -61,15 +61,15 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 	d.command(theMeeting, meeting.Publish{})
 	signedIn(t, r, servertest.Chair).command(theMeeting, meeting.OpenSitting{})
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
-	newEditor(d, "notice").must("item a/text.1", "Giao Sở Xây dựng chủ trì.")
+	newEditor(d, "notice").mustWrite("item a/text.1", "Giao Sở Xây dựng chủ trì.")
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
 	e := newEditor(d, "notice")
-	if got := e.at("item a/text.1").Text + e.at("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
+	if got := e.passage("item a/text.1").Text + e.passage("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
 		t.Errorf("it says %q", got)
 	}
-	e.must("item a/text.2", "Giao Sở Xây dựng.")
-	if len(e.now.Orphaned) > 0 {
-		t.Errorf("what was taken back is there: %v", e.now.Orphaned)
+	e.mustWrite("item a/text.2", "Giao Sở Xây dựng.")
+	if len(e.current.Orphaned) > 0 {
+		t.Errorf("what was taken back is there: %v", e.current.Orphaned)
 	}
 }
 
@@ -80,15 +80,15 @@ func TestChairCannotReadEditedNotes(t *testing.T) {
 	chair.command(theMeeting, meeting.OpenSitting{})
 	d.command(theMeeting, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
 	e := newEditor(d, "minutes")
-	for _, p := range e.now.Passages {
+	for _, p := range e.current.Passages {
 		if strings.Contains(p.Text, "kinh phí") {
-			e.must(p.ID, "Hỏi về kinh phí năm 2027.")
+			e.mustWrite(p.ID, "Hỏi về kinh phí năm 2027.")
 		}
 	}
-	if !strings.Contains(e.printed(), "2027") {
+	if !strings.Contains(e.exportedXML(), "2027") {
 		t.Fatal("it was not changed")
 	}
-	if his := newEditor(chair, "minutes"); len(his.now.Orphaned) > 0 || strings.Contains(his.printed(), "2027") {
-		t.Errorf("he reads them: %v", his.now.Orphaned)
+	if otherEditor := newEditor(chair, "minutes"); len(otherEditor.current.Orphaned) > 0 || strings.Contains(otherEditor.exportedXML(), "2027") {
+		t.Errorf("he reads them: %v", otherEditor.current.Orphaned)
 	}
 }

@@ -16,38 +16,38 @@ import (
 // editor is a secretary who is editing a meeting's minutes.
 type editor struct {
 	*device
-	path string
-	now  protocol.ReportText
+	path    string
+	current protocol.ReportText
 }
 
 func (e *editor) load() {
 	e.t.Helper()
-	e.now = protocol.ReportText{}
-	if status := e.call("GET", e.path, nil, &e.now); status != http.StatusOK {
+	e.current = protocol.ReportText{}
+	if status := e.call("GET", e.path, nil, &e.current); status != http.StatusOK {
 		e.t.Fatalf("the text: %d", status)
 	}
 }
 
-func (e *editor) at(id string) protocol.Passage {
-	at := slices.IndexFunc(e.now.Passages, func(p protocol.Passage) bool { return p.ID == id })
+func (e *editor) passage(id string) protocol.Passage {
+	at := slices.IndexFunc(e.current.Passages, func(p protocol.Passage) bool { return p.ID == id })
 	if at < 0 {
 		return protocol.Passage{}
 	}
-	return e.now.Passages[at]
+	return e.current.Passages[at]
 }
 
 func (e *editor) write(id, text string) int {
 	e.t.Helper()
 	var next protocol.ReportText
-	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.at(id).ETag, Text: text}, &next)
+	status := e.call("PUT", e.path, protocol.PassageChange{ID: id, ETag: e.passage(id).ETag, Text: text}, &next)
 	if status == http.StatusOK {
-		e.now = next
+		e.current = next
 	}
 	return status
 }
 
-// printed returns the document XML of the DOCX export.
-func (e *editor) printed() string {
+// exportedXML returns the document XML of the DOCX export.
+func (e *editor) exportedXML() string {
 	e.t.Helper()
 	_, data := e.read("GET", strings.Replace(e.path, "/text", ".docx", 1), nil)
 	z, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
@@ -76,8 +76,8 @@ func TestEditGeneratedDocument(t *testing.T) {
 	second := &editor{device: other, path: first.path}
 	first.load()
 	second.load()
-	if !first.now.MayChange || first.at(place).Text != "Địa điểm: Phòng số 1." || first.at(heading).Text != "Nội dung 1. Báo cáo" {
-		t.Fatalf("the text: %+v", first.now)
+	if !first.current.MayChange || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
+		t.Fatalf("the text: %+v", first.current)
 	}
 	// An edit is idempotent; an edit based on stale text is rejected.
 	for range 2 {
@@ -89,7 +89,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 		t.Errorf("over another's words: %d", status)
 	}
 	second.load()
-	if p := second.at(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.SourceChanged {
+	if p := second.passage(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.SourceChanged {
 		t.Errorf("the other secretary has %+v", p)
 	}
 	if a, b := second.write(room, "Thống nhất."), second.write(protocol.AppendedPassageID(heading), "Đoạn thêm."); a != http.StatusOK || b != http.StatusOK {
@@ -98,7 +98,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if status := second.write("item a/nothing.0", "x"); status != http.StatusNotFound {
 		t.Errorf("where nothing is: %d", status)
 	}
-	if text := first.printed(); !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
+	if text := first.exportedXML(); !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
 		t.Error("the file has other words")
 	}
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
@@ -106,21 +106,21 @@ func TestEditGeneratedDocument(t *testing.T) {
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
 	d.command(theMeeting, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
 	first.load()
-	if p := first.at(place); !p.SourceChanged || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
+	if p := first.passage(place); !p.SourceChanged || p.Source != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
 	}
-	if first.at(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.at(own).Text != "Đoạn thêm." || len(first.now.Orphaned) != 1 || first.now.Orphaned[0].Text != "Thống nhất." {
-		t.Errorf("after the meeting went on: %+v", first.now)
+	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.Orphaned) != 1 || first.current.Orphaned[0].Text != "Thống nhất." {
+		t.Errorf("after the meeting went on: %+v", first.current)
 	}
 	var next protocol.ReportText
-	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.at(place).ETag, Undo: true}, &next); status != http.StatusOK {
+	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next); status != http.StatusOK {
 		t.Errorf("the meeting's words again: %d", status)
 	}
 	next = protocol.ReportText{}
 	d.call("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)
-	if first.now = next; first.at(place).Text != "Địa điểm: Phòng số 2." || len(next.Orphaned) > 0 {
+	if first.current = next; first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.Orphaned) > 0 {
 		t.Errorf("taken back: %+v", next)
 	}
-	chair.expectError("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.at(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)
 	d.expectError("GET", strings.Replace(first.path, "minutes", "x", 1), nil, http.StatusNotFound, protocol.CodeNotFound)
 }

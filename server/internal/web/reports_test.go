@@ -58,7 +58,7 @@ func TestMeetingDocuments(t *testing.T) { // [H31]
 // checkCustomTemplate checks that a custom template is stored once for all users and replaces the previous one. [H32]
 func checkCustomTemplate(t *testing.T, d *device, path string) {
 	t.Helper()
-	keep := func(said string) (int, string) {
+	saveTemplate := func(said string) (int, string) {
 		var file bytes.Buffer
 		z := zip.NewWriter(&file)
 		f, err := z.Create("word/document.xml")
@@ -72,11 +72,11 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 	}
 	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
 	for _, said := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
-		if status, text := keep(said); status != http.StatusNoContent {
+		if status, text := saveTemplate(said); status != http.StatusNoContent {
 			t.Fatalf("the own form: %d, %s", status, text)
 		}
 	}
-	if status, text := keep("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
+	if status, text := saveTemplate("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
 		t.Errorf("a file without fields: %d, %s", status, text)
 	}
 	var all protocol.ReportTemplates
@@ -84,11 +84,11 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 		t.Errorf("the forms: %+v", all)
 	}
 	status, data := d.read("GET", path+"minutes.docx?own", nil)
-	back, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
+	archive, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
 	if err != nil {
 		t.Fatal(status, err)
 	}
-	if text, err := fs.ReadFile(back, "word/document.xml"); err != nil || !strings.Contains(string(text), "Về Phiên họp thường kỳ") {
+	if text, err := fs.ReadFile(archive, "word/document.xml"); err != nil || !strings.Contains(string(text), "Về Phiên họp thường kỳ") {
 		t.Errorf("filled in: %s, %v", text, err)
 	}
 	d.expectError("GET", path+"minutes.pdf?own", nil, http.StatusNotFound, protocol.CodeNotFound)

@@ -23,44 +23,44 @@ import (
 
 // Roles in the access table, in addition to servertest.People. The guest is invited to the item "open".
 const (
-	clerk  = "clerk"  // a secretary of the meeting, not of the room
-	keeper = "keeper" // a room administrator who is not in the meeting
-	former = "former" // was taken off the meeting
-	gone   = "gone"   // removed from the room
-	wall   = "wall"   // a projector that is not in the meeting
-	nobody = ""       // has not signed in
+	meetingSecretary  = "clerk"  // a secretary of the meeting, not of the room
+	outsideAdmin      = "keeper" // a room administrator who is not in the meeting
+	formerParticipant = "former" // was taken off the meeting
+	removedPerson     = "gone"   // removed from the room
+	outsideProjector  = "wall"   // a projector that is not in the meeting
+	anonymous         = ""       // has not signed in
 )
 
-var roles = []string{servertest.Secretary, clerk, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, wall, keeper, former, gone, nobody}
+var roles = []string{servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, outsideProjector, outsideAdmin, formerParticipant, removedPerson, anonymous}
 
 var phases = []meeting.Phase{meeting.Draft, meeting.Published, meeting.Open, meeting.Paused, meeting.Adjourned, meeting.Closed}
 
 // accessRule returns the error code that a role gets in a meeting phase, or "" if it is allowed.
 type accessRule func(role string, phase meeting.Phase) string
 
-func everybody(string, meeting.Phase) string { return "" }
+func allowEveryone(string, meeting.Phase) string { return "" }
 
 // featureDisabled is the rule for features that the test server does not have.
 func featureDisabled(string, meeting.Phase) string { return protocol.CodeNotFound }
 
-// unknown is the rule for a sign-in with an unknown name [G4].
-func unknown(string, meeting.Phase) string { return protocol.CodeSignIn }
+// unknownName is the rule for a sign-in with an unknown name [G4].
+func unknownName(string, meeting.Phase) string { return protocol.CodeSignIn }
 
-// missing is the rule for resources that do not exist.
-func missing(string, meeting.Phase) string { return protocol.CodeNotFound }
+// notFoundForAll is the rule for resources that do not exist.
+func notFoundForAll(string, meeting.Phase) string { return protocol.CodeNotFound }
 
 // [G5] [H1]
 func anySignedIn(role string, _ meeting.Phase) string {
-	if role == gone || role == nobody {
+	if role == removedPerson || role == anonymous {
 		return protocol.CodeSignIn
 	}
 	return ""
 }
 
-// only allows the given signed-in roles; the others get the error code.
-func only(code string, some ...string) accessRule {
+// allowOnly allows the given signed-in roles; the others get the error code.
+func allowOnly(code string, allowedRoles ...string) accessRule {
 	return func(role string, phase meeting.Phase) string {
-		if why := anySignedIn(role, phase); why != "" || slices.Contains(some, role) {
+		if why := anySignedIn(role, phase); why != "" || slices.Contains(allowedRoles, role) {
 			return why
 		}
 		return code
@@ -68,32 +68,32 @@ func only(code string, some ...string) accessRule {
 }
 
 var (
-	desk      = only(protocol.CodeNotAllowed, servertest.Secretary, keeper)        // [H6]
-	uploaders = only(protocol.CodeNotAllowed, servertest.Secretary, keeper, clerk) // [H17]
+	adminsOnly = allowOnly(protocol.CodeNotAllowed, servertest.Secretary, outsideAdmin)                   // [H6]
+	uploaders  = allowOnly(protocol.CodeNotAllowed, servertest.Secretary, outsideAdmin, meetingSecretary) // [H17]
 )
 
 // allowParticipants allows participants and projectors; in a draft, only the meeting's secretaries.
 func allowParticipants(role string, phase meeting.Phase) string { // [A1] [A1a] [A2] [H4]
 	if phase == meeting.Draft {
-		return only(protocol.CodeNotFound, servertest.Secretary, clerk)(role, phase)
+		return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary)(role, phase)
 	}
-	return only(protocol.CodeNotFound, servertest.Secretary, clerk, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, wall)(role, phase)
+	return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, outsideProjector)(role, phase)
 }
 
 // chairOrSecretary allows the meeting's secretaries and those who may chair.
 func chairOrSecretary(role string, phase meeting.Phase) string { // [H29]
-	if why := allowParticipants(role, phase); why != "" {
-		return why
+	if code := allowParticipants(role, phase); code != "" {
+		return code
 	}
-	return only(protocol.CodeNotAllowed, servertest.Secretary, clerk, servertest.Chair)(role, phase)
+	return allowOnly(protocol.CodeNotAllowed, servertest.Secretary, meetingSecretary, servertest.Chair)(role, phase)
 }
 
 // secretaryOnly allows the meeting's secretaries.
 func secretaryOnly(role string, phase meeting.Phase) string { // [H34]
-	if why := allowParticipants(role, phase); why != "" {
-		return why
+	if code := allowParticipants(role, phase); code != "" {
+		return code
 	}
-	return only(protocol.CodeNotAllowed, servertest.Secretary, clerk)(role, phase)
+	return allowOnly(protocol.CodeNotAllowed, servertest.Secretary, meetingSecretary)(role, phase)
 }
 
 // allowItemViewers allows those who can see the item "open".
@@ -101,7 +101,7 @@ func allowItemViewers(role string, phase meeting.Phase) string { // [A3]
 	if role == servertest.Guest && (phase == meeting.Adjourned || phase == meeting.Closed) {
 		return protocol.CodeNotFound
 	}
-	if role == wall && phase != meeting.Open && phase != meeting.Paused { // [A1a]
+	if role == outsideProjector && phase != meeting.Open && phase != meeting.Paused { // [A1a]
 		return protocol.CodeNotFound
 	}
 	return allowParticipants(role, phase)
@@ -110,28 +110,28 @@ func allowItemViewers(role string, phase meeting.Phase) string { // [A3]
 // allowRestrictedAudience allows the audience of the item "closed".
 func allowRestrictedAudience(role string, phase meeting.Phase) string { // [A4]
 	if phase == meeting.Draft {
-		return only(protocol.CodeNotFound, servertest.Secretary)(role, phase)
+		return allowOnly(protocol.CodeNotFound, servertest.Secretary)(role, phase)
 	}
-	return only(protocol.CodeNotFound, servertest.Secretary, servertest.Chair)(role, phase)
+	return allowOnly(protocol.CodeNotFound, servertest.Secretary, servertest.Chair)(role, phase)
 }
 
-// commands is the rule for a user's own request in the item "open". A closed meeting tells all participants that it is
+// allowOwnRequest is the rule for a user's own request in the item "open". A closed meeting tells all participants that it is
 // closed.
-func commands(role string, phase meeting.Phase) string { // [C8] [C12]
+func allowOwnRequest(role string, phase meeting.Phase) string { // [C8] [C12]
 	if phase == meeting.Closed {
 		return allowParticipants(role, phase)
 	}
-	if role == wall && phase != meeting.Draft { // [A1a]
+	if role == outsideProjector && phase != meeting.Draft { // [A1a]
 		return protocol.CodeNotAllowed
 	}
 	return allowItemViewers(role, phase)
 }
 
-// both requires both rules to pass.
-func both(a, b accessRule) accessRule {
+// allowIfBoth requires both rules to pass.
+func allowIfBoth(a, b accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
-		if why := a(role, phase); why != "" {
-			return why
+		if code := a(role, phase); code != "" {
+			return code
 		}
 		return b(role, phase)
 	}
@@ -140,121 +140,121 @@ func both(a, b accessRule) accessRule {
 // routeCase is a row of the access table: a route, its SPEC.md rules and a request. Mutating requests are chosen
 // to have no effect when allowed.
 type routeCase struct {
-	route, rules string
-	may          accessRule
-	body         string
+	route, specRules string
+	access           accessRule
+	body             string
 }
 
 const (
-	ofItem = "/v1/meetings/{meeting}/items/{item}"
-	ofFile = ofItem + "/documents/{hash}"
-	ofVote = ofItem + "/votes/{vote}"
-	ofTask = "/v1/tasks/{task}/documents/{hash}"
+	itemPath         = "/v1/meetings/{meeting}/items/{item}"
+	documentPath     = itemPath + "/documents/{hash}"
+	votePath         = itemPath + "/votes/{vote}"
+	taskDocumentPath = "/v1/tasks/{task}/documents/{hash}"
 )
 
 var table = []routeCase{
-	{"GET /healthz", "H6", everybody, ""},
+	{"GET /healthz", "H6", allowEveryone, ""},
 	{"GET /metrics", "H6", featureDisabled, ""},
-	{"GET /join", "H6", everybody, ""},
-	{"GET /help", "H6", everybody, ""},
-	{"GET /read", "H6", everybody, ""},
-	{"POST /read/sign-in", "G4", unknown, "no form"},
-	{"POST /read/sign-out", "H6", everybody, ""},
+	{"GET /join", "H6", allowEveryone, ""},
+	{"GET /help", "H6", allowEveryone, ""},
+	{"GET /read", "H6", allowEveryone, ""},
+	{"POST /read/sign-in", "G4", unknownName, "no form"},
+	{"POST /read/sign-out", "H6", allowEveryone, ""},
 	{"GET /read/{meeting}", "H6 A1 A2", pageRule(allowParticipants), ""},
 	{"GET /read/{meeting}/now", "H6 A1 A2", pageRule(allowParticipants), ""},
 	{"GET /read/{meeting}/{item}/{hash}", "H6 H18", pageRule(allowItemViewers), ""},
-	{"GET /help.png", "H6", everybody, ""},
-	{"GET /authority.pem", "H6", everybody, ""},
-	{"GET /phonghop.mobileconfig", "H6", everybody, ""},
-	{"GET /certificate", "P6", pageRule(desk), ""},
-	{"POST /certificate", "P6", pageRule(desk), "no form"},
-	{"POST /certificate/drop", "P6", pageRule(desk), ""},
-	{"GET /recovery", "P7", pageRule(desk), ""},
-	{"POST /recovery", "P7", pageRule(desk), ""},
-	{"GET /v1/room", "H6", everybody, ""},
-	{"POST /v1/sessions", "H6", everybody, "{}"},
+	{"GET /help.png", "H6", allowEveryone, ""},
+	{"GET /authority.pem", "H6", allowEveryone, ""},
+	{"GET /phonghop.mobileconfig", "H6", allowEveryone, ""},
+	{"GET /certificate", "P6", pageRule(adminsOnly), ""},
+	{"POST /certificate", "P6", pageRule(adminsOnly), "no form"},
+	{"POST /certificate/drop", "P6", pageRule(adminsOnly), ""},
+	{"GET /recovery", "P7", pageRule(adminsOnly), ""},
+	{"POST /recovery", "P7", pageRule(adminsOnly), ""},
+	{"GET /v1/room", "H6", allowEveryone, ""},
+	{"POST /v1/sessions", "H6", allowEveryone, "{}"},
 	{"DELETE /v1/sessions/current", "G5", anySignedIn, ""},
 	{"GET /v1/me", "H1", anySignedIn, ""},
-	{"PUT /v1/room", "H12", desk, "{}"},
-	{"PUT /v1/lists/{list}", "H25", desk, "{}"},
-	{"POST /v1/people", "H9", desk, "{}"},
-	{"PUT /v1/people/{person}", "H10", desk, "{}"},
-	{"DELETE /v1/people/{person}", "H6", desk, ""},
-	{"PUT /v1/people/{person}/pin", "H11", desk, "{}"},
-	{"POST /v1/people/{person}/admission", "G4a", desk, ""},
-	{"GET /v1/people/{person}/devices", "H28", desk, ""},
-	{"DELETE /v1/people/{person}/devices/{device}", "H28", both(desk, missing), ""},
-	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", both(desk, missing), ""},
-	{"GET /v1/devices", "H37", desk, ""},
+	{"PUT /v1/room", "H12", adminsOnly, "{}"},
+	{"PUT /v1/lists/{list}", "H25", adminsOnly, "{}"},
+	{"POST /v1/people", "H9", adminsOnly, "{}"},
+	{"PUT /v1/people/{person}", "H10", adminsOnly, "{}"},
+	{"DELETE /v1/people/{person}", "H6", adminsOnly, ""},
+	{"PUT /v1/people/{person}/pin", "H11", adminsOnly, "{}"},
+	{"POST /v1/people/{person}/admission", "G4a", adminsOnly, ""},
+	{"GET /v1/people/{person}/devices", "H28", adminsOnly, ""},
+	{"DELETE /v1/people/{person}/devices/{device}", "H28", allowIfBoth(adminsOnly, notFoundForAll), ""},
+	{"DELETE /v1/people/{person}/devices/{device}/sign-in", "H37", allowIfBoth(adminsOnly, notFoundForAll), ""},
+	{"GET /v1/devices", "H37", adminsOnly, ""},
 	{"PUT /v1/devices/current", "H38", anySignedIn, "{}"},
-	{"GET /v1/server-log", "H39", desk, ""},
-	{"GET /v1/contacts", "H33", desk, ""},
-	{"GET /v1/directory", "H40", both(desk, missing), ""},
-	{"PUT /v1/people/{person}/contact", "H33", desk, "{}"},
-	{"POST /v1/slips", "H26", desk, "{}"},
-	{"GET /v1/sign-ins", "H27", desk, ""},
-	{"GET /v1/health-report", "H27a", desk, ""},
-	{"PUT /v1/days-off/{year}", "T6", desk, "{}"},
-	{"DELETE /v1/days-off/{year}", "T6", desk, ""},
-	{"PUT /v1/rules/{rule}", "T5", desk, "{}"},
-	{"DELETE /v1/rules/{rule}", "T5", desk, ""},
+	{"GET /v1/server-log", "H39", adminsOnly, ""},
+	{"GET /v1/contacts", "H33", adminsOnly, ""},
+	{"GET /v1/directory", "H40", allowIfBoth(adminsOnly, notFoundForAll), ""},
+	{"PUT /v1/people/{person}/contact", "H33", adminsOnly, "{}"},
+	{"POST /v1/slips", "H26", adminsOnly, "{}"},
+	{"GET /v1/sign-ins", "H27", adminsOnly, ""},
+	{"GET /v1/health-report", "H27a", adminsOnly, ""},
+	{"PUT /v1/days-off/{year}", "T6", adminsOnly, "{}"},
+	{"DELETE /v1/days-off/{year}", "T6", adminsOnly, ""},
+	{"PUT /v1/rules/{rule}", "T5", adminsOnly, "{}"},
+	{"DELETE /v1/rules/{rule}", "T5", adminsOnly, ""},
 	{"GET /v1/meetings", "H14", anySignedIn, ""},
 	{"GET /v1/meetings/{meeting}", "H15 A1 A2", allowParticipants, ""},
-	{"POST /v1/meetings/{meeting}/commands", "H16 C8 C12", commands, `{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`},
+	{"POST /v1/meetings/{meeting}/commands", "H16 C8 C12", allowOwnRequest, `{"client":"c","command":"COMMAND","body":{"kind":"presenter.drop","data":{"item":"open","person":"ROLE"}}}`},
 	{"POST /v1/documents", "H17", uploaders, ""},
 	{"GET /v1/uploads/{upload}", "H17a", uploaders, ""},
 	{"DELETE /v1/uploads/{upload}", "H17a", uploaders, ""},
-	{"POST " + ofFile + "/turned", "H17b", both(uploaders, allowItemViewers), "{}"},
-	{"GET " + ofFile, "H18", allowItemViewers, ""},
-	{"GET " + ofFile + "/info", "H19", allowItemViewers, ""},
-	{"GET " + ofFile + "/original", "H18a", both(both(uploaders, allowItemViewers), missing), ""},
-	{"GET " + ofFile + "/annotated", "W8", allowItemViewers, ""},
-	{"GET " + ofFile + "/carried", "W10", allowItemViewers, ""},
-	{"GET " + ofFile + "/pages/{page}", "H20", allowItemViewers, ""},
-	{"GET " + ofFile + "/pages/{page}/tile", "H21", allowItemViewers, ""},
-	{"GET " + ofFile + "/pages/{page}/text", "H22", allowItemViewers, ""},
-	{"GET " + ofTask, "Z7", both(anySignedIn, missing), ""}, // nobody has given any
-	{"GET " + ofTask + "/info", "Z7", both(anySignedIn, missing), ""},
-	{"GET " + ofTask + "/original", "Z7", both(uploaders, missing), ""},
-	{"GET " + ofTask + "/pages/{page}", "Z7", both(anySignedIn, missing), ""},
-	{"GET " + ofTask + "/pages/{page}/tile", "Z7", both(anySignedIn, missing), ""},
-	{"GET " + ofTask + "/pages/{page}/text", "Z7", both(anySignedIn, missing), ""},
+	{"POST " + documentPath + "/turned", "H17b", allowIfBoth(uploaders, allowItemViewers), "{}"},
+	{"GET " + documentPath, "H18", allowItemViewers, ""},
+	{"GET " + documentPath + "/info", "H19", allowItemViewers, ""},
+	{"GET " + documentPath + "/original", "H18a", allowIfBoth(allowIfBoth(uploaders, allowItemViewers), notFoundForAll), ""},
+	{"GET " + documentPath + "/annotated", "W8", allowItemViewers, ""},
+	{"GET " + documentPath + "/carried", "W10", allowItemViewers, ""},
+	{"GET " + documentPath + "/pages/{page}", "H20", allowItemViewers, ""},
+	{"GET " + documentPath + "/pages/{page}/tile", "H21", allowItemViewers, ""},
+	{"GET " + documentPath + "/pages/{page}/text", "H22", allowItemViewers, ""},
+	{"GET " + taskDocumentPath, "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""}, // nobody has given any
+	{"GET " + taskDocumentPath + "/info", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
+	{"GET " + taskDocumentPath + "/original", "Z7", allowIfBoth(uploaders, notFoundForAll), ""},
+	{"GET " + taskDocumentPath + "/pages/{page}", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
+	{"GET " + taskDocumentPath + "/pages/{page}/tile", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
+	{"GET " + taskDocumentPath + "/pages/{page}/text", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
 	{"GET /v1/tasks", "Z8", anySignedIn, ""},
 	{"GET /v1/task-figures", "Z8", anySignedIn, ""},
 	{"GET /v1/task-calendar", "Z9", anySignedIn, ""},
 	{"POST /v1/task-calendar", "Z9", anySignedIn, ""},
 	{"DELETE /v1/task-calendar", "Z9", anySignedIn, ""},
-	{"GET /v1/calendars/{person}/{key}", "Z9", missing, ""}, // nobody has the key
+	{"GET /v1/calendars/{person}/{key}", "Z9", notFoundForAll, ""}, // nobody has the key
 	{"GET /v1/meetings/{meeting}/search", "H23", allowParticipants, ""},
 	{"GET /v1/search", "H24a", anySignedIn, ""},
 	{"GET /v1/meetings/{meeting}/attendance", "H29", chairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/seat-cards", "H30", chairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/papers/{paper}", "H31", chairOrSecretary, ""},
 	{"GET /v1/meetings/{meeting}/papers", "H32", chairOrSecretary, ""},
-	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", both(chairOrSecretary, missing), ""},
-	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", both(chairOrSecretary, missing), "{}"},
-	{"PUT /v1/forms/{paper}", "H32", both(desk, missing), "no DOCX"},
-	{"DELETE /v1/forms/{paper}", "H32", both(desk, missing), ""},
+	{"GET /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(chairOrSecretary, notFoundForAll), ""},
+	{"PUT /v1/meetings/{meeting}/papers/{paper}/text", "H36", allowIfBoth(chairOrSecretary, notFoundForAll), "{}"},
+	{"PUT /v1/forms/{paper}", "H32", allowIfBoth(adminsOnly, notFoundForAll), "no DOCX"},
+	{"DELETE /v1/forms/{paper}", "H32", allowIfBoth(adminsOnly, notFoundForAll), ""},
 	{"GET /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, ""},
 	{"POST /v1/meetings/{meeting}/invitations", "H34", secretaryOnly, "{}"},
 	{"GET /v1/meetings/{meeting}/phones", "H35", secretaryOnly, ""},
 	{"GET /v1/meetings/{meeting}/calendar", "H35", allowParticipants, ""},
-	{"GET " + ofVote, "Q7", allowItemViewers, ""},
-	{"POST " + ofVote + "/credential", "Q8", allowItemViewers, "{}"},
-	{"GET " + ofVote + "/ballots", "Q11", only(protocol.CodeNotFound), ""}, // nothing is announced
-	{"GET " + ofVote + "/report", "Q13", allowItemViewers, ""},
-	{"GET " + ofVote + "/opinions", "Q14", allowItemViewers, ""},
-	{"GET " + ofVote + "/opinions/{person}", "Q14", allowItemViewers, ""},
-	{"POST /v1/ballots", "Q9", everybody, "{}"},
+	{"GET " + votePath, "Q7", allowItemViewers, ""},
+	{"POST " + votePath + "/credential", "Q8", allowItemViewers, "{}"},
+	{"GET " + votePath + "/ballots", "Q11", allowOnly(protocol.CodeNotFound), ""}, // nothing is announced
+	{"GET " + votePath + "/report", "Q13", allowItemViewers, ""},
+	{"GET " + votePath + "/opinions", "Q14", allowItemViewers, ""},
+	{"GET " + votePath + "/opinions/{person}", "Q14", allowItemViewers, ""},
+	{"POST /v1/ballots", "Q9", allowEveryone, "{}"},
 	{"POST /v1/socket-ticket", "M2", anySignedIn, ""},
-	{"GET /v1/socket", "M2", everybody, ""},
+	{"GET /v1/socket", "M2", allowEveryone, ""},
 }
 
 // pageRule adapts a rule for HTML pages, which ask anonymous users to sign in [H6].
-func pageRule(may accessRule) accessRule {
+func pageRule(allowed accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
-		if why := may(role, phase); why != protocol.CodeSignIn {
-			return why
+		if code := allowed(role, phase); code != protocol.CodeSignIn {
+			return code
 		}
 		return ""
 	}
@@ -272,9 +272,9 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	t.Helper()
 	r := servertest.New(t)
 	p := &roleFixture{room: r, devices: map[string]*device{}}
-	for i, id := range []string{clerk, keeper, former, gone, wall} {
-		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == wall]
-		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == keeper}
+	for i, id := range []string{meetingSecretary, outsideAdmin, formerParticipant, removedPerson, outsideProjector} {
+		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == outsideProjector]
+		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == outsideAdmin}
 		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
@@ -284,8 +284,8 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	}
 	s := p.devices[servertest.Secretary]
 	s.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	for id, f := range map[string]meeting.Role{clerk: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
-		servertest.Screen: meeting.Projector, former: ""} {
+	for id, f := range map[string]meeting.Role{meetingSecretary: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
+		servertest.Screen: meeting.Projector, formerParticipant: ""} {
 		part := meeting.Participant{Person: meeting.PersonID(id), Member: id == servertest.Chair || id == servertest.Delegate}
 		if f != "" {
 			part.Roles = []meeting.Role{f}
@@ -305,15 +305,15 @@ func newRoleFixture(t *testing.T) *roleFixture {
 			s.command(theMeeting, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
 		}
 	}
-	s.command(theMeeting, meeting.RemoveParticipant{Person: former})
-	if status := s.call("DELETE", "/v1/people/"+gone, nil, nil); status != http.StatusNoContent {
+	s.command(theMeeting, meeting.RemoveParticipant{Person: formerParticipant})
+	if status := s.call("DELETE", "/v1/people/"+removedPerson, nil, nil); status != http.StatusNoContent {
 		t.Fatalf("taken off the room: %d", status)
 	}
 	return p
 }
 
-// step advances the meeting to the given phase from the previous one.
-func (p *roleFixture) step(to meeting.Phase) {
+// advanceTo advances the meeting to the given phase from the previous one.
+func (p *roleFixture) advanceTo(to meeting.Phase) {
 	s, chair := p.devices[servertest.Secretary], p.devices[servertest.Chair]
 	switch to {
 	case meeting.Published:
@@ -332,10 +332,10 @@ func (p *roleFixture) step(to meeting.Phase) {
 var queries = map[string]string{"/pages/{page}": "?width=200", "/pages/{page}/tile": "?width=3200&x=0&y=0", "/search": "?q=open", "/annotated": "?layer=shared", "/carried": "?from={hash}",
 	"/v1/documents": "?name=a.pdf", "/opinions/{person}": "?form=forms"}
 
-// ask sends the request of a table row and returns the error code.
-func (p *roleFixture) ask(t *testing.T, l routeCase, role, item string) string {
+// request sends the request of a table row and returns the error code.
+func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) string {
 	t.Helper()
-	method, path, _ := strings.Cut(l.route, " ")
+	method, path, _ := strings.Cut(row.route, " ")
 	for end, query := range queries {
 		if strings.HasSuffix(path, end) {
 			path += query
@@ -345,7 +345,7 @@ func (p *roleFixture) ask(t *testing.T, l routeCase, role, item string) string {
 	path = strings.NewReplacer("{meeting}", theMeeting, "{item}", item, "{hash}", p.hashes[item], "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "{list}", "places",
 		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{year}", "2040", "{upload}", "u", "{task}", "t", "{paper}", "minutes.docx").Replace(path)
 	p.count++
-	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.count), "ROLE", role).Replace(l.body)
+	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.count), "ROLE", role).Replace(row.body)
 	r := httptest.NewRequest(method, "https://room"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", "application/json")
 	if token := p.devices[role].token; strings.HasPrefix(path, "/read") {
@@ -353,12 +353,12 @@ func (p *roleFixture) ask(t *testing.T, l routeCase, role, item string) string {
 	} else if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
-	if role != gone && role != nobody && (l.route == "DELETE /v1/sessions/current" || l.route == "POST /read/sign-out") {
+	if role != removedPerson && role != anonymous && (row.route == "DELETE /v1/sessions/current" || row.route == "POST /read/sign-out") {
 		defer func() { p.devices[role].token = p.room.SignIn(role) }()
 	}
-	answer := httptest.NewRecorder()
-	p.room.Handler().ServeHTTP(answer, r)
-	switch answer.Code {
+	resp := httptest.NewRecorder()
+	p.room.Handler().ServeHTTP(resp, r)
+	switch resp.Code {
 	case http.StatusUnauthorized:
 		return protocol.CodeSignIn
 	case http.StatusForbidden:
@@ -375,23 +375,23 @@ func (p *roleFixture) ask(t *testing.T, l routeCase, role, item string) string {
 func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 	p := newRoleFixture(t)
 	for _, phase := range phases {
-		p.step(phase)
-		for _, l := range table {
+		p.advanceTo(phase)
+		for _, row := range table {
 			for _, role := range roles {
-				got, want := p.ask(t, l, role, "open"), l.may(role, phase)
+				got, want := p.request(t, row, role, "open"), row.access(role, phase)
 				if got != want {
-					t.Errorf("%s, %q, %s: %q, want %q [%s]", l.route, role, phase, got, want, l.rules)
+					t.Errorf("%s, %q, %s: %q, want %q [%s]", row.route, role, phase, got, want, row.specRules)
 				}
-				if !strings.Contains(l.route, "{item}") {
+				if !strings.Contains(row.route, "{item}") {
 					continue
 				}
-				if some := l.may(servertest.Secretary, phase) == ""; some && (want == "" || want == protocol.CodeNotFound) {
-					if want = allowRestrictedAudience(role, phase); strings.HasPrefix(l.route, "GET /read") {
+				if secretaryAllowed := row.access(servertest.Secretary, phase) == ""; secretaryAllowed && (want == "" || want == protocol.CodeNotFound) {
+					if want = allowRestrictedAudience(role, phase); strings.HasPrefix(row.route, "GET /read") {
 						want = pageRule(allowRestrictedAudience)(role, phase)
 					}
 				}
-				if got := p.ask(t, l, role, "closed"); got != want {
-					t.Errorf("%s of a restricted item, %q, %s: %q, want %q [A4]", l.route, role, phase, got, want)
+				if got := p.request(t, row, role, "closed"); got != want {
+					t.Errorf("%s of a restricted item, %q, %s: %q, want %q [A4]", row.route, role, phase, got, want)
 				}
 			}
 		}
@@ -421,9 +421,9 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 		return s.receive().Code
 	}
 	for _, phase := range phases {
-		p.step(phase)
+		p.advanceTo(phase)
 		for _, role := range roles {
-			if role == gone || role == nobody {
+			if role == removedPerson || role == anonymous {
 				continue // has no socket [M2]
 			}
 			s := p.devices[role].connect()
@@ -461,28 +461,28 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	code := strings.NewReplacer(`doc+"`, `"GET `+ofFile, `taskDoc+"`, `"GET `+ofTask).Replace(source)
-	var served, told []string
+	code := strings.NewReplacer(`doc+"`, `"GET `+documentPath, `taskDoc+"`, `"GET `+taskDocumentPath).Replace(source)
+	var served, listed []string
 	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(code, -1) {
 		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" { // the front page and its files are public
 			served = append(served, m[1])
 		}
 	}
-	for _, l := range table {
-		told = append(told, l.route)
-		for _, rule := range strings.Fields(l.rules) {
+	for _, row := range table {
+		listed = append(listed, row.route)
+		for _, rule := range strings.Fields(row.specRules) {
 			if !bytes.Contains(spec, []byte("**["+rule+"]**")) {
-				t.Errorf("%s: SPEC.md has no rule %s", l.route, rule)
+				t.Errorf("%s: SPEC.md has no rule %s", row.route, rule)
 			}
 		}
 	}
 	for _, route := range served {
-		if !slices.Contains(told, route) {
+		if !slices.Contains(listed, route) {
 			t.Errorf("%s: who may use it is not in the table", route)
 		}
 	}
-	for i, route := range told {
-		if !slices.Contains(served, route) || slices.Contains(told[:i], route) {
+	for i, route := range listed {
+		if !slices.Contains(served, route) || slices.Contains(listed[:i], route) {
 			t.Errorf("%s is in the table, and not served, or twice", route)
 		}
 	}

@@ -10,61 +10,61 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestRulesOfTheCommittee(t *testing.T) { // [T5]
+func TestVotingRules(t *testing.T) { // [T5]
 	r := servertest.New(t)
-	desk, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	rule := roster.Rule{Name: " Quy chế làm việc ", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, StandIns: true}
 	const at = "/v1/rules/r-1"
 	member.expectError("PUT", at, rule, 403, protocol.CodeNotAllowed)
 	var first, again roster.Rule
-	if status := desk.call("PUT", at, rule, &first); status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
+	if status := admin.call("PUT", at, rule, &first); status != http.StatusOK || first.ID != "r-1" || first.Version != 1 || first.Name != "Quy chế làm việc" {
 		t.Fatalf("%d, %+v", status, first)
 	}
-	if status := desk.call("PUT", at, rule, &again); status != http.StatusOK || again != first {
+	if status := admin.call("PUT", at, rule, &again); status != http.StatusOK || again != first {
 		t.Errorf("sent again: %d, %+v", status, again)
 	}
 	bad := rule
 	bad.Need.Num = 7
-	desk.expectError("PUT", at, bad, 400, protocol.CodeInvalid)
+	admin.expectError("PUT", at, bad, 400, protocol.CodeInvalid)
 	bad = rule
 	bad.Tie = roster.TieLost
-	desk.expectError("PUT", at, bad, 409, "exists")
+	admin.expectError("PUT", at, bad, 409, "exists")
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	bad.Version = 1
-	if status := desk.call("PUT", at, bad, &again); status != http.StatusOK || again.Version != 2 {
+	if status := admin.call("PUT", at, bad, &again); status != http.StatusOK || again.Version != 2 {
 		t.Errorf("changed: %d, %+v", status, again)
 	}
 	s.readUntil(protocol.TypeEvent)
 	member.expectError("DELETE", at, nil, 403, protocol.CodeNotAllowed)
 	for range 2 {
-		if status := desk.call("DELETE", at, nil, nil); status != http.StatusNoContent {
+		if status := admin.call("DELETE", at, nil, nil); status != http.StatusNoContent {
 			t.Errorf("removed: %d", status)
 		}
 	}
-	desk.expectError("DELETE", "/v1/rules/a%20b", nil, 404, protocol.CodeNotFound)
+	admin.expectError("DELETE", "/v1/rules/a%20b", nil, 404, protocol.CodeNotFound)
 }
 
 func TestDaysOffOfAYear(t *testing.T) { // [T6]
 	r := servertest.New(t)
-	desk, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
+	admin, member := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair)
 	n := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25"}, Worked: []string{"2028-02-05"}}
 	const at = "/v1/days-off/2028"
 	member.expectError("PUT", at, n, 403, protocol.CodeNotAllowed)
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)
 	for range 2 {
-		if status := desk.call("PUT", at, n, nil); status != http.StatusNoContent {
+		if status := admin.call("PUT", at, n, nil); status != http.StatusNoContent {
 			t.Errorf("entered: %d", status)
 		}
 	}
 	s.readUntil(protocol.TypeEvent)
-	desk.expectError("PUT", "/v1/days-off/2029", n, 400, protocol.CodeInvalid)
-	desk.expectError("PUT", "/v1/days-off/next", n, 404, protocol.CodeNotFound)
+	admin.expectError("PUT", "/v1/days-off/2029", n, 400, protocol.CodeInvalid)
+	admin.expectError("PUT", "/v1/days-off/next", n, 404, protocol.CodeNotFound)
 	member.expectError("DELETE", at, nil, 403, protocol.CodeNotAllowed)
 	for range 2 {
-		if status := desk.call("DELETE", at, nil, nil); status != http.StatusNoContent {
+		if status := admin.call("DELETE", at, nil, nil); status != http.StatusNoContent {
 			t.Errorf("removed: %d", status)
 		}
 	}

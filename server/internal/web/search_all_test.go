@@ -19,16 +19,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (d *device) find(asked string) (found protocol.MeetingSearchResponse) {
+func (d *device) searchAll(query string) (found protocol.MeetingSearchResponse) {
 	d.t.Helper()
-	if status := d.call("GET", "/v1/search?"+asked, nil, &found); status != 200 {
-		d.t.Fatalf("search %s: %d", asked, status)
+	if status := d.call("GET", "/v1/search?"+query, nil, &found); status != 200 {
+		d.t.Fatalf("search %s: %d", query, status)
 	}
 	return found
 }
 
-// meetingsOf formats search results as "meeting 20: item/page …".
-func meetingsOf(f protocol.MeetingSearchResponse) string {
+// formatMeetings formats search results as "meeting 20: item/page …".
+func formatMeetings(f protocol.MeetingSearchResponse) string {
 	var out []string
 	for _, m := range f.Meetings {
 		one := fmt.Sprintf("%s %d:", m.Meeting.ID, m.Pages)
@@ -45,8 +45,8 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
 	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
-	secretary.texts("open", open, 20)
-	secretary.texts("closed", closed, 3)
+	secretary.extractText("open", open, 20)
+	secretary.extractText("closed", closed, 3)
 	// The delegate is not a participant of the second meeting, which has the same file.
 	secretary.command("m2", meeting.Create{Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()}})
 	secretary.command("m2", meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
@@ -54,7 +54,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 
 	for _, c := range []struct {
 		who         *device
-		asked, want string
+		query, want string
 	}{
 		{delegate, "q=report", "m1 20: page/open/1 page/open/2 page/open/3"},
 		{delegate, "q=report+7", "m1 1: page/open/7"},
@@ -69,11 +69,11 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 		{secretary, "before=2001-01-01T00:00:00Z", "m1 0:"}, // without a time
 		{delegate, "after=2001-01-01T00:00:00%2B07:00&q=report", ""},
 	} {
-		if got := meetingsOf(c.who.find(c.asked)); got != c.want {
-			t.Errorf("%s: %q, want %q", c.asked, got, c.want)
+		if got := formatMeetings(c.who.searchAll(c.query)); got != c.want {
+			t.Errorf("%s: %q, want %q", c.query, got, c.want)
 		}
 	}
-	if got := delegate.find("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.InPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
+	if got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.InPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
 		t.Errorf("the place: %+v", got)
 	}
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
@@ -81,7 +81,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	}
 	signedIn(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
 	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
-	if got := meetingsOf(delegate.find("q=report")); got != "" {
+	if got := formatMeetings(delegate.searchAll("q=report")); got != "" {
 		t.Errorf("found after the item was closed to him: %s", got)
 	}
 }
@@ -92,18 +92,18 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	secretary, _, _ := prepareMeeting(t, r)
 	delegate := signedIn(t, r, servertest.Delegate)
 	secretary.command(theMeeting, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
-	for _, typed := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
+	for _, phrase := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
-			asked := "q=" + url.QueryEscape(form.String(typed))
-			if got := meetingsOf(secretary.find(asked)); got != "m1 0: item/closed/0" {
-				t.Errorf("%q in form %d: %q", typed, form, got)
+			query := "q=" + url.QueryEscape(form.String(phrase))
+			if got := formatMeetings(secretary.searchAll(query)); got != "m1 0: item/closed/0" {
+				t.Errorf("%q in form %d: %q", phrase, form, got)
 			}
-			if got := delegate.find(asked); len(got.Meetings) > 0 || got.Next != 0 {
-				t.Errorf("%q: found by who may not know it: %+v", typed, got)
+			if got := delegate.searchAll(query); len(got.Meetings) > 0 || got.Next != 0 {
+				t.Errorf("%q: found by who may not know it: %+v", phrase, got)
 			}
 		}
 	}
-	if got := delegate.find("unit=" + url.QueryEscape("Sở Nội vụ")); len(got.Meetings) > 0 || got.Next != 0 {
+	if got := delegate.searchAll("unit=" + url.QueryEscape("Sở Nội vụ")); len(got.Meetings) > 0 || got.Next != 0 {
 		t.Errorf("the unit of a closed item is known: %+v", got)
 	}
 	delegate.expectError("GET", "/v1/search?q="+strings.Repeat("a", 10_000), nil, 400, protocol.CodeInvalid)
@@ -120,7 +120,7 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 	var got []string
 	from := 0
 	for range 4 {
-		found := s.find(fmt.Sprintf("q=hop+tuan&from=%d", from))
+		found := s.searchAll(fmt.Sprintf("q=hop+tuan&from=%d", from))
 		for _, m := range found.Meetings {
 			got = append(got, m.Meeting.ID)
 		}
@@ -174,8 +174,8 @@ func BenchmarkFind(b *testing.B) {
 	}
 	b.Cleanup(func() { _ = raw.Close() })
 	for _, c := range []struct {
-		name, typed string
-		pages       int
+		name, phrase string
+		pages        int
 	}{{"everywhere", "uy ban", 10_000}, {"often", "đầu tư", 2_000}, {"never", "đầu tư 2027", 0}} {
 		b.Run(c.name, func(b *testing.B) {
 			column := "exact"
@@ -185,15 +185,15 @@ func BenchmarkFind(b *testing.B) {
 			var ours, plain, slowest time.Duration
 			for b.Loop() {
 				start := time.Now()
-				found := s.find("q=" + url.QueryEscape(c.typed))
+				found := s.searchAll("q=" + url.QueryEscape(c.phrase))
 				took := time.Since(start)
 				ours, slowest = ours+took, max(slowest, took)
 				if len(found.Meetings) != min(c.pages, protocol.MaxFoundMeetings) {
-					b.Fatal(meetingsOf(found))
+					b.Fatal(formatMeetings(found))
 				}
 				start = time.Now()
 				hits := 0
-				if err := raw.QueryRow(`SELECT count(*) FROM page_text WHERE page_text MATCH ?`, column+` : "`+c.typed+`"`).Scan(&hits); err != nil || hits != c.pages {
+				if err := raw.QueryRow(`SELECT count(*) FROM page_text WHERE page_text MATCH ?`, column+` : "`+c.phrase+`"`).Scan(&hits); err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
 				plain += time.Since(start)

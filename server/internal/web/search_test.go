@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// texts forces text extraction of a document's pages.
-func (d *device) texts(item, hash string, pages int) {
+// extractText forces text extraction of a document's pages.
+func (d *device) extractText(item, hash string, pages int) {
 	d.t.Helper()
 	for page := 1; page <= pages; page++ {
 		if status := d.call("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", theMeeting, item, hash, page), nil, nil); status != 200 {
@@ -21,16 +21,16 @@ func (d *device) texts(item, hash string, pages int) {
 	}
 }
 
-func (d *device) search(typed, more string) (found protocol.SearchResponse) {
+func (d *device) search(phrase, more string) (found protocol.SearchResponse) {
 	d.t.Helper()
-	if status := d.call("GET", "/v1/meetings/"+theMeeting+"/search?q="+url.QueryEscape(typed)+more, nil, &found); status != 200 {
-		d.t.Fatalf("search %q%s: %d", typed, more, status)
+	if status := d.call("GET", "/v1/meetings/"+theMeeting+"/search?q="+url.QueryEscape(phrase)+more, nil, &found); status != 200 {
+		d.t.Fatalf("search %q%s: %d", phrase, more, status)
 	}
 	return found
 }
 
-// places formats the hits as "document/page".
-func places(f protocol.SearchResponse) string {
+// formatHits formats the hits as "document/page".
+func formatHits(f protocol.SearchResponse) string {
 	var out []string
 	for _, h := range f.Hits {
 		out = append(out, fmt.Sprintf("%s/%d", h.Document, h.Page))
@@ -43,20 +43,20 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
 	delegate, chair := signedIn(t, r, servertest.Delegate), signedIn(t, r, servertest.Chair)
-	secretary.texts("open", open, 20)
-	secretary.texts("closed", closed, 3)
+	secretary.extractText("open", open, 20)
+	secretary.extractText("closed", closed, 3)
 
-	if got := delegate.search("REPORT 7", ""); places(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unsearched != nil ||
+	if got := delegate.search("REPORT 7", ""); formatHits(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unsearched != nil ||
 		got.Hits[0].Hash != open || got.Hits[0].Item != "open" || got.Hits[0].Version != 1 || got.Hits[0].Match != "report 7" || got.Hits[0].Boxes[0] != [4]float64{72, 72, 200, 84} {
 		t.Errorf("report 7: %+v", got)
 	}
-	if got := places(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
+	if got := formatHits(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
 		t.Errorf("report: %s", got)
 	}
-	if got := delegate.search("personnel", ""); places(got) != "" || len(got.Unsearched) > 0 {
+	if got := delegate.search("personnel", ""); formatHits(got) != "" || len(got.Unsearched) > 0 {
 		t.Errorf("the delegate finds what is not for him: %+v", got)
 	}
-	if got := places(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
+	if got := formatHits(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
 		t.Errorf("the chair finds %s", got)
 	}
 	for _, bad := range []string{"&item=closed", "&hash=" + closed, "&item=open&hash=" + closed, "&item=none", "&hash=..%2f"} {
@@ -71,7 +71,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	// An item that becomes restricted is no longer searched for users outside its audience.
 	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := delegate.search("report", ""); len(got.Hits) > 0 {
-		t.Errorf("found after the item was closed to him: %s", places(got))
+		t.Errorf("found after the item was closed to him: %s", formatHits(got))
 	}
 }
 
@@ -84,9 +84,9 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	s.command(theMeeting, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: grown, Name: "moi.pdf"})
 	s.command(theMeeting, meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Cùng tệp", Hash: grown, Name: "moi.pdf"})
 	s.command(theMeeting, meeting.AttachDocument{Item: "open", Document: "d4", Title: "Bản quét", Hash: scan, Name: "scan.pdf"})
-	s.texts("open", old, 20)
-	s.texts("open", grown, 120)
-	s.texts("open", scan, 4)
+	s.extractText("open", old, 20)
+	s.extractText("open", grown, 120)
+	s.extractText("open", scan, 4)
 	var hits []protocol.Hit
 	from := 0
 	for range 5 {
@@ -113,6 +113,6 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 		}
 	}
 	if got := s.search("report", "&hash="+old); len(got.Hits) != 20 || got.Hits[0].Version != 1 {
-		t.Errorf("the older version: %s", places(got))
+		t.Errorf("the older version: %s", formatHits(got))
 	}
 }

@@ -22,7 +22,7 @@ func (d *device) signIns(query string) []protocol.SignInRecord {
 
 func TestLogOfSignIns(t *testing.T) {
 	r := servertest.NewDurable(t)
-	desk, stranger := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
+	admin, stranger := signedIn(t, r, servertest.Secretary), signedIn(t, r, "")
 	try := func(person, pin string, status int) {
 		t.Helper()
 		in := protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet-12", Name: "=Máy 12"}}
@@ -34,11 +34,11 @@ func TestLogOfSignIns(t *testing.T) {
 	try(servertest.Chair, "730165", http.StatusUnauthorized)
 	try("730164", "730164", http.StatusUnauthorized) // a PIN where the name belongs
 	try(servertest.Chair, servertest.PIN, http.StatusCreated)
-	if status := desk.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "860214"}, nil); status != http.StatusNoContent {
+	if status := admin.call("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "860214"}, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
 
-	all := desk.signIns("")
+	all := admin.signIns("")
 	counts := map[string]int{}
 	for _, l := range all {
 		counts[l.What+" "+l.Person+" "+l.Name] += max(l.Times, 1)
@@ -53,16 +53,16 @@ func TestLogOfSignIns(t *testing.T) {
 	if len(counts) != 5 {
 		t.Errorf("%v", counts)
 	}
-	if got := desk.signIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.FromServer || got[0].Code != protocol.CodeWrongPIN {
+	if got := admin.signIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.FromServer || got[0].Code != protocol.CodeWrongPIN {
 		t.Errorf("%+v", got)
 	}
-	if got := desk.signIns("to=2020-01-01"); len(got) != 0 {
+	if got := admin.signIns("to=2020-01-01"); len(got) != 0 {
 		t.Errorf("before the room was there: %+v", got)
 	}
-	desk.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
+	admin.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
 	signedIn(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
-	resp := desk.do("GET", "/v1/sign-ins?form=csv", nil, nil)
+	resp := admin.do("GET", "/v1/sign-ins?form=csv", nil, nil)
 	defer func() { _ = resp.Body.Close() }()
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
@@ -76,7 +76,7 @@ func TestLogOfSignIns(t *testing.T) {
 	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(data), "\ufeff")))
 	in.FieldsPerRecord = -1
 	rows, err := in.ReadAll()
-	if err != nil || len(rows) != 4+len(desk.signIns("")) || rows[3][1] != "Họ và tên" {
+	if err != nil || len(rows) != 4+len(admin.signIns("")) || rows[3][1] != "Họ và tên" {
 		t.Fatalf("%d rows, %v: %q", len(rows), err, rows)
 	}
 	if !strings.Contains(string(data), "'=Máy 12") {

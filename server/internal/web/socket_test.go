@@ -50,7 +50,7 @@ func TestSocketFollowsPages(t *testing.T) {
 		if n == 2 {
 			stream = open
 		}
-		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("c%d", n), Stream: stream, Body: encoded(t, cmd)})
+		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("c%d", n), Stream: stream, Body: encodeCommand(t, cmd)})
 		if m := c.readUntil(protocol.TypeDone); m.Command != fmt.Sprintf("c%d", n) || len(m.Positions) == 0 {
 			t.Errorf("done: %+v", m)
 		}
@@ -123,12 +123,12 @@ func TestSocketRefusesFromEveryWrongRole(t *testing.T) {
 			meeting.AddItem{ID: "x", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "x"}}, meeting.SetItemState{Item: "open", To: meeting.Done},
 			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)}, meeting.AllowActing{Person: meeting.PersonID(who), On: true},
 			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"}} {
-			s.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encoded(t, cmd)})
+			s.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encodeCommand(t, cmd)})
 			if m := s.readUntil(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
 				t.Errorf("%s by %s: %+v", cmd.Kind(), who, m)
 			}
 		}
-		s.send(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encoded(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
+		s.send(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encodeCommand(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
 		if m := s.readUntil(protocol.TypeRefused); m.Code != protocol.CodeNotAllowed {
 			t.Errorf("create by %s: %+v", who, m)
 		}
@@ -141,7 +141,7 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	d := signedIn(t, r, servertest.Delegate)
 	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, Client: "c"}
 	for name, c := range map[string]struct {
-		say  func(s *socket)
+		send func(s *socket)
 		code int
 	}{
 		"not JSON":         {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalid},
@@ -159,7 +159,7 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 		}, protocol.CloseInvalid},
 	} {
 		s := d.dial()
-		c.say(s)
+		c.send(s)
 		if code := s.waitForClose(); code != c.code {
 			t.Errorf("%s: closed with %d, want %d", name, code, c.code)
 		}
@@ -230,12 +230,12 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	c := chair.connect()
 	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrStorageFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
 		r.Log().FailNext(failure)
-		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
+		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
 		if m := c.readUntil(protocol.TypeRefused); m.Code != want {
 			t.Errorf("%v: %+v", failure, m)
 		}
 	}
-	c.send(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encoded(t, meeting.OpenSitting{})})
+	c.send(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
 	c.readUntil(protocol.TypeDone)
 	if m := s.readUntil(protocol.TypeEvent); !strings.Contains(string(m.Body), "sitting.started") {
 		t.Errorf("the first that others see: %+v", m)
@@ -261,7 +261,7 @@ func TestRestart(t *testing.T) {
 }
 
 // A client that reconnects before its old socket times out continues on the new socket only. [R8]
-func TestSameClientAgain(t *testing.T) {
+func TestReconnectReplacesOldSocket(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	d := signedIn(t, r, servertest.Delegate)
@@ -315,7 +315,7 @@ func TestSlowReader(t *testing.T) {
 	}()
 	for n := range 40 {
 		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
-			Body: encoded(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
+			Body: encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
 		c.readUntil(protocol.TypeDone)
 	}
 	for quick.readUntil(protocol.TypeEvent).Command != "p39" { // every page turn reaches the projector

@@ -57,10 +57,10 @@ var setupStages = []struct {
 }
 
 const (
-	written = "p-an EXAMPLE stroke.add"
-	replace = "p-vp EXAMPLE document.replace"
-	grades  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-2","plan":{"question":"Mức độ tín nhiệm?","electors":"members","poll":{"method":"grade","mode":"after","options":[{"words":"A"},{"words":"B"}],"grades":[{"key":"high_confidence"},{"key":"confidence"},{"key":"low_confidence"}],"rule":{"set":"own"}}}}}`
-	secret  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-1","plan":{"question":"Nhân sự?","electors":"members","poll":{"method":"approve","mode":"secret","options":[{"key":"agree","side":"for"},{"key":"disagree","side":"against"}],"rule":{"set":"own","base":"members","need":{"num":1,"den":2,"more":true}}}}}}`
+	addStrokeStep         = "p-an EXAMPLE stroke.add"
+	replaceDocumentStep   = "p-vp EXAMPLE document.replace"
+	prepareGradeVoteStep  = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-2","plan":{"question":"Mức độ tín nhiệm?","electors":"members","poll":{"method":"grade","mode":"after","options":[{"words":"A"},{"words":"B"}],"grades":[{"key":"high_confidence"},{"key":"confidence"},{"key":"low_confidence"}],"rule":{"set":"own"}}}}}`
+	prepareSecretVoteStep = `p-vp {"kind":"vote.prepare","data":{"item":"i-03","vote":"v-1","plan":{"question":"Nhân sự?","electors":"members","poll":{"method":"approve","mode":"secret","options":[{"key":"agree","side":"for"},{"key":"disagree","side":"against"}],"rule":{"set":"own","base":"members","need":{"num":1,"den":2,"more":true}}}}}}`
 )
 
 // submissionSteps are the steps that precede a command on a submitted document.
@@ -69,7 +69,7 @@ var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.
 // exampleSetups gives each example command's sender, setup stage and preceding steps. The key of a kind's second
 // example ends in "2".
 var exampleSetups = map[string]struct {
-	who, scene string
+	who, stage string
 	before     []string
 }{
 	"meeting.create":       {vp, "nothing", nil},
@@ -126,15 +126,15 @@ var exampleSetups = map[string]struct {
 	"question.withdraw":    {binh, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
 	"question.call":        {an, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
 	"question.settle":      {an, "open", []string{"p-vp EXAMPLE questions.use", "p-binh EXAMPLE question.ask"}},
-	"place.keep":           {binh, "published", []string{replace}},
-	"page.mark":            {binh, "published", []string{replace}},
+	"place.keep":           {binh, "published", []string{replaceDocumentStep}},
+	"page.mark":            {binh, "published", []string{replaceDocumentStep}},
 	"meeting.see":          {binh, "published", nil},
 	"ink.open":             {an, "open", nil},
 	"ink.close":            {an, "open", []string{"p-an EXAMPLE ink.open"}},
 	"stroke.add":           {an, "open", nil},
-	"strokes.erase":        {an, "open", []string{written}},
-	"strokes.replace":      {an, "open", []string{written}},
-	"layer.clear":          {an, "open", []string{written}},
+	"strokes.erase":        {an, "open", []string{addStrokeStep}},
+	"strokes.replace":      {an, "open", []string{addStrokeStep}},
+	"layer.clear":          {an, "open", []string{addStrokeStep}},
 	"layer.lock":           {an, "open", nil},
 	"layer.hide":           {an, "open", []string{`p-an {"kind":"layer.hide","data":{"item":"i-03","document":"d-1","on":true}}`}},
 	"vote.prepare":         {vp, "open", nil},
@@ -142,14 +142,14 @@ var exampleSetups = map[string]struct {
 	"vote.pose":            {an, "open", []string{"p-vp EXAMPLE vote.prepare"}},
 	"vote.open":            {an, "open", []string{"p-vp EXAMPLE vote.prepare"}},
 	"vote.cast":            {binh, "voting", nil},
-	"vote.take":            {binh, "open", []string{secret, "p-an EXAMPLE vote.open"}},
+	"vote.take":            {binh, "open", []string{prepareSecretVoteStep, "p-an EXAMPLE vote.open"}},
 	"vote.remind":          {an, "voting", nil},
 	"vote.extend":          {an, "voting", nil},
 	"vote.close":           {an, "voting", nil},
 	"vote.cancel":          {an, "voting", nil},
 	"vote.repeat":          {vp, "counted", nil},
 	"vote.enter_figures":   {vp, "open", []string{"p-vp EXAMPLE vote.prepare"}},
-	"vote.enter_figures 2": {vp, "open", []string{grades, `p-an {"kind":"vote.pose","data":{"item":"i-03","vote":"v-2"}}`}},
+	"vote.enter_figures 2": {vp, "open", []string{prepareGradeVoteStep, `p-an {"kind":"vote.pose","data":{"item":"i-03","vote":"v-2"}}`}},
 	"vote.correct":         {an, "open", []string{"p-vp EXAMPLE vote.prepare", "p-vp EXAMPLE vote.enter_figures", "p-an EXAMPLE vote.announce"}},
 	"vote.announce":        {an, "counted", nil},
 	"seats.arrange":        {vp, "open", nil},
@@ -229,22 +229,22 @@ func examples(t *testing.T) (out []example) {
 
 // exampleRunner runs each example in its own meeting.
 type exampleRunner struct {
-	t       *testing.T
-	room    *servertest.Room
-	sockets map[string]*socket
-	said    map[string]int
-	kept    *strings.Replacer
-	bodies  map[string]string // of the examples, by key
-	count   int
+	t         *testing.T
+	room      *servertest.Room
+	sockets   map[string]*socket
+	sentCount map[string]int
+	replacer  *strings.Replacer
+	bodies    map[string]string // of the examples, by key
+	count     int
 }
 
 // mustDo sends a command and fails the test if it is rejected.
 func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
 	s.t.Helper()
-	if s.count++; s.said[who]%150 == 0 { // reconnect to avoid the rate limit [L2]
+	if s.count++; s.sentCount[who]%150 == 0 { // reconnect to avoid the rate limit [L2]
 		s.sockets[who] = signedIn(s.t, s.room, who).connect()
 	}
-	s.said[who]++
+	s.sentCount[who]++
 	stream := protocol.MeetingStream(id)
 	for _, own := range []string{"place.keep", "page.mark", "meeting.see"} { // [W9]
 		if strings.Contains(body, own) {
@@ -252,7 +252,7 @@ func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
 		}
 	}
 	command := fmt.Sprint("k-", s.count)
-	s.sockets[who].send(protocol.Message{Type: protocol.TypeCommand, Command: command, Stream: stream, Body: json.RawMessage(s.kept.Replace(body))})
+	s.sockets[who].send(protocol.Message{Type: protocol.TypeCommand, Command: command, Stream: stream, Body: json.RawMessage(s.replacer.Replace(body))})
 	for {
 		if m := s.sockets[who].receive(); m.Command == command && m.Type != protocol.TypeEvent {
 			return m
@@ -260,12 +260,12 @@ func (s *exampleRunner) mustDo(id, who, body string) protocol.Message {
 	}
 }
 
-func (s *exampleRunner) prepare(id, scene string, before []string) {
+func (s *exampleRunner) prepare(id, stage string, before []string) {
 	s.t.Helper()
 	var steps []string
-	for _, one := range setupStages {
-		steps = append(steps, one.steps...)
-		if one.name == scene {
+	for _, setup := range setupStages {
+		steps = append(steps, setup.steps...)
+		if setup.name == stage {
 			break
 		}
 	}
@@ -284,16 +284,16 @@ func (s *exampleRunner) prepare(id, scene string, before []string) {
 func newExampleRunner(t *testing.T) *exampleRunner {
 	t.Helper()
 	r := servertest.New(t)
-	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, said: map[string]int{}, bodies: map[string]string{}}
+	s := &exampleRunner{t: t, room: r, sockets: map[string]*socket{}, sentCount: map[string]int{}, bodies: map[string]string{}}
 	for i, id := range []string{an, binh, chi, "p-dung", vp, khach} {
 		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Order: 10 + i, Admin: id == vp || id == "p-dung"}
 		if err := r.Services().AddPerson(context.Background(), who, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
-	desk := signedIn(t, r, vp)
-	first, second := desk.upload("a.pdf", servertest.PDF("first", 20)).Hash, desk.upload("b.pdf", servertest.PDF("second", 20)).Hash
-	s.kept = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
+	admin := signedIn(t, r, vp)
+	first, second := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash, admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
+	s.replacer = strings.NewReplacer("FIRST", first, "SECOND", second, // substitute existing files and a future date
 		"9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08", first, "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752", second,
 		"2026-11-24T", time.Now().AddDate(0, 0, 1).Format("2006-01-02T"))
 	for _, e := range examples(t) {
@@ -313,7 +313,7 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 			continue
 		}
 		id := fmt.Sprint("m-", e.line)
-		s.prepare(id, f.scene, f.before)
+		s.prepare(id, f.stage, f.before)
 		if m := s.mustDo(id, f.who, e.body); m.Type != protocol.TypeDone || len(m.Positions) == 0 && !submitterCommands[e.key] {
 			t.Errorf("SPEC.md, line %d: the server answers %s with %s %s %s", e.line, e.body, m.Type, m.Code, m.What)
 		}

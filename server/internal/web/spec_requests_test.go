@@ -27,19 +27,19 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			t.Fatal(err)
 		}
 	}
-	desk := signedIn(t, r, vp)
-	hash := desk.upload("a.pdf", servertest.PDF("turned", 3)).Hash
-	desk.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	desk.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: an, Roles: []meeting.Role{meeting.Chair}}})
-	desk.command(theMeeting, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	desk.command(theMeeting, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
+	admin := signedIn(t, r, vp)
+	hash := admin.upload("a.pdf", servertest.PDF("turned", 3)).Hash
+	admin.command(theMeeting, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
+	admin.command(theMeeting, meeting.SetParticipant{Participant: meeting.Participant{Person: an, Roles: []meeting.Role{meeting.Chair}}})
+	admin.command(theMeeting, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+	admin.command(theMeeting, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
 
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	fill := strings.NewReplacer("{meeting}", theMeeting, "{item}", "i-03", "{hash}", hash, "{list}", "places", "{rule}", "r-1", "{year}", "2028")
-	asked := 0
+	requests := 0
 	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(string(spec), -1) {
 		route, body, want := m[1], m[2], m[3]
 		if body == "CredentialRequest" || body == "SecretBallot" {
@@ -48,34 +48,34 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // names the words that a person saw; the tests of papers change such
 		}
-		shown := examplesOf(t, body)
+		found := examplesOf(t, body)
 		if body == "Person" { // the page has it within others
-			shown = []example{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
+			found = []example{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
 		}
-		if len(shown) != 1 {
-			t.Errorf("SPEC.md has %d examples of %s", len(shown), body)
+		if len(found) != 1 {
+			t.Errorf("SPEC.md has %d examples of %s", len(found), body)
 			continue
 		}
 		method, path, _ := strings.Cut(route, " ")
-		who, person := desk, "p-binh" // added by an earlier example
-		if body == "NewPIN" {         // of one's own
-			who, person = &device{t: t, room: r, http: desk.http, token: token(t, r, an, anPIN)}, an
+		who, person := admin, "p-binh" // added by an earlier example
+		if body == "NewPIN" {          // of one's own
+			who, person = &device{t: t, room: r, http: admin.http, token: signInToken(t, r, an, anPIN)}, an
 		}
-		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(shown[0].body), nil)
-		answer, err := io.ReadAll(resp.Body)
+		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)
+		respBody, err := io.ReadAll(resp.Body)
 		_ = resp.Body.Close()
 		if err != nil || strconv.Itoa(resp.StatusCode) != want {
-			t.Errorf("%s with SPEC.md's %s: %d %s %v, want %s", route, body, resp.StatusCode, answer, err, want)
+			t.Errorf("%s with SPEC.md's %s: %d %s %v, want %s", route, body, resp.StatusCode, respBody, err, want)
 		}
-		asked++
+		requests++
 	}
-	if asked < 11 {
-		t.Errorf("only %d requests were found", asked)
+	if requests < 11 {
+		t.Errorf("only %d requests were found", requests)
 	}
 }
 
-// token signs a person in with the given PIN and returns the session token.
-func token(t *testing.T, r *servertest.Room, person, code string) string {
+// signInToken signs a person in with the given PIN and returns the session token.
+func signInToken(t *testing.T, r *servertest.Room, person, code string) string {
 	t.Helper()
 	var s protocol.Session
 	signedIn(t, r, "").call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
@@ -88,7 +88,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 	const id = "m-0041" // of the examples
 	s.prepare(id, "open", nil)
 	ws := signedIn(t, s.room, an).dial()
-	said := 0
+	sent := 0
 	for _, e := range examplesOf(t, "message") {
 		var m protocol.Message
 		if err := json.Unmarshal([]byte(e.body), &m); err != nil {
@@ -100,7 +100,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 			continue // server messages and commands are tested elsewhere
 		}
 		ws.send(m)
-		said++
+		sent++
 		if m.Type == protocol.TypeHello {
 			ws.readUntil(protocol.TypeWelcome)
 		}
@@ -109,13 +109,13 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		}
 		for range m.Streams {
 			got := ws.readUntil(protocol.TypeStream)
-			if asked := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.Streams, asked) || got.Code != "" || got.Snapshot == nil {
+			if isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }; !slices.ContainsFunc(m.Streams, isRequested) || got.Code != "" || got.Snapshot == nil {
 				t.Errorf("SPEC.md, line %d: %s is answered: %q", e.line, got.Stream, got.Code)
 			}
 		}
 	}
 	ws.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: "room"}}})
-	if got := ws.readUntil(protocol.TypeStream); got.Stream != "room" || said < 8 {
-		t.Errorf("after %d messages: %+v", said, got)
+	if got := ws.readUntil(protocol.TypeStream); got.Stream != "room" || sent < 8 {
+		t.Errorf("after %d messages: %+v", sent, got)
 	}
 }

@@ -15,20 +15,20 @@ import (
 // a restricted item.
 func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	p := newRoleFixture(t)
-	p.step(meeting.Published)
+	p.advanceTo(meeting.Published)
 	chair := p.devices[servertest.Chair].connect()
-	give := func(id string, of task.Source) {
+	assign := func(id string, of task.Source) {
 		t.Helper()
 		if m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of}); m.Type != protocol.TypeDone {
 			t.Fatalf("%+v", m)
 		}
 	}
-	give("t-open", task.Source{Meeting: theMeeting, Item: "open"})
-	give("t-closed", task.Source{Meeting: theMeeting, Item: "closed"})
-	give("t-own", task.Source{})
+	assign("t-open", task.Source{Meeting: theMeeting, Item: "open"})
+	assign("t-closed", task.Source{Meeting: theMeeting, Item: "closed"})
+	assign("t-own", task.Source{})
 	for _, c := range []struct{ who, query, want string }{
 		{servertest.Delegate, "", "t-open t-closed t-own"}, {servertest.Chair, "&meeting=" + theMeeting, "t-open t-closed"}, {servertest.Secretary, "", "t-open t-closed"},
-		{clerk, "", "t-open"}, {clerk, "&meeting=other", ""}, {keeper, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
+		{meetingSecretary, "", "t-open"}, {meetingSecretary, "&meeting=other", ""}, {outsideAdmin, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
 		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
 		status, data := p.devices[c.who].read("GET", "/v1/tasks?form=docx"+c.query, nil)
@@ -43,7 +43,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		}
 	}
 	var figures protocol.TaskStats
-	if status := p.devices[clerk].call("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].Open != 1 {
+	if status := p.devices[meetingSecretary].call("GET", "/v1/task-figures", nil, &figures); status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].Open != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
 }

@@ -32,26 +32,26 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	chair, delegate := signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	first, second := chair.connect(), delegate.connect(protocol.Position{Stream: mine})
 	at := second.readUntil(protocol.TypeStream)
-	on := task.Ref{Task: "t-1"}
-	give := task.Assign{Ref: on, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
-	done := first.taskCommand(servertest.Chair, "k1", give)
+	ref := task.Ref{Task: "t-1"}
+	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: theMeeting, Item: "open"}}
+	done := first.taskCommand(servertest.Chair, "k1", assign)
 	if done.Type != protocol.TypeDone || len(done.Positions) != 1 || done.Positions[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
 	}
 	if e := second.readUntil(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {
 		t.Errorf("%+v", e)
 	}
-	if m := second.taskCommand(servertest.Chair, "k2", task.Confirm{Ref: on}); m.Code != protocol.CodeNotFound {
+	if m := second.taskCommand(servertest.Chair, "k2", task.Confirm{Ref: ref}); m.Code != protocol.CodeNotFound {
 		t.Errorf("in another's name: %+v", m)
 	}
-	if m := second.taskCommand(servertest.Delegate, "k3", task.Confirm{Ref: on}); m.Code != protocol.CodeNotAllowed {
+	if m := second.taskCommand(servertest.Delegate, "k3", task.Confirm{Ref: ref}); m.Code != protocol.CodeNotAllowed {
 		t.Errorf("his own judge: %+v", m)
 	}
-	if m := second.taskCommand(servertest.Delegate, "k4", task.Accept{Ref: on}); m.Type != protocol.TypeDone {
+	if m := second.taskCommand(servertest.Delegate, "k4", task.Accept{Ref: ref}); m.Type != protocol.TypeDone {
 		t.Errorf("%+v", m)
 	}
 	sent := delegate.upload("tien-do.pdf", servertest.PDF("report", 2)).Hash
-	report := task.Report{Ref: on, Message: task.Message{Step: "s1", Files: []task.File{{Hash: sent, Name: "tien-do.pdf"}}}}
+	report := task.Report{Ref: ref, Message: task.Message{Step: "s1", Files: []task.File{{Hash: sent, Name: "tien-do.pdf"}}}}
 	if m := second.taskCommand(servertest.Delegate, "k5", report); m.Type != protocol.TypeDone {
 		t.Fatalf("a file: %+v", m)
 	}

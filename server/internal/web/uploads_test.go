@@ -45,12 +45,12 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	d.command("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
 	d.command("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
 	other := signedIn(t, r, servertest.Delegate)
-	whole := servertest.PDF("resumed", 3)
-	half := len(whole) / 2
-	sum := sha256.Sum256(whole[:half])
-	all := func(from int) string { return fmt.Sprintf("upload=u1&from=%d&size=%d", from, len(whole)) }
+	file := servertest.PDF("resumed", 3)
+	half := len(file) / 2
+	sum := sha256.Sum256(file[:half])
+	all := func(from int) string { return fmt.Sprintf("upload=u1&from=%d&size=%d", from, len(file)) }
 
-	if status, code, _ := d.uploadChunk(all(0), whole[:half]); status != http.StatusServiceUnavailable || code != protocol.CodeUnavailable {
+	if status, code, _ := d.uploadChunk(all(0), file[:half]); status != http.StatusServiceUnavailable || code != protocol.CodeUnavailable {
 		t.Errorf("half of it: %d %s", status, code)
 	}
 	if part := d.uploadProgress("u1"); part.Bytes != int64(half) || part.Hash != hex.EncodeToString(sum[:]) {
@@ -59,23 +59,23 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if part := other.uploadProgress("u1"); part.Bytes != 0 {
 		t.Errorf("somebody else is told of %d bytes", part.Bytes)
 	}
-	if status, code, _ := other.uploadChunk(all(half), whole[half:]); status != http.StatusConflict || code != protocol.CodeOffset {
+	if status, code, _ := other.uploadChunk(all(half), file[half:]); status != http.StatusConflict || code != protocol.CodeOffset {
 		t.Errorf("somebody else goes on: %d %s", status, code)
 	}
 	if got := other.call("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
 		t.Errorf("somebody else drops his own, which is not there: %d", got)
 	}
-	if status, code, _ := d.uploadChunk(all(half-1), whole[half-1:]); status != http.StatusConflict || code != protocol.CodeOffset {
+	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict || code != protocol.CodeOffset {
 		t.Errorf("from before its end: %d %s", status, code)
 	}
-	if status, _, made := d.uploadChunk(all(half), whole[half:]); status != http.StatusCreated || made.Pages != 3 || made.Bytes != int64(len(whole)) {
-		t.Errorf("the rest: %d %+v", status, made)
+	if status, _, created := d.uploadChunk(all(half), file[half:]); status != http.StatusCreated || created.Pages != 3 || created.Bytes != int64(len(file)) {
+		t.Errorf("the rest: %d %+v", status, created)
 	}
 	if part := d.uploadProgress("u1"); part.Bytes != 0 {
 		t.Errorf("%d bytes are left of what is whole", part.Bytes)
 	}
 
-	_, _, _ = d.uploadChunk(all(0), whole[:half])
+	_, _, _ = d.uploadChunk(all(0), file[:half])
 	if got := d.call("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent || d.uploadProgress("u1").Bytes != 0 {
 		t.Errorf("dropped: %d", got)
 	}
@@ -110,9 +110,9 @@ func TestRotatePages(t *testing.T) { // [H17b]
 	d, open, closed := prepareMeeting(t, r)
 	const items = "/v1/meetings/m1/items/"
 	turn := protocol.RotatePagesRequest{Degrees: 90, Pages: []int{2}}
-	var made protocol.UploadResponse
-	if got := d.call("POST", items+"open/documents/"+open+"/turned", turn, &made); got != http.StatusCreated || made.Hash == open || made.Pages != 20 || made.Name != "bao-cao.pdf" {
-		t.Errorf("turned: %d %+v", got, made)
+	var created protocol.UploadResponse
+	if got := d.call("POST", items+"open/documents/"+open+"/turned", turn, &created); got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
+		t.Errorf("turned: %d %+v", got, created)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
 		d.expectError("POST", items+"open/documents/"+open+"/turned", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)

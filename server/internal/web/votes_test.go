@@ -27,7 +27,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const votes = "/v1/meetings/m1/items/open/votes/"
+const votesPath = "/v1/meetings/m1/items/open/votes/"
 
 // voteFixture is a meeting with members who vote.
 type voteFixture struct {
@@ -126,7 +126,7 @@ func (h *voteFixture) credential(d *device, id meeting.VoteID, key []byte, seed 
 	h.t.Helper()
 	r := h.request(id, key, seed)
 	var a protocol.CredentialResponse
-	if status := d.call("POST", votes+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
+	if status := d.call("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
 		h.t.Fatalf("credential: %d", status)
 	}
 	signature, err := r.Finish(a.Signature)
@@ -153,8 +153,8 @@ func (h *voteFixture) cast(b protocol.SecretBallot, again bool) {
 	}
 }
 
-// tallied waits until the ballots are counted.
-func (h *voteFixture) tallied(id meeting.VoteID) {
+// waitUntilTallied waits until the ballots are counted.
+func (h *voteFixture) waitUntilTallied(id meeting.VoteID) {
 	h.t.Helper()
 	for range 400 {
 		if h.state(id).State == meeting.Tallied {
@@ -175,7 +175,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the same request was signed differently")
 	}
 	second := h.request("v1", key, 99)
-	h.device("voter-00").expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
+	h.device("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
 	h.cast(marked(first, 0), false)
 	h.cast(marked(first, 0), true)
 
@@ -187,29 +187,29 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.cast(marked(first, 0), true)
 
 	var seen protocol.VoteView
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
+	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.BallotsReceived != 2 || seen.Result != nil || !seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	if v := h.state("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
 		t.Errorf("the room sees %+v", v)
 	}
-	h.members[0].expectError("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
+	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.close("v1")
-	h.tallied("v1")
+	h.waitUntilTallied("v1")
 	late := h.request("v1", key, 3)
-	h.members[2].expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
+	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
 	h.cast(marked(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
-	if h.members[0].call("GET", votes+"v1", nil, &seen); seen.Result != nil {
+	if h.members[0].call("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
 	}
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
+	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
 		t.Errorf("the chair sees %+v", seen)
 	}
-	h.members[0].expectError("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
+	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	var list protocol.BallotList
-	if status := h.members[2].call("GET", votes+"v1/ballots", nil, &list); status != 200 {
+	if status := h.members[2].call("GET", votesPath+"v1/ballots", nil, &list); status != 200 {
 		t.Fatalf("list: %d", status)
 	}
 	result, err := ballot.Recount(list)
@@ -237,14 +237,14 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	h.close("v1")
 	h.cast(marked(away, 0), false)
 	var seen protocol.VoteView
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
+	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.request("v1", key, 3)
-	h.members[2].expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
+	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
 	h.cast(marked(h.credential(h.members[1], "v1", key, 2), 1), false)
-	h.tallied("v1")
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
+	h.waitUntilTallied("v1")
+	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
 		t.Errorf("counted %+v", seen.Result)
 	}
 }
@@ -284,12 +284,12 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 		})
 	}
 	h.members[1].expectError("POST", "/v1/ballots", marked(two, 0), 400, protocol.CodeInvalid) // with his session
-	h.secretary.expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
-	h.chair.expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
-	h.chair.expectError("POST", votes+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
-	h.anonymous().expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
+	h.secretary.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
+	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
+	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
+	h.anonymous().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
 	outsider := h.device(servertest.Guest)
-	outsider.expectError("GET", votes+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
+	outsider.expectError("GET", votesPath+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
 	h.chair.command(theMeeting, meeting.CancelVote{Item: "open", Vote: "v1", Reason: "Nhầm câu hỏi"})
 	for range 400 { // the ballot box is emptied asynchronously
@@ -309,7 +309,7 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	h.members[0].command(theMeeting, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
-		h.members[i].call("GET", votes+"v1", nil, &seen)
+		h.members[i].call("GET", votesPath+"v1", nil, &seen)
 		if (seen.Mine != nil) != want || want && seen.Mine.Marks[0] != 1 {
 			t.Errorf("member %d sees %+v", i, seen.Mine)
 		}
@@ -317,8 +317,8 @@ func TestOwnBallot(t *testing.T) { // [Q4] [Q7]
 	if v := h.state("v1"); v.Choices.Len() > 0 || v.Voted.Len() != 1 {
 		t.Errorf("%+v", v)
 	}
-	h.chair.expectError("GET", votes+"v1/ballots", nil, 404, protocol.CodeNotFound)
-	h.members[0].expectError("POST", votes+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
+	h.chair.expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
+	h.members[0].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
 }
 
 // logCapture captures the server's log output.
@@ -333,8 +333,8 @@ func (s *logCapture) Write(p []byte) (int, error) {
 	return s.Buffer.Write(p)
 }
 
-// files reads all files under a directory.
-func files(t *testing.T, dir string) map[string][]byte {
+// readAllFiles reads all files under a directory.
+func readAllFiles(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
 	out := map[string][]byte{}
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
@@ -351,8 +351,8 @@ func files(t *testing.T, dir string) map[string][]byte {
 	return out
 }
 
-// forms returns the encodings in which b might appear in a file.
-func forms(b []byte) [][]byte {
+// encodingsOf returns the encodings in which b might appear in a file.
+func encodingsOf(b []byte) [][]byte {
 	return [][]byte{b, []byte(hex.EncodeToString(b)), []byte(strings.ToUpper(hex.EncodeToString(b))),
 		[]byte(base64.StdEncoding.EncodeToString(b)), []byte(base64.RawURLEncoding.EncodeToString(b))}
 }
@@ -381,10 +381,10 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	// While the vote is open, tokens are only in the ballot box and the clients' random values are stored nowhere, so
 	// no request can be linked to its token.
 	inBox := 0
-	for name, data := range files(t, r.Dir()) {
+	for name, data := range readAllFiles(t, r.Dir()) {
 		for i, b := range ballots {
 			raw, _ := hex.DecodeString(b.Token)
-			for _, secret := range slices.Concat(forms(raw), forms(b.Signature)) {
+			for _, secret := range slices.Concat(encodingsOf(raw), encodingsOf(b.Signature)) {
 				if bytes.Contains(data, secret) {
 					if name != "ballots.db" {
 						t.Errorf("%s has the ballot %d", name, i)
@@ -404,7 +404,7 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	}
 
 	h.close("v1")
-	h.tallied("v1")
+	h.waitUntilTallied("v1")
 	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	checkClosed(t, r.Dir(), ballots)
 	r.Stop()
@@ -430,7 +430,7 @@ func checkClosed(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 		sorted = append(sorted, b.Token)
 	}
 	slices.Sort(sorted)
-	all := files(t, dir)
+	all := readAllFiles(t, dir)
 	for name, data := range all {
 		if strings.HasPrefix(name, "ballots.db") && bytes.Contains(data, []byte("voter-")) {
 			t.Errorf("%s knows who voted", name)
@@ -475,9 +475,9 @@ func TestManyVoteAtOnce(t *testing.T) {
 	}
 	wait.Wait()
 	h.close("v1")
-	h.tallied("v1")
+	h.waitUntilTallied("v1")
 	var seen protocol.VoteView
-	if h.chair.call("GET", votes+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.Silent != 1 {
+	if h.chair.call("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.For != n || seen.Result.Silent != 1 {
 		t.Errorf("%+v", seen.Result)
 	}
 }
@@ -488,26 +488,26 @@ func TestVoteReport(t *testing.T) { // [Q13]
 	h.open("v1", poll.NamedAfterResult)
 	mark := meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}
 	h.members[0].command(theMeeting, mark)
-	h.chair.expectError("GET", votes+"v1/report", nil, 409, string(meeting.BadState))
+	h.chair.expectError("GET", votesPath+"v1/report", nil, 409, string(meeting.BadState))
 	h.close("v1")
-	h.tallied("v1")
-	h.members[0].expectError("GET", votes+"v1/report", nil, 409, string(meeting.BadState))
+	h.waitUntilTallied("v1")
+	h.members[0].expectError("GET", votesPath+"v1/report", nil, 409, string(meeting.BadState))
 	var first, later struct {
 		Result  poll.Result                      `json:"result"`
 		Choices map[meeting.PersonID]poll.Ballot `json:"choices"`
 	}
-	if status := h.chair.call("GET", votes+"v1/report?form=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
+	if status := h.chair.call("GET", votesPath+"v1/report?form=json", nil, &first); status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
 		t.Errorf("the chair first: %d, %+v", status, first)
 	}
 	h.chair.command(theMeeting, meeting.AnnounceVote{Item: "open", Vote: "v1"})
-	if status := h.members[1].call("GET", votes+"v1/report?form=json", nil, &later); status != 200 || len(later.Choices) != 1 {
+	if status := h.members[1].call("GET", votesPath+"v1/report?form=json", nil, &later); status != 200 || len(later.Choices) != 1 {
 		t.Errorf("a member later: %d, %+v", status, later)
 	}
-	resp := h.members[1].do("GET", votes+"v1/report?form=docx", nil, nil)
+	resp := h.members[1].do("GET", votesPath+"v1/report?form=docx", nil, nil)
 	file, err := io.ReadAll(resp.Body)
 	if _ = resp.Body.Close(); err != nil || resp.StatusCode != 200 || !bytes.HasPrefix(file, []byte("PK")) {
 		t.Errorf("for Word: %d, %v, %q", resp.StatusCode, err, file[:min(len(file), 40)])
 	}
-	h.members[1].expectError("GET", votes+"v1/report?form=doc", nil, 400, protocol.CodeInvalid)
-	h.members[1].expectError("GET", votes+"v9/report", nil, 404, protocol.CodeNotFound)
+	h.members[1].expectError("GET", votesPath+"v1/report?form=doc", nil, 400, protocol.CodeInvalid)
+	h.members[1].expectError("GET", votesPath+"v9/report", nil, 404, protocol.CodeNotFound)
 }

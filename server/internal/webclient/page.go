@@ -20,15 +20,15 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <title>{{.Room}}</title>
 <meta name="theme-color" content="#f7f5f0" media="(prefers-color-scheme: light)"><meta name="theme-color" content="#16191d" media="(prefers-color-scheme: dark)">
 <meta name="mobile-web-app-capable" content="yes"><meta name="apple-mobile-web-app-capable" content="yes"><meta name="format-detection" content="telephone=no">
-<link rel="manifest" href="{{.C.Manifest}}"><link rel="icon" type="image/svg+xml" href="{{.C.Icon "icon.svg"}}"><link rel="apple-touch-icon" href="{{.C.Icon "icon-touch.png"}}">
+<link rel="manifest" href="{{.Assets.Manifest}}"><link rel="icon" type="image/svg+xml" href="{{.Assets.Icon "icon.svg"}}"><link rel="apple-touch-icon" href="{{.Assets.Icon "icon-touch.png"}}">
 <meta name="apple-mobile-web-app-title" content="{{.Room}}"><meta name="apple-mobile-web-app-status-bar-style" content="default"><meta name="color-scheme" content="light dark">
-<link rel="stylesheet" href="{{.C.Style}}">
-<script defer src="{{.C.Runtime}}"></script><script defer src="{{.C.Script "boot.js"}}"></script>
-</head><body data-program="{{.C.Program}}" data-bytes="{{.C.Bytes}}" data-wire="{{.C.Wire}}" data-worker="{{.C.Worker}}" data-graphics="{{.C.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
+<link rel="stylesheet" href="{{.Assets.Style}}">
+<script defer src="{{.Assets.Runtime}}"></script><script defer src="{{.Assets.Script "boot.js"}}"></script>
+</head><body data-program="{{.Assets.Program}}" data-bytes="{{.Assets.Bytes}}" data-wire="{{.Assets.CompressedBytes}}" data-worker="{{.Assets.Worker}}" data-graphics="{{.Assets.Script "graphics.js"}}" data-lang="{{.T "language.code"}}"
  data-loading="{{.T "browser.loading"}}" data-starting="{{.T "browser.starting"}}" data-network="{{.T "browser.network"}}" data-broken="{{.T "browser.broken"}}"
  data-no-wasm="{{.T "browser.no_wasm"}}" data-no-webgl="{{.T "browser.no_webgl"}}" data-again="{{.T "browser.again"}}"
  data-captive="{{.T "browser.captive"}}" data-retrying="{{.T "browser.retrying"}}" data-plain="{{.T "plain.title"}}" data-help="{{.T "browser.help"}}">
-<main id="boot"><img src="{{.C.Icon "icon.svg"}}" alt="" width="88" height="88"><h1>{{.Room}}</h1>
+<main id="boot"><img src="{{.Assets.Icon "icon.svg"}}" alt="" width="88" height="88"><h1>{{.Room}}</h1>
 <progress id="boot-progress" max="1" value="0" aria-label="{{.T "browser.loading"}}"></progress><p id="boot-text" role="status">{{.T "browser.loading"}}</p>
 <noscript><p>{{.T "browser.no_script"}}</p><p><a class="way" href="/read">{{.T "plain.title"}}</a></p></noscript></main>
 <input id="keyboard" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="done" tabindex="-1">
@@ -38,26 +38,26 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 
 // pageData is the data for indexTemplate.
 type pageData struct {
-	Room  string
-	C     assetLinks
-	texts map[string]string
+	Room   string
+	Assets assetLinks
+	texts  map[string]string
 }
 
 // T returns the translated text for key.
 func (d pageData) T(key string) string { return d.texts[key] }
 
 // assetLinks gives the template the URLs and sizes of the client's files.
-type assetLinks struct{ c *Client }
+type assetLinks struct{ client *Client }
 
-func (l assetLinks) Program() string           { return l.c.program.url }
-func (l assetLinks) Bytes() int64              { return l.c.program.bytes }
+func (l assetLinks) Program() string           { return l.client.program.url }
+func (l assetLinks) Bytes() int64              { return l.client.program.bytes }
 func (l assetLinks) Worker() string            { return PathPrefix + serviceWorkerFile }
-func (l assetLinks) Wire() int                 { return len(l.c.program.brotli) }
-func (l assetLinks) Runtime() string           { return l.c.runtimeURL }
-func (l assetLinks) Script(name string) string { return l.c.scripts[name] }
-func (l assetLinks) Style() string             { return l.c.styleURL }
-func (l assetLinks) Manifest() string          { return l.c.manifestURL }
-func (l assetLinks) Icon(name string) string   { return l.c.icons[name] }
+func (l assetLinks) CompressedBytes() int      { return len(l.client.program.brotli) }
+func (l assetLinks) Runtime() string           { return l.client.runtimeURL }
+func (l assetLinks) Script(name string) string { return l.client.scripts[name] }
+func (l assetLinks) Style() string             { return l.client.styleURL }
+func (l assetLinks) Manifest() string          { return l.client.manifestURL }
+func (l assetLinks) Icon(name string) string   { return l.client.icons[name] }
 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.
 var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
@@ -75,10 +75,10 @@ func contentSecurityPolicy(host string) string {
 
 // Page serves the start page with the given translated texts. Browsers revalidate it on each visit, so that an
 // upgraded server's client replaces the old one.
-func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, words map[string]string) {
+func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string) {
 	var out bytes.Buffer
-	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, words}); err != nil {
-		http.Error(w, "the page could not be made", http.StatusInternalServerError)
+	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, texts}); err != nil {
+		http.Error(w, "cannot render the page", http.StatusInternalServerError)
 		return
 	}
 	sum := sha256.Sum256(out.Bytes())

@@ -70,7 +70,7 @@ func parseRange(r *http.Request, etag string, length int) (from, to int, ok bool
 	if !found {
 		return 0, 0, false
 	}
-	if same := r.Header.Get("If-Range"); same != "" && same != etag {
+	if ifRange := r.Header.Get("If-Range"); ifRange != "" && ifRange != etag {
 		return 0, 0, false
 	}
 	first, last, found := strings.Cut(part, "-")
@@ -106,7 +106,7 @@ func (f *asset) negotiate(accept string) (body []byte, encoding string) {
 	case f.gzip != nil && encodings["gzip"]:
 		return f.gzip, "gzip"
 	}
-	return f.plain, ""
+	return f.uncompressed, ""
 }
 
 // parseAcceptEncoding returns the accepted encodings, without those with q=0.
@@ -131,16 +131,16 @@ func parseAcceptEncoding(header string) map[string]bool {
 // serveDecompressed serves clients that accept no compression. Browsers always accept it.
 func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Length", strconv.FormatInt(f.bytes, 10))
-	from, err := gzip.NewReader(bytes.NewReader(f.gzip))
+	body, err := gzip.NewReader(bytes.NewReader(f.gzip))
 	if err != nil {
 		http.Error(w, "the browser client is damaged", http.StatusInternalServerError)
 		return
 	}
-	sendChunked(w, r, from)
+	sendChunked(w, r, body)
 }
 
 // sendChunked writes a body in chunks, each with its own deadline.
-func sendChunked(w http.ResponseWriter, r *http.Request, from io.Reader) {
+func sendChunked(w http.ResponseWriter, r *http.Request, body io.Reader) {
 	control := http.NewResponseController(w)
 	_ = control.SetWriteDeadline(time.Now().Add(chunkTimeout)) // unsupported by test recorders
 	if r.Method == http.MethodHead {
@@ -148,7 +148,7 @@ func sendChunked(w http.ResponseWriter, r *http.Request, from io.Reader) {
 	}
 	buffer := make([]byte, chunkSize)
 	for {
-		n, err := from.Read(buffer)
+		n, err := body.Read(buffer)
 		if n > 0 {
 			_ = control.SetWriteDeadline(time.Now().Add(chunkTimeout))
 			if _, writeErr := w.Write(buffer[:n]); writeErr != nil {

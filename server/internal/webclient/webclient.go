@@ -20,10 +20,10 @@ import (
 )
 
 //go:embed all:files
-var built embed.FS
+var buildFS embed.FS
 
 //go:embed page
-var page embed.FS
+var pageFS embed.FS
 
 // ErrNotBuilt means that the server was built without the browser client.
 var ErrNotBuilt = errors.New("this server has no browser client; build it with make browser")
@@ -57,49 +57,49 @@ type Client struct {
 
 // asset is an immutable file whose name contains its hash.
 type asset struct {
-	contentType string
-	plain       []byte // nil for the program
-	gzip        []byte // nil if not worth compressing
-	brotli      []byte
-	hash        string
-	url         string
-	bytes       int64 // uncompressed
+	contentType  string
+	uncompressed []byte // nil for the program
+	gzip         []byte // nil if not worth compressing
+	brotli       []byte
+	hash         string
+	url          string
+	bytes        int64 // uncompressed
 }
 
 // Open loads the embedded client. It returns ErrNotBuilt if there is none.
 func Open() (*Client, error) {
-	sub, err := fs.Sub(built, "files")
+	sub, err := fs.Sub(buildFS, "files")
 	if err != nil {
 		return nil, err
 	}
 	return load(sub)
 }
 
-func load(from fs.FS) (*Client, error) {
-	data, err := fs.ReadFile(from, buildInfoFile)
+func load(files fs.FS) (*Client, error) {
+	data, err := fs.ReadFile(files, buildInfoFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrNotBuilt
 	}
 	if err != nil {
 		return nil, err
 	}
-	var d buildInfo
-	if err := json.Unmarshal(data, &d); err != nil || len(d.Hash) != 2*sha256.Size || d.Bytes <= 0 {
+	var info buildInfo
+	if err := json.Unmarshal(data, &info); err != nil || len(info.Hash) != 2*sha256.Size || info.Bytes <= 0 {
 		return nil, fmt.Errorf("%s is invalid: rebuild with make browser", buildInfoFile)
 	}
 	c := &Client{files: map[string]*asset{}, icons: map[string]string{}, scripts: map[string]string{}}
-	c.program = &asset{contentType: "application/wasm", hash: d.Hash, bytes: d.Bytes}
-	for name, into := range map[string]*[]byte{programBr: &c.program.brotli, programGz: &c.program.gzip} {
-		if *into, err = fs.ReadFile(from, name); err != nil {
+	c.program = &asset{contentType: "application/wasm", hash: info.Hash, bytes: info.Bytes}
+	for name, dst := range map[string]*[]byte{programBr: &c.program.brotli, programGz: &c.program.gzip} {
+		if *dst, err = fs.ReadFile(files, name); err != nil {
 			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 		}
 	}
 	c.register("phonghop.wasm", c.program)
-	exec, err := fs.ReadFile(from, wasmExecFile)
+	wasmExec, err := fs.ReadFile(files, wasmExecFile)
 	if err != nil {
 		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 	}
-	c.runtimeURL = c.add(wasmExecFile, exec)
+	c.runtimeURL = c.add(wasmExecFile, wasmExec)
 	if err := c.loadPageAssets(); err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func load(from fs.FS) (*Client, error) {
 // loadPageAssets loads the page's files. The manifest comes last, because it refers to the icons.
 func (c *Client) loadPageAssets() error {
 	for _, name := range []string{"boot.js", "graphics.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
-		data, err := fs.ReadFile(page, path.Join("page", name))
+		data, err := fs.ReadFile(pageFS, path.Join("page", name))
 		if err != nil {
 			return err
 		}
@@ -139,7 +139,7 @@ var contentTypes = map[string]string{
 // add registers a small file and returns its URL.
 func (c *Client) add(name string, data []byte) string {
 	sum := sha256.Sum256(data)
-	f := &asset{contentType: contentTypes[path.Ext(name)], plain: data, bytes: int64(len(data)), hash: hex.EncodeToString(sum[:])}
+	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressed: data, bytes: int64(len(data)), hash: hex.EncodeToString(sum[:])}
 	if path.Ext(name) != ".png" && len(data) > 1000 {
 		f.gzip = gzipBytes(data)
 	}

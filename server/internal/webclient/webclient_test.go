@@ -111,10 +111,10 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 	whole := get(c, c.program.url, map[string]string{"Accept-Encoding": "br"})
 	all, etag := whole.Body.Bytes(), whole.Header().Get("ETag")
 	half := len(all) / 2
-	for name, x := range map[string]struct {
-		rang, same string
-		status     int
-		from, to   int
+	for name, tc := range map[string]struct {
+		byteRange, ifRange string
+		status             int
+		from, to           int
 	}{
 		"the rest":           {"bytes=" + itoa(half) + "-", etag, http.StatusPartialContent, half, len(all)},
 		"without condition":  {"bytes=" + itoa(half) + "-", "", http.StatusPartialContent, half, len(all)},
@@ -127,11 +127,11 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 		"several":            {"bytes=0-1,5-6", etag, http.StatusOK, 0, len(all)},
 		"nonsense":           {"bytes=x-y", etag, http.StatusOK, 0, len(all)},
 	} {
-		got := get(c, c.program.url, map[string]string{"Accept-Encoding": "br", "Range": x.rang, "If-Range": x.same})
-		if got.Code != x.status || !bytes.Equal(got.Body.Bytes(), all[x.from:x.to]) || got.Header().Get("Content-Encoding") != "br" || got.Header().Get("ETag") != etag {
+		got := get(c, c.program.url, map[string]string{"Accept-Encoding": "br", "Range": tc.byteRange, "If-Range": tc.ifRange})
+		if got.Code != tc.status || !bytes.Equal(got.Body.Bytes(), all[tc.from:tc.to]) || got.Header().Get("Content-Encoding") != "br" || got.Header().Get("ETag") != etag {
 			t.Errorf("%s: %d, %d bytes, %v", name, got.Code, got.Body.Len(), got.Header())
 		}
-		if want := "bytes " + itoa(x.from) + "-" + itoa(x.to-1) + "/" + itoa(len(all)); x.status == http.StatusPartialContent && got.Header().Get("Content-Range") != want {
+		if want := "bytes " + itoa(tc.from) + "-" + itoa(tc.to-1) + "/" + itoa(len(all)); tc.status == http.StatusPartialContent && got.Header().Get("Content-Range") != want {
 			t.Errorf("%s: %s, want %s", name, got.Header().Get("Content-Range"), want)
 		}
 	}
@@ -183,11 +183,11 @@ func TestPageSecurityHeaders(t *testing.T) {
 }
 
 func TestPolicyAcceptsOnlySafeHosts(t *testing.T) {
-	for host, named := range map[string]bool{
+	for host, wantInPolicy := range map[string]bool{
 		"phonghop.local": true, "192.168.1.10:8443": true, "[fe80::1]:8443": true,
 		"": false, "a;script-src *": false, "a b": false, "a:123456": false, "*": false, "a,b": false,
 	} {
-		if got := strings.Contains(contentSecurityPolicy(host), "wss://"); got != named {
+		if got := strings.Contains(contentSecurityPolicy(host), "wss://"); got != wantInPolicy {
 			t.Errorf("%q in the policy: %v", host, got)
 		}
 	}

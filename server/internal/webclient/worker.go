@@ -22,24 +22,24 @@ const versionHeader = "X-Phonghop-Client"
 
 // buildServiceWorker generates the service worker's script. Call it after all files are registered.
 func (c *Client) buildServiceWorker() error {
-	text, err := fs.ReadFile(page, "page/"+serviceWorkerFile)
+	text, err := fs.ReadFile(pageFS, "page/"+serviceWorkerFile)
 	if err != nil {
 		return err
 	}
-	var all []string
+	var urls []string
 	for _, f := range c.files {
-		all = append(all, f.url)
+		urls = append(urls, f.url)
 	}
-	slices.Sort(all)
-	list, err := json.Marshal(all)
+	slices.Sort(urls)
+	list, err := json.Marshal(urls)
 	if err != nil {
 		return err
 	}
-	var looks bytes.Buffer // the page template is part of the version
-	if err := indexTemplate.Execute(&looks, pageData{C: assetLinks{c}}); err != nil {
+	var rendered bytes.Buffer // the page template is part of the version
+	if err := indexTemplate.Execute(&rendered, pageData{Assets: assetLinks{c}}); err != nil {
 		return err
 	}
-	sum := sha256.Sum256(slices.Concat(list, looks.Bytes(), text))
+	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))
 	c.version = hex.EncodeToString(sum[:8])
 	c.worker = []byte(strings.NewReplacer("{{version}}", c.version, "{{files}}", string(list)).Replace(string(text)))
 	return nil

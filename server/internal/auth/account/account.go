@@ -106,7 +106,7 @@ type Account struct {
 // Store persists secrets and sessions. Each method is atomic, durable on return and safe for concurrent use.
 //
 // Methods that end sessions return their previous state, oldest first; expired sessions count until they are deleted.
-// Changing or removing a secret marks the ended sessions with WipeSent, so that their devices can be notified.
+// Changing or removing a secret marks the ended sessions with protocol.WipeSynced, so that their devices can be notified.
 type Store interface {
 	// Secret returns a person's hashed secret, or ErrNoSecret.
 	Secret(ctx context.Context, person roster.PersonID) (string, error)
@@ -137,7 +137,7 @@ type Store interface {
 	Sessions(ctx context.Context, person roster.PersonID) ([]Record, error)
 	// EndSession deletes a session, or returns ErrNoSession.
 	EndSession(ctx context.Context, token Hash) (ended Record, err error)
-	// WipeSession marks a person's session with WipeAll, even if it is already marked WipeSent, or returns
+	// WipeSession marks a person's session with WipeAll, even if it is already marked protocol.WipeSynced, or returns
 	// ErrNoSession.
 	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended Record, err error)
 }

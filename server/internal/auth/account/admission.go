@@ -28,10 +28,10 @@ var admissionRate = rate{3, time.Hour}
 
 // admission gives one device a few attempts outside all other limits.
 type admission struct {
-	Code     string    `json:"code"` // its digest
+	Code     string    `json:"code"` // digest of the code
 	Expires  time.Time `json:"expires"`
-	Device   deviceRef `json:"device,omitzero"` // the first that sent the code
-	Attempts int       `json:"attempts"`        // that are left
+	Device   deviceRef `json:"device,omitzero"` // the first device that sent the code
+	Attempts int       `json:"attempts"`        // attempts left
 }
 
 func (a *admission) take(d deviceRef, now time.Time) bool {
@@ -52,7 +52,7 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 	}
 	now := s.now().UTC().Truncate(time.Millisecond)
 	out := protocol.Admission{Code: fmt.Sprintf("%0*d", admissionDigits, n), Expires: now.Add(admissionTTL)}
-	err = s.update(ctx, person, func(st *state) error {
+	err = s.updateState(ctx, person, func(st *accountState) error {
 		if !st.Admissions.take(admissionRate, now) {
 			return newRateLimitError(st.Admissions.wait(admissionRate, now), false)
 		}
@@ -65,20 +65,20 @@ func (s *Service) Admit(ctx context.Context, person roster.PersonID) (protocol.A
 	return out, nil
 }
 
-// redeem returns ErrAdmitted if typed is the account's admission code, and nil
+// redeemAdmissionCode returns ErrAdmitted if input is the account's admission code, and nil
 // if it is not. It is not rate limited, because an attacker could exhaust that
 // limit too; a guessed code is worth only admissionAttempts guesses.
-func (s *Service) redeem(ctx context.Context, a attempt, typed string) error {
-	typed = strings.ReplaceAll(typed, " ", "") // it is displayed in groups
-	if len(typed) != admissionDigits {
+func (s *Service) redeemAdmissionCode(ctx context.Context, a attempt, input string) error {
+	input = strings.ReplaceAll(input, " ", "") // it is displayed in groups
+	if len(input) != admissionDigits {
 		return nil
 	}
-	err := s.update(ctx, a.person, func(st *state) error {
-		open := &st.Admission
-		if open.Code != digest(typed) || !s.now().Before(open.Expires) || open.Device.ID != "" && open.Device != a.device {
+	err := s.updateState(ctx, a.person, func(st *accountState) error {
+		pending := &st.Admission
+		if pending.Code != digest(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != a.device {
 			return ErrInvalidCredentials
 		}
-		open.Device = a.device
+		pending.Device = a.device
 		return nil
 	})
 	switch {

@@ -18,23 +18,23 @@ var stranger = protocol.Device{ID: "stranger-0123456789"}
 
 func TestWrongPINsAreSlowedDown(t *testing.T) {
 	for _, person := range []roster.PersonID{"p1", "nobody"} { // they answer the same
-		b := newFixture(t, "p1")
+		fx := newFixture(t, "p1")
 		for i := range 5 {
-			if w := b.guess(person, stranger, clientAddr); w != 0 {
+			if w := fx.guess(person, stranger, clientAddr); w != 0 {
 				t.Fatalf("%s: wait %v before guess %d", person, w, i+1)
 			}
 		}
 		for _, want := range []time.Duration{1, 2, 4, 8, 16, 32, 60, 60, 60} {
 			want *= time.Second
-			if w := b.guess(person, stranger, clientAddr); w != want {
+			if w := fx.guess(person, stranger, clientAddr); w != want {
 				t.Fatalf("%s: wait %v, want %v", person, w, want)
 			}
-			b.advanceClock(want - time.Millisecond)
-			if w := b.guess(person, stranger, clientAddr); w != time.Millisecond {
+			fx.advanceClock(want - time.Millisecond)
+			if w := fx.guess(person, stranger, clientAddr); w != time.Millisecond {
 				t.Fatalf("%s: wait another %v", person, w)
 			}
-			b.advanceClock(time.Millisecond)
-			if w := b.guess(person, stranger, clientAddr); w != 0 {
+			fx.advanceClock(time.Millisecond)
+			if w := fx.guess(person, stranger, clientAddr); w != 0 {
 				t.Fatalf("%s: wait %v after the wait", person, w)
 			}
 		}
@@ -42,25 +42,25 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 }
 
 func TestCorrectPINResetsBackoff(t *testing.T) {
-	b := newFixture(t, "p1")
+	fx := newFixture(t, "p1")
 	for range 3 {
 		for range 4 {
-			if w := b.guess("p1", tablet, clientAddr); w != 0 {
+			if w := fx.guess("p1", tablet, clientAddr); w != 0 {
 				t.Fatalf("wait %v", w)
 			}
 		}
-		b.signIn("p1")
+		fx.signIn("p1")
 	}
 	for range 8 {
-		b.guess("p1", tablet, clientAddr)
+		fx.guess("p1", tablet, clientAddr)
 	}
-	var slow *account.RateLimitError
-	if _, _, err := b.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.As(err, &slow) {
+	var rateLimited *account.RateLimitError
+	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.As(err, &rateLimited) {
 		t.Fatalf("the right PIN within the wait: %v", err)
 	}
-	b.advanceClock(slow.RetryAfter)
-	b.signIn("p1")
-	if w := b.guess("p1", tablet, clientAddr); w != 0 {
+	fx.advanceClock(rateLimited.RetryAfter)
+	fx.signIn("p1")
+	if w := fx.guess("p1", tablet, clientAddr); w != 0 {
 		t.Errorf("wait %v after the right PIN", w)
 	}
 }
@@ -69,16 +69,16 @@ func TestCorrectPINResetsBackoff(t *testing.T) {
 // without delay.
 func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 	people := []roster.PersonID{"p1", "p2", "p3", "p4", "p5"}
-	b := newFixture(t, people...)
+	fx := newFixture(t, people...)
 	for minute := range 30 {
 		for second := range 60 {
 			for range 20 {
-				b.guess(people[second%len(people)], stranger, clientAddr)
+				fx.guess(people[second%len(people)], stranger, clientAddr)
 			}
-			b.advanceClock(time.Second)
+			fx.advanceClock(time.Second)
 		}
 		fresh := protocol.Device{ID: fmt.Sprintf("fresh-tablet-%08d", minute)}
-		if _, _, err := b.SignIn(t.Context(), people[minute%len(people)], goodPIN, fresh, clientAddr); err != nil {
+		if _, _, err := fx.SignIn(t.Context(), people[minute%len(people)], goodPIN, fresh, clientAddr); err != nil {
 			t.Fatalf("after %d minutes: %v", minute+1, err)
 		}
 	}
@@ -86,62 +86,62 @@ func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 
 // Accounts of an earlier version have no state yet.
 func TestExistingSessionMakesADeviceKnown(t *testing.T) {
-	b := newFixture(t, "p1")
-	b.signIn("p1")
-	stored, err := b.store.Account(t.Context(), "p1")
-	if err := errors.Join(err, b.store.SwapState(t.Context(), "p1", stored.State, "")); err != nil {
+	fx := newFixture(t, "p1")
+	fx.signIn("p1")
+	stored, err := fx.store.Account(t.Context(), "p1")
+	if err := errors.Join(err, fx.store.SwapState(t.Context(), "p1", stored.State, "")); err != nil {
 		t.Fatal(err)
 	}
-	b.exhaust("p1")
-	b.mustTry("p1", goodPIN, tablet, tabletKey, nil)
+	fx.exhaust("p1")
+	fx.mustTry("p1", goodPIN, tablet, tabletKey, nil)
 }
 
 func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {
-	b := newFixture(t, "p1")
-	b.signIn("p1")
+	fx := newFixture(t, "p1")
+	fx.signIn("p1")
 	for range 50 {
-		b.guess("p1", stranger, clientAddr)
-		b.advanceClock(time.Minute)
+		fx.guess("p1", stranger, clientAddr)
+		fx.advanceClock(time.Minute)
 	}
-	for b.guess("p1", stranger, clientAddr) == 0 {
+	for fx.guess("p1", stranger, clientAddr) == 0 {
 	}
-	if b.guess("p1", tablet, clientAddr) != 0 {
+	if fx.guess("p1", tablet, clientAddr) != 0 {
 		t.Error("the person's own tablet waits for a stranger's guesses")
 	}
 	for range 4 {
-		b.guess("p1", tablet, clientAddr)
+		fx.guess("p1", tablet, clientAddr)
 	}
-	if b.guess("p1", tablet, clientAddr) == 0 {
+	if fx.guess("p1", tablet, clientAddr) == 0 {
 		t.Error("the person's own tablet may guess without end")
 	}
 }
 
 func TestNewPINClearsBackoff(t *testing.T) {
-	b := newFixture(t, "p1")
+	fx := newFixture(t, "p1")
 	for range 9 {
-		b.guess("p1", stranger, clientAddr)
+		fx.guess("p1", stranger, clientAddr)
 	}
-	if err := b.SetSecret(t.Context(), "p1", "860214"); err != nil {
+	if err := fx.SetSecret(t.Context(), "p1", "860214"); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := b.SignIn(t.Context(), "p1", "860214", stranger, clientAddr); err != nil {
+	if _, _, err := fx.SignIn(t.Context(), "p1", "860214", stranger, clientAddr); err != nil {
 		t.Errorf("with the new PIN: %v", err)
 	}
 }
 
 func TestConcurrentGuessesGetNoExtraAttempts(t *testing.T) {
-	b := newFixture(t, "p1")
+	fx := newFixture(t, "p1")
 	var tried atomic.Int32
 	var wg sync.WaitGroup
 	for i := range 100 {
 		wg.Go(func() {
 			from := fmt.Sprintf("10.0.0.%d", i)
-			_, _, err := b.SignIn(t.Context(), "p1", fmt.Sprintf("7%05d", i*317), stranger, from)
-			var slow *account.RateLimitError
+			_, _, err := fx.SignIn(t.Context(), "p1", fmt.Sprintf("7%05d", i*317), stranger, from)
+			var rateLimited *account.RateLimitError
 			switch {
 			case errors.Is(err, account.ErrInvalidCredentials):
 				tried.Add(1)
-			case !errors.As(err, &slow):
+			case !errors.As(err, &rateLimited):
 				t.Errorf("SignIn: %v", err)
 			}
 		})
@@ -157,53 +157,53 @@ func numberedDevice(i int) protocol.Device {
 }
 
 func TestClockSetBackLocksNobodyOut(t *testing.T) {
-	b := newFixture(t, "p1")
+	fx := newFixture(t, "p1")
 	for range 40 {
-		b.guess("p1", stranger, clientAddr)
-		b.advanceClock(time.Minute)
+		fx.guess("p1", stranger, clientAddr)
+		fx.advanceClock(time.Minute)
 	}
-	b.guess("p1", stranger, clientAddr)
-	b.advanceClock(-24 * 365 * time.Hour)
-	if w := b.guess("p1", stranger, clientAddr); w > time.Minute {
+	fx.guess("p1", stranger, clientAddr)
+	fx.advanceClock(-24 * 365 * time.Hour)
+	if w := fx.guess("p1", stranger, clientAddr); w > time.Minute {
 		t.Errorf("wait %v", w)
 	}
-	b.advanceClock(time.Minute)
-	b.signIn("p1")
+	fx.advanceClock(time.Minute)
+	fx.signIn("p1")
 }
 
 func TestCancelledAttemptsAreNotCharged(t *testing.T) {
-	b := newFixture(t, "p1")
+	fx := newFixture(t, "p1")
 	ctx, cancel := context.WithCancelCause(t.Context())
 	gone := errors.New("the device has gone")
 	cancel(gone)
 	for range 50 {
-		if _, _, err := b.SignIn(ctx, "p1", wrongPIN, stranger, clientAddr); !errors.Is(err, gone) {
+		if _, _, err := fx.SignIn(ctx, "p1", wrongPIN, stranger, clientAddr); !errors.Is(err, gone) {
 			t.Fatalf("SignIn: %v", err)
 		}
 	}
 	for range 4 {
-		if w := b.guess("p1", stranger, clientAddr); w != 0 {
+		if w := fx.guess("p1", stranger, clientAddr); w != 0 {
 			t.Fatalf("wait %v", w)
 		}
 	}
-	b.signIn("p1")
+	fx.signIn("p1")
 }
 
 // blockingStore blocks in Secret until it is released.
 type blockingStore struct {
 	account.Store
-	inside, goOn chan struct{}
+	entered, proceed chan struct{}
 }
 
 func (s *blockingStore) Secret(ctx context.Context, p roster.PersonID) (string, error) {
-	s.inside <- struct{}{}
-	<-s.goOn
+	s.entered <- struct{}{}
+	<-s.proceed
 	return s.Store.Secret(ctx, p)
 }
 
 func TestConcurrentHashesAreBounded(t *testing.T) {
-	b := newFixture(t, "p1", "p2", "p3")
-	held := &blockingStore{b.store, make(chan struct{}, 8), make(chan struct{})}
+	fx := newFixture(t, "p1", "p2", "p3")
+	held := &blockingStore{fx.store, make(chan struct{}, 8), make(chan struct{})}
 	two := newFixtureWithStore(t, held, account.HashParams{Memory: 64, Passes: 1, Threads: 1, Parallel: 2})
 	var wg sync.WaitGroup
 	for _, p := range []roster.PersonID{"p1", "p2"} {
@@ -213,8 +213,8 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 			}
 		})
 	}
-	<-held.inside
-	<-held.inside
+	<-held.entered
+	<-held.entered
 	ctx, cancel := context.WithCancel(t.Context())
 	third := make(chan error, 1)
 	go func() {
@@ -225,18 +225,18 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 	if err := <-third; !errors.Is(err, context.Canceled) {
 		t.Errorf("the third at once: %v", err)
 	}
-	close(held.goOn)
+	close(held.proceed)
 	wg.Wait()
 }
 
 // All rooms of a server share one limit on concurrent hash computations.
 func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 	_, limit := account.HashSlotsInUse()
-	inside, goOn := make(chan struct{}, limit), make(chan struct{})
+	entered, proceed := make(chan struct{}, limit), make(chan struct{})
 	var wg sync.WaitGroup
 	for range limit {
-		b := newFixture(t, "p1")
-		room := newFixtureWithStore(t, &blockingStore{b.store, inside, goOn}, account.HashParams{Memory: 64, Passes: 1, Threads: 1})
+		fx := newFixture(t, "p1")
+		room := newFixtureWithStore(t, &blockingStore{fx.store, entered, proceed}, account.HashParams{Memory: 64, Passes: 1, Threads: 1})
 		wg.Go(func() {
 			if _, _, err := room.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err != nil {
 				t.Errorf("SignIn: %v", err)
@@ -244,12 +244,12 @@ func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 		})
 	}
 	for range limit {
-		<-inside
+		<-entered
 	}
 	if now, _ := account.HashSlotsInUse(); now != limit {
 		t.Errorf("%d rooms make a hash each, and %d are counted", limit, now)
 	}
-	close(goOn)
+	close(proceed)
 	wg.Wait()
 }
 
@@ -270,19 +270,19 @@ func (s *secretChangingStore) AddSession(ctx context.Context, r account.Record, 
 }
 
 func TestSecretThatChangesDuringSignIn(t *testing.T) {
-	b := newFixture(t, "p1", "p2", "p3")
-	same, err := b.store.Secret(t.Context(), "p2") // the same PIN, hashed anew
+	fx := newFixture(t, "p1", "p2", "p3")
+	same, err := fx.store.Secret(t.Context(), "p2") // the same PIN, hashed anew
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := b.SetSecret(t.Context(), "p3", "860214"); err != nil {
+	if err := fx.SetSecret(t.Context(), "p3", "860214"); err != nil {
 		t.Fatal(err)
 	}
-	other, err := b.store.Secret(t.Context(), "p3")
+	other, err := fx.store.Secret(t.Context(), "p3")
 	if err != nil {
 		t.Fatal(err)
 	}
-	store := &secretChangingStore{b.store, []string{same}}
+	store := &secretChangingStore{fx.store, []string{same}}
 	c := newFixtureWithStore(t, store, fastParams)
 	token, s := c.signIn("p1")
 	c.wantSignedIn(token, s)
@@ -293,28 +293,28 @@ func TestSecretThatChangesDuringSignIn(t *testing.T) {
 }
 
 func TestConcurrentSignIns(t *testing.T) {
-	b := newFixture(t, "p1", "p2", "p3", "p4")
+	fx := newFixture(t, "p1", "p2", "p3", "p4")
 	var wg sync.WaitGroup
 	for i := range 8 {
 		wg.Go(func() {
 			person := roster.PersonID(fmt.Sprintf("p%d", i%4+1))
 			for range 10 {
-				token, s, err := b.SignIn(t.Context(), person, goodPIN, tablet, clientAddr)
-				if slow := (*account.RateLimitError)(nil); errors.As(err, &slow) {
-					b.advanceClock(slow.RetryAfter)
+				token, s, err := fx.SignIn(t.Context(), person, goodPIN, tablet, clientAddr)
+				if rateLimited := (*account.RateLimitError)(nil); errors.As(err, &rateLimited) {
+					fx.advanceClock(rateLimited.RetryAfter)
 					continue
 				}
 				if err != nil {
 					t.Errorf("SignIn: %v", err)
 					return
 				}
-				if got, err := b.Authenticate(t.Context(), token); err != nil || got != s {
+				if got, err := fx.Authenticate(t.Context(), token); err != nil || got != s {
 					t.Errorf("Check: %v, %v", got, err)
 				}
-				if err := b.SignOut(t.Context(), token); err != nil {
+				if err := fx.SignOut(t.Context(), token); err != nil {
 					t.Errorf("SignOut: %v", err)
 				}
-				b.wantSignedOut(token)
+				fx.wantSignedOut(token)
 			}
 		})
 	}

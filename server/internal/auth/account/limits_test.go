@@ -15,29 +15,29 @@ import (
 
 const tabletKey = "key-of-the-tablet"
 
-func (b *fixture) try(person roster.PersonID, pin string, device protocol.Device, key string) error {
-	_, _, err := b.SignInWithKey(b.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, clientAddr)
+func (fx *fixture) try(person roster.PersonID, pin string, device protocol.Device, key string) error {
+	_, _, err := fx.SignInWithKey(fx.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, clientAddr)
 	return err
 }
 
-func (b *fixture) mustTry(person roster.PersonID, pin string, device protocol.Device, key string, want error) {
-	b.t.Helper()
-	if err := b.try(person, pin, device, key); !errors.Is(err, want) {
-		b.t.Fatalf("%s on %s: %v, want %v", person, device.ID, err, want)
+func (fx *fixture) mustTry(person roster.PersonID, pin string, device protocol.Device, key string, want error) {
+	fx.t.Helper()
+	if err := fx.try(person, pin, device, key); !errors.Is(err, want) {
+		fx.t.Fatalf("%s on %s: %v, want %v", person, device.ID, err, want)
 	}
 }
 
 // exhaust uses up the budget of the account and that of the address.
-func (b *fixture) exhaust(person roster.PersonID) {
+func (fx *fixture) exhaust(person roster.PersonID) {
 	for i := range 300 {
-		b.guess(person, numberedDevice(i), clientAddr)
-		b.guess(roster.PersonID(fmt.Sprint("q", i)), numberedDevice(i), clientAddr)
+		fx.guess(person, numberedDevice(i), clientAddr)
+		fx.guess(roster.PersonID(fmt.Sprint("q", i)), numberedDevice(i), clientAddr)
 	}
 }
 
 func blocked(err error) bool {
-	var slow *account.RateLimitError
-	return errors.As(err, &slow) && slow.Blocked
+	var rateLimited *account.RateLimitError
+	return errors.As(err, &rateLimited) && rateLimited.Blocked
 }
 
 // The attacker has a PIN, new devices and addresses, several rooms, restarts,
@@ -72,71 +72,71 @@ func TestAccountBudgetHoldsAcrossEverything(t *testing.T) {
 
 func TestSourceBudgetHoldsAcrossAccounts(t *testing.T) {
 	for format, want := range map[string]int{"10.0.0.1:%d": 200, "[::ffff:10.0.0.1]:%d": 200, "2001:db8:1:2::%x": 200, "2001:db8:1:%x::1": 400, "pipe%d": 200} {
-		b, checked := newFixture(t, "attacker"), 0
+		fx, checked := newFixture(t, "attacker"), 0
 		for i := range 500 {
 			from := fmt.Sprintf(format, i+1)
-			_, _, _ = b.SignIn(t.Context(), "attacker", goodPIN, tablet, from) // refills nothing
-			if b.guess(roster.PersonID(fmt.Sprint("p", i)), numberedDevice(i), from) == 0 {
+			_, _, _ = fx.SignIn(t.Context(), "attacker", goodPIN, tablet, from) // refills nothing
+			if fx.guess(roster.PersonID(fmt.Sprint("p", i)), numberedDevice(i), from) == 0 {
 				checked++
 			}
 		}
 		if checked != want {
 			t.Errorf("%s: %d guesses were checked, want %d", format, checked, want)
 		}
-		if got := b.Guessing(); len(got) != 1 || got[0] != "" {
+		if got := fx.Guessing(); len(got) != 1 || got[0] != "" {
 			t.Errorf("%s: alerts %q", format, got)
 		}
 	}
 }
 
 func TestManyUsersBehindOneAddress(t *testing.T) {
-	b := newFixture(t)
+	fx := newFixture(t)
 	var wg sync.WaitGroup
 	for i := range 400 { // forty of them mistype twice
 		person := roster.PersonID(fmt.Sprint("p", i))
-		if err := b.SetSecret(t.Context(), person, goodPIN); err != nil {
+		if err := fx.SetSecret(t.Context(), person, goodPIN); err != nil {
 			t.Fatal(err)
 		}
 		wg.Go(func() {
 			if i < 40 {
-				_, _ = b.try(person, wrongPIN, numberedDevice(i), ""), b.try(person, wrongPIN, numberedDevice(i), "")
+				_, _ = fx.try(person, wrongPIN, numberedDevice(i), ""), fx.try(person, wrongPIN, numberedDevice(i), "")
 			}
-			if err := b.try(person, goodPIN, numberedDevice(i), ""); err != nil {
+			if err := fx.try(person, goodPIN, numberedDevice(i), ""); err != nil {
 				t.Errorf("%s: %v", person, err)
 			}
 		})
 	}
 	wg.Wait()
-	if got := b.Guessing(); len(got) > 0 {
+	if got := fx.Guessing(); len(got) > 0 {
 		t.Errorf("false alerts: %q", got)
 	}
 }
 
 func TestKnownDeviceGetsInDuringAnAttack(t *testing.T) {
-	b := newFixture(t, "p1")
-	b.mustTry("p1", goodPIN, tablet, tabletKey, nil)
+	fx := newFixture(t, "p1")
+	fx.mustTry("p1", goodPIN, tablet, tabletKey, nil)
 	for i := range 9 { // shared devices do not evict it
-		b.mustTry("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
+		fx.mustTry("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
 	}
-	b = newFixtureWithStore(t, b.store, fastParams) // a restart
-	b.exhaust("p1")
+	fx = newFixtureWithStore(t, fx.store, fastParams) // a restart
+	fx.exhaust("p1")
 	for i := range 50 { // the attacker has seen the tablet's id
 		for _, key := range []string{"", fmt.Sprint(i)} {
-			if err := b.try("p1", goodPIN, tablet, key); !blocked(err) {
+			if err := fx.try("p1", goodPIN, tablet, key); !blocked(err) {
 				t.Fatalf("with a forged id: %v", err)
 			}
 		}
 	}
-	b.mustTry("p1", wrongPIN, tablet, tabletKey, account.ErrInvalidCredentials)
-	b.mustTry("p1", goodPIN, tablet, tabletKey, nil)
+	fx.mustTry("p1", wrongPIN, tablet, tabletKey, account.ErrInvalidCredentials)
+	fx.mustTry("p1", goodPIN, tablet, tabletKey, nil)
 
 	checked := 0
 	for range 60 { // whoever holds the tablet has a bounded budget too
-		b.exhaust("p1")
-		if errors.Is(b.try("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
+		fx.exhaust("p1")
+		if errors.Is(fx.try("p1", wrongPIN, tablet, tabletKey), account.ErrInvalidCredentials) {
 			checked++
 		}
-		b.advanceClock(time.Minute)
+		fx.advanceClock(time.Minute)
 	}
 	if checked > 10+4 {
 		t.Errorf("%d guesses in an hour on the known device", checked)
@@ -144,34 +144,34 @@ func TestKnownDeviceGetsInDuringAnAttack(t *testing.T) {
 }
 
 func TestLostDeviceIsNoLongerKnown(t *testing.T) {
-	b := newFixture(t, "p1")
-	_, session := b.signIn("p1")
-	if _, err := b.RevokeAndWipe(t.Context(), "p1", session.ID); err != nil {
+	fx := newFixture(t, "p1")
+	_, session := fx.signIn("p1")
+	if _, err := fx.RevokeAndWipe(t.Context(), "p1", session.ID); err != nil {
 		t.Fatal(err)
 	}
-	b.exhaust("p1")
-	if err := b.try("p1", goodPIN, tablet, ""); !blocked(err) {
+	fx.exhaust("p1")
+	if err := fx.try("p1", goodPIN, tablet, ""); !blocked(err) {
 		t.Errorf("the lost device: %v", err)
 	}
 }
 
 func TestChangingThePINSharesTheBudget(t *testing.T) {
-	b := newFixture(t, "p1")
-	token, _ := b.signIn("p1")
-	b.exhaust("p1")
-	if err := b.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !blocked(err) {
+	fx := newFixture(t, "p1")
+	token, _ := fx.signIn("p1")
+	fx.exhaust("p1")
+	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", ""); !blocked(err) {
 		t.Errorf("from an unknown device: %v", err)
 	}
-	if err := b.ChangeSecret(t.Context(), "p1", goodPIN, "860214", token); err != nil {
+	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "860214", token); err != nil {
 		t.Errorf("from the own device: %v", err)
 	}
 }
 
 func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
-	b, borrowed := newFixture(t, "p1", "p2"), protocol.Device{ID: "borrowed"}
+	fx, borrowed := newFixture(t, "p1", "p2"), protocol.Device{ID: "borrowed"}
 	admit := func() string {
 		t.Helper()
-		a, err := b.Admit(t.Context(), "p1")
+		a, err := fx.Admit(t.Context(), "p1")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -179,69 +179,69 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 	}
 	wantBlocked := func(what string, person roster.PersonID, pin, key string) {
 		t.Helper()
-		var slow *account.RateLimitError
-		if err := b.try(person, pin, borrowed, key); !errors.As(err, &slow) {
+		var rateLimited *account.RateLimitError
+		if err := fx.try(person, pin, borrowed, key); !errors.As(err, &rateLimited) {
 			t.Fatalf("%s: %v", what, err)
 		}
 	}
-	b.exhaust("p1")
+	fx.exhaust("p1")
 	code := admit()
 	wantBlocked("before the code", "p1", goodPIN, "k")
 	wantBlocked("another person", "p2", code, "k")
 	for range 2 { // the first answer may be lost
-		b.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
+		fx.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
 	}
 	wantBlocked("the code on a second device", "p1", code, "other")
 	wantBlocked("the PIN on a second device", "p1", goodPIN, "other")
 	for range 5 {
-		b.mustTry("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
+		fx.mustTry("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
 	}
-	b.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
+	fx.mustTry("p1", code, borrowed, "k", account.ErrAdmitted)
 	wantBlocked("a sixth attempt", "p1", goodPIN, "k")
 
 	code = admit()
-	b.advanceClock(10 * time.Minute)
-	b.exhaust("p1")
+	fx.advanceClock(10 * time.Minute)
+	fx.exhaust("p1")
 	wantBlocked("an expired code", "p1", code, "k")
 
-	b.mustTry("p1", admit(), borrowed, "k", account.ErrAdmitted)
-	b.mustTry("p1", goodPIN, borrowed, "k", nil)
-	if _, err := b.Admit(t.Context(), "p1"); err == nil {
+	fx.mustTry("p1", admit(), borrowed, "k", account.ErrAdmitted)
+	fx.mustTry("p1", goodPIN, borrowed, "k", nil)
+	if _, err := fx.Admit(t.Context(), "p1"); err == nil {
 		t.Error("a secretary can issue codes without limit")
 	}
 }
 
 func TestSlowGuessingRaisesAnAlert(t *testing.T) {
-	b, calls := newFixture(t, "p1"), 0
-	b.OnGuessing(func(roster.PersonID) { calls++ })
+	fx, calls := newFixture(t, "p1"), 0
+	fx.OnGuessing(func(roster.PersonID) { calls++ })
 	for i := range 24 { // always within the budget
-		if b.guess("p1", numberedDevice(i), clientAddr) != 0 {
+		if fx.guess("p1", numberedDevice(i), clientAddr) != 0 {
 			t.Fatal("blocked")
 		}
-		b.advanceClock(2 * time.Minute)
+		fx.advanceClock(2 * time.Minute)
 	}
-	if got := b.Guessing(); len(got) != 1 || got[0] != "p1" || calls != 1 {
+	if got := fx.Guessing(); len(got) != 1 || got[0] != "p1" || calls != 1 {
 		t.Errorf("alerts %q, reported %d times", got, calls)
 	}
-	if b.advanceClock(time.Hour); len(b.Guessing()) > 0 {
+	if fx.advanceClock(time.Hour); len(fx.Guessing()) > 0 {
 		t.Error("the alert never ends")
 	}
 }
 
 func TestResetNoticeCannotBeConsumedOrPushedOut(t *testing.T) {
-	b := newFixture(t, "p1")
+	fx := newFixture(t, "p1")
 	for i := range 30 {
-		if err := b.ResetSecret(t.Context(), "p1", goodPIN, roster.Person{ID: roster.PersonID(fmt.Sprint("admin", i))}); err != nil {
+		if err := fx.ResetSecret(t.Context(), "p1", goodPIN, roster.Person{ID: roster.PersonID(fmt.Sprint("admin", i))}); err != nil {
 			t.Fatal(err)
 		}
-		b.signIn("p1")
+		fx.signIn("p1")
 	}
 	for _, step := range []struct {
 		days, want int
 	}{{0, 10}, {89, 10}, {300, 10}, {0, 0}} {
-		b.advanceClock(time.Duration(step.days) * 24 * time.Hour)
-		b.signIn("p1")
-		got, err := b.Resets(t.Context(), "p1")
+		fx.advanceClock(time.Duration(step.days) * 24 * time.Hour)
+		fx.signIn("p1")
+		got, err := fx.Resets(t.Context(), "p1")
 		if err != nil || len(got) != step.want || step.want > 0 && (got[0].By != "admin0" || got[9].By != "admin29") {
 			t.Fatalf("%d days later: %+v, %v", step.days, got, err)
 		}

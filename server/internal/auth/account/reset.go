@@ -29,7 +29,7 @@ type reset struct {
 
 // addReset records a reset. A full list keeps its oldest entries, so that more
 // resets cannot hide the first one.
-func (st *state) addReset(r protocol.PINReset) {
+func (st *accountState) addReset(r protocol.PINReset) {
 	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < resetRetryTime {
 		return
 	}
@@ -37,7 +37,7 @@ func (st *state) addReset(r protocol.PINReset) {
 }
 
 // ageResets runs at each sign-in.
-func (st *state) ageResets(now time.Time) {
+func (st *accountState) ageResets(now time.Time) {
 	st.Resets = slices.DeleteFunc(st.Resets, func(r reset) bool { return r.Final })
 	for i, r := range st.Resets {
 		st.Resets[i].Final = now.Sub(r.At) >= resetNoticeTTL
@@ -54,9 +54,9 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), resetTimeout)
 	defer cancel()
 	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), By: string(by.ID), Name: by.Name}
-	record := func(st *state) error { st.addReset(notice); return nil }
+	record := func(st *accountState) error { st.addReset(notice); return nil }
 	// The notice comes first, so that a crash cannot leave a reset without one.
-	err := s.update(ctx, person, record)
+	err := s.updateState(ctx, person, record)
 	hadNone := errors.Is(err, ErrNoSecret)
 	if err != nil && !hadNone {
 		return err
@@ -64,13 +64,13 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	if err := s.SetSecret(ctx, person, pin); err != nil || !hadNone {
 		return err
 	}
-	return s.update(ctx, person, record)
+	return s.updateState(ctx, person, record)
 }
 
 // Resets returns the PIN resets to report to a person who has just signed in,
 // the oldest first, at most 10. The error is ErrNoSecret.
 func (s *Service) Resets(ctx context.Context, person roster.PersonID) (out []protocol.PINReset, err error) {
-	st, _, err := s.load(ctx, person)
+	st, _, err := s.loadState(ctx, person)
 	if err != nil {
 		return nil, fmt.Errorf("read the PIN resets: %w", err)
 	}

@@ -37,10 +37,10 @@ const (
 
 // Limits on the parameters of a stored hash, so that a corrupt one cannot crash the server or exhaust its memory.
 const (
-	maxMemory  = 1 << 20 // KiB
-	maxPasses  = 64
-	maxThreads = 16
-	maxField   = 64 // bytes of salt or key
+	maxMemory         = 1 << 20 // KiB
+	maxPasses         = 64
+	maxThreads        = 16
+	maxHashFieldBytes = 64 // bytes of salt or key
 )
 
 func (p HashParams) withDefaults() HashParams {
@@ -92,10 +92,10 @@ func parseHash(s string) (h hash, err error) {
 	if (HashParams{Memory: h.memory, Passes: h.passes, Threads: h.threads}).validate() != nil {
 		return hash{}, errInvalidHash
 	}
-	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxField {
+	if h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4]); err != nil || len(h.salt) < 8 || len(h.salt) > maxHashFieldBytes {
 		return hash{}, errInvalidHash
 	}
-	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxField {
+	if h.key, err = base64.RawStdEncoding.Strict().DecodeString(parts[5]); err != nil || len(h.key) < 16 || len(h.key) > maxHashFieldBytes {
 		return hash{}, errInvalidHash
 	}
 	if h.String() != s {
@@ -167,7 +167,7 @@ func (h hash) matches(secret string) bool {
 }
 
 // needsRehash reports whether a hash was made with other parameters than the current ones.
-func (h *hasher) needsRehash(have hash) bool {
-	return have.memory != h.params.Memory || have.passes != h.params.Passes || have.threads != h.params.Threads ||
-		len(have.key) != keyBytes
+func (h *hasher) needsRehash(current hash) bool {
+	return current.memory != h.params.Memory || current.passes != h.params.Passes || current.threads != h.params.Threads ||
+		len(current.key) != keyBytes
 }

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestAccept(t *testing.T) {
+func TestValidateSecret(t *testing.T) {
 	for secret, want := range map[string]Weakness{
 		"493817": "", "49381720": "", "493817204915": "", "4938172049158": "",
 		"mật mã riêng": "", "Thanh7hai": "", "mùa xuân": "", "135792": "", "100200": "",
@@ -142,12 +142,12 @@ func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
 	}
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}
-	for i := range maxTracked + 300 {
+	for i := range maxThrottleEntries + 300 {
 		if err := from(i, fmt.Sprintf("10.0.%d.%d", i/250, i%250)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if n := max(len(th.backoffs), len(th.devices), len(th.networks)); n > maxTracked {
+	if n := max(len(th.backoffs), len(th.devices), len(th.networks)); n > maxThrottleEntries {
 		t.Errorf("a table has %d entries", n)
 	}
 	if from(-1, "192.168.1.20") == nil {
@@ -156,26 +156,26 @@ func TestFloodEvictsNoExhaustedAddress(t *testing.T) {
 }
 
 func TestShortDeviceIDsAreNotRemembered(t *testing.T) {
-	var st state
+	var st accountState
 	if st.rememberDevice(deviceRef{ID: "1"}, false); len(st.Devices) > 0 {
 		t.Error("a device id that can be guessed is known")
 	}
 }
 
 func TestCacheIgnoresPutAfterEviction(t *testing.T) {
-	c := newCache()
+	c := newSessionCache()
 	r := Record{Hash: Hash{1}}
-	_, _, asOf := c.get(r.Hash) // then it is read from the store
-	c.evict(r.Hash)             // and ended
-	c.put(r, asOf)
+	_, _, evictions := c.get(r.Hash) // then it is read from the store
+	c.evict(r.Hash)                  // and ended
+	c.put(r, evictions)
 	if _, ok, _ := c.get(r.Hash); ok {
 		t.Error("a session that has ended is remembered")
 	}
-	for i := range maxCached + 100 {
-		_, _, asOf := c.get(r.Hash)
-		c.put(Record{Hash: Hash{byte(i), byte(i >> 8), byte(i >> 16)}}, asOf)
+	for i := range maxCachedSessions + 100 {
+		_, _, evictions := c.get(r.Hash)
+		c.put(Record{Hash: Hash{byte(i), byte(i >> 8), byte(i >> 16)}}, evictions)
 	}
-	if len(c.sessions) != maxCached {
+	if len(c.sessions) != maxCachedSessions {
 		t.Errorf("%d sessions are remembered", len(c.sessions))
 	}
 }
@@ -190,7 +190,7 @@ func BenchmarkHash(b *testing.B) {
 	}
 }
 
-func BenchmarkCheck(b *testing.B) {
+func BenchmarkAuthenticate(b *testing.B) {
 	s, err := New(Config{Store: NewMemoryStore(), Params: HashParams{Memory: 64, Passes: 1}})
 	if err != nil {
 		b.Fatal(err)

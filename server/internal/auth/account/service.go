@@ -57,7 +57,7 @@ type Service struct {
 
 // New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
-	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newCache()}
+	s := &Service{store: c.Store, now: c.Now, rand: c.Rand, throttle: newThrottle(), cache: newSessionCache()}
 	s.alerts.active = map[roster.PersonID]alert{}
 	if s.now == nil {
 		s.now = time.Now
@@ -100,7 +100,7 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 		return err
 	}
 	if same {
-		return s.refill(ctx, person)
+		return s.resetLimits(ctx, person)
 	}
 	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil {
@@ -111,13 +111,13 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 		return fmt.Errorf("set a PIN: %w", err)
 	}
 	s.evictAndNotify(ended...)
-	return s.refill(ctx, person)
+	return s.resetLimits(ctx, person)
 }
 
-// refill lifts the limits that earlier failures have put on an account.
-func (s *Service) refill(ctx context.Context, person roster.PersonID) error {
+// resetLimits lifts the limits that earlier failures have put on an account.
+func (s *Service) resetLimits(ctx context.Context, person roster.PersonID) error {
 	s.throttle.clearBackoffs(person)
-	return s.update(ctx, person, func(st *state) error { st.refill(); return nil })
+	return s.updateState(ctx, person, func(st *accountState) error { st.refill(); return nil })
 }
 
 // hasSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
@@ -160,7 +160,7 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, old,
 	if err != nil {
 		return err
 	}
-	stored, err := s.verify(ctx, attempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, old, func(*state) {})
+	stored, err := s.verify(ctx, attempt{person: validPerson(person), device: s.deviceOf(ctx, person, keepToken)}, old, func(*accountState) {})
 	if err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token st
 	if err != nil || session.Person != person {
 		return deviceRef{}
 	}
-	if st, _, err := s.load(ctx, person); err == nil {
+	if st, _, err := s.loadState(ctx, person); err == nil {
 		for _, k := range st.Devices {
 			if k.ID == session.Device.ID {
 				return k.deviceRef
@@ -201,31 +201,31 @@ func (s *Service) deviceOf(ctx context.Context, person roster.PersonID, token st
 }
 
 // SignIn is SignInWithKey for a device without a key.
-func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, from string) (token string, _ Session, err error) {
-	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, from)
+func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, address string) (token string, _ Session, err error) {
+	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, address)
 }
 
-// SignInWithKey starts a session. from is the client's address, with or without a port. The errors are
+// SignInWithKey starts a session. address is the client's address, with or without a port. The errors are
 // ErrInvalidCredentials, *RateLimitError, ErrAdmitted and ErrInvalidDevice. The token is 43 characters of base64url
 // and is not stored.
-func (s *Service) SignInWithKey(ctx context.Context, in protocol.SignInRequest, from string) (token string, _ Session, err error) {
-	device, err := checkDevice(in.Device)
-	if err != nil || len(in.DeviceKey) > protocol.MaxPIN {
+func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest, address string) (token string, _ Session, err error) {
+	device, err := checkDevice(req.Device)
+	if err != nil || len(req.DeviceKey) > protocol.MaxPIN {
 		return "", Session{}, ErrInvalidDevice
 	}
-	a := attempt{validPerson(roster.PersonID(in.Person)), deviceRef{device.ID, digest(in.DeviceKey)}, cmp.Or(from, "unknown")}
-	if err := s.redeem(ctx, a, in.PIN); err != nil {
+	a := attempt{validPerson(roster.PersonID(req.Person)), deviceRef{device.ID, digest(req.DeviceKey)}, cmp.Or(address, "unknown")}
+	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return "", Session{}, err
 	}
 	for range maxSignInTries {
-		stored, err := s.verify(ctx, a, in.PIN, func(st *state) {
+		stored, err := s.verify(ctx, a, req.PIN, func(st *accountState) {
 			st.rememberDevice(a.device, device.Shared)
 			st.ageResets(s.now())
 		})
 		if err != nil {
 			return "", Session{}, err
 		}
-		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, in.PIN, stored))
+		token, session, err := s.startSession(ctx, a.person, device, s.rehashIfNeeded(ctx, a.person, req.PIN, stored))
 		if !errors.Is(err, ErrConflict) {
 			return token, session, err
 		}
@@ -273,8 +273,8 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 // rehashIfNeeded rehashes a verified secret if the parameters have changed, and returns the stored hash. Errors are
 // ignored, because the next sign-in tries again.
 func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pin, stored string) string {
-	have, err := parseHash(stored)
-	if err != nil || !s.hasher.needsRehash(have) {
+	current, err := parseHash(stored)
+	if err != nil || !s.hasher.needsRehash(current) {
 		return stored
 	}
 	secret, _ := normalise(pin)
@@ -301,12 +301,12 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 		ID:     base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
 		Person: person, Device: device, Started: now, Expires: now.Add(ttl),
 	}}
-	_, _, asOf := s.cache.get(r.Hash)
+	_, _, evictions := s.cache.get(r.Hash)
 	ended, err := s.store.AddSession(ctx, r, stored, MaxSessions)
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}
-	s.cache.put(r, asOf) // saves a lookup on the device's next request
+	s.cache.put(r, evictions) // saves a lookup on the device's next request
 	s.evictAndNotify(ended...)
 	return token, r.Session, nil
 }

@@ -20,7 +20,7 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 		return Session{}, ErrNoSession
 	}
 	h := Hash(sha256.Sum256([]byte(token)))
-	session, ok, asOf := s.cache.get(h)
+	session, ok, evictions := s.cache.get(h)
 	if !ok {
 		r, err := s.store.Session(ctx, h)
 		if errors.Is(err, ErrNoSession) {
@@ -33,7 +33,7 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 			return Session{}, &SessionRevokedError{r.Session}
 		}
 		session = r.Session
-		s.cache.put(r, asOf)
+		s.cache.put(r, evictions)
 	}
 	if !s.now().Before(session.Expires) {
 		s.cache.evict(h)
@@ -58,11 +58,11 @@ func (s *Service) SignOut(ctx context.Context, token string) error {
 
 // Sessions lists a person's sessions, newest first, including revoked ones whose devices have not confirmed the wipe.
 func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []Session, err error) {
-	all, err := s.store.Sessions(ctx, person)
+	records, err := s.store.Sessions(ctx, person)
 	if err != nil {
 		return nil, fmt.Errorf("list sessions: %w", err)
 	}
-	for _, r := range all {
+	for _, r := range records {
 		out = append(out, r.Session)
 	}
 	return out, nil
@@ -71,15 +71,15 @@ func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []S
 // EndSession ends a person's session by ID and returns its previous state. The device keeps its data, as after normal
 // expiry. It returns ErrNoSession if there is no such session or it has a pending wipe.
 func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id string) (Session, error) {
-	all, err := s.store.Sessions(ctx, person)
+	records, err := s.store.Sessions(ctx, person)
 	if err != nil {
 		return Session{}, fmt.Errorf("look up session: %w", err)
 	}
-	at := slices.IndexFunc(all, func(r Record) bool { return r.ID == id && r.Wipe == "" })
-	if at < 0 {
+	i := slices.IndexFunc(records, func(r Record) bool { return r.ID == id && r.Wipe == "" })
+	if i < 0 {
 		return Session{}, ErrNoSession
 	}
-	r, err := s.store.EndSession(ctx, all[at].Hash)
+	r, err := s.store.EndSession(ctx, records[i].Hash)
 	if errors.Is(err, ErrNoSession) {
 		return Session{}, ErrNoSession
 	}
@@ -101,18 +101,18 @@ func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id 
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
 	s.evictAndNotify(r)
-	err = s.update(ctx, person, func(st *state) error { st.forgetDevice(r.Device.ID); return nil })
+	err = s.updateState(ctx, person, func(st *accountState) error { st.forgetDevice(r.Device.ID); return nil })
 	if errors.Is(err, ErrNoSecret) {
 		err = nil
 	}
 	return r.Session, err
 }
 
-// SyncRevocations checks whether cached sessions, or the sessions with the IDs in open, have been ended elsewhere in a
+// SyncRevocations checks whether cached sessions, or the sessions with the IDs in openIDs, have been ended elsewhere in a
 // SharedStore, and revokes them here too.
-func (s *Service) SyncRevocations(ctx context.Context, open []string) error {
+func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
 	store, ok := s.store.(SharedStore)
-	ids := append(s.cache.ids(), open...)
+	ids := append(s.cache.ids(), openIDs...)
 	if !ok || len(ids) == 0 {
 		return nil
 	}
@@ -152,8 +152,8 @@ func (s *Service) notifyRevoked(ended []string) {
 	}
 }
 
-// maxCached limits the session cache to about 5 MB.
-const maxCached = 20_000
+// maxCachedSessions limits the session cache to about 5 MB.
+const maxCachedSessions = 20_000
 
 // sessionCache holds recently used sessions.
 type sessionCache struct {
@@ -162,10 +162,10 @@ type sessionCache struct {
 	evictions uint64
 }
 
-func newCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
+func newSessionCache() *sessionCache { return &sessionCache{sessions: map[Hash]Session{}} }
 
-// get returns a cached session. Pass asOf to put.
-func (c *sessionCache) get(h Hash) (s Session, ok bool, asOf uint64) {
+// get returns a cached session. Pass evictions to put.
+func (c *sessionCache) get(h Hash) (s Session, ok bool, evictions uint64) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	s, ok = c.sessions[h]
@@ -174,13 +174,13 @@ func (c *sessionCache) get(h Hash) (s Session, ok bool, asOf uint64) {
 
 // put caches a session that was read or written after get. It does nothing if any session was evicted since, because
 // it may have been this one.
-func (c *sessionCache) put(r Record, asOf uint64) {
+func (c *sessionCache) put(r Record, evictions uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.evictions != asOf {
+	if c.evictions != evictions {
 		return
 	}
-	if len(c.sessions) >= maxCached {
+	if len(c.sessions) >= maxCachedSessions {
 		for h := range c.sessions { // evict an arbitrary entry
 			delete(c.sessions, h)
 			break

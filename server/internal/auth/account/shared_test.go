@@ -13,16 +13,16 @@ import (
 // fakeSharedStore reports sessions as ended elsewhere.
 type fakeSharedStore struct {
 	account.Store
-	over []string
+	endedIDs []string
 }
 
 func (s *fakeSharedStore) EndedSessions(context.Context, []string) ([]string, error) {
-	return s.over, nil
+	return s.endedIDs, nil
 }
 
 func TestSyncRevocations(t *testing.T) {
-	b := newFixture(t, "p1", "p2")
-	store := &fakeSharedStore{Store: b.store}
+	fx := newFixture(t, "p1", "p2")
+	store := &fakeSharedStore{Store: fx.store}
 	room := newFixtureWithStore(t, store, fastParams)
 	token, gone := room.signIn("p1")
 	other, _ := room.signIn("p2")
@@ -31,13 +31,13 @@ func TestSyncRevocations(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := b.store.EndSession(t.Context(), sha256.Sum256([]byte(token))); err != nil {
+	if _, err := fx.store.EndSession(t.Context(), sha256.Sum256([]byte(token))); err != nil {
 		t.Fatal(err)
 	}
 	var callbacks []string
 	room.OnRevoked(func(id string) { callbacks = append(callbacks, id) })
-	store.over = []string{gone.ID}
-	if err := room.SyncRevocations(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.over) {
+	store.endedIDs = []string{gone.ID}
+	if err := room.SyncRevocations(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.endedIDs) {
 		t.Errorf("told of %v, %v", callbacks, err)
 	}
 	if _, err := room.Authenticate(t.Context(), token); !errors.Is(err, account.ErrNoSession) {

@@ -38,8 +38,8 @@ const (
 	admissionBudget
 )
 
-// state is the JSON in Account.State.
-type state struct {
+// accountState is the JSON in Account.State.
+type accountState struct {
 	Guesses    bucket        `json:"guesses,omitempty"`
 	Failures   bucket        `json:"failures,omitempty"`
 	Devices    []knownDevice `json:"devices,omitempty"` // the most recently used last
@@ -73,7 +73,7 @@ func digest(secret string) string {
 
 // known returns the entry of a known device, or nil. An entry with a key
 // matches only a caller who has that key.
-func (st *state) known(d deviceRef) *knownDevice {
+func (st *accountState) known(d deviceRef) *knownDevice {
 	for i, k := range st.Devices {
 		if k.ID == d.ID && (k.Key == "" || k.Key == d.Key) {
 			return &st.Devices[i]
@@ -83,7 +83,7 @@ func (st *state) known(d deviceRef) *knownDevice {
 }
 
 // rememberDevice makes a device known. Shared devices are evicted first.
-func (st *state) rememberDevice(d deviceRef, shared bool) {
+func (st *accountState) rememberDevice(d deviceRef, shared bool) {
 	if d.Key == "" && len(d.ID) < minDeviceID {
 		return
 	}
@@ -93,30 +93,30 @@ func (st *state) rememberDevice(d deviceRef, shared bool) {
 	}
 	st.forgetDevice(d.ID)
 	if len(st.Devices) >= maxKnownDevices {
-		at := max(0, slices.IndexFunc(st.Devices, func(k knownDevice) bool { return k.Shared }))
-		st.Devices = slices.Delete(st.Devices, at, at+1)
+		i := max(0, slices.IndexFunc(st.Devices, func(k knownDevice) bool { return k.Shared }))
+		st.Devices = slices.Delete(st.Devices, i, i+1)
 	}
 	st.Devices = append(st.Devices, entry)
 }
 
-func (st *state) forgetDevice(deviceID string) {
+func (st *accountState) forgetDevice(deviceID string) {
 	st.Devices = slices.DeleteFunc(st.Devices, func(k knownDevice) bool { return k.ID == deviceID })
 }
 
 // charge records what was taken for an attempt.
 type charge struct {
-	from  budget
-	alert bool // state.Failures had no token left
+	budget budget
+	alert  bool // state.Failures had no token left
 }
 
 // charge counts an attempt as a failure, or returns a *RateLimitError.
-func (st *state) charge(d deviceRef, now time.Time) (charge, error) {
+func (st *accountState) charge(d deviceRef, now time.Time) (charge, error) {
 	var c charge
 	switch known := st.known(d); {
 	case st.Admission.take(d, now):
-		c.from = admissionBudget
+		c.budget = admissionBudget
 	case known != nil && known.Guesses.take(knownDeviceRate, now):
-		c.from = knownDeviceBudget
+		c.budget = knownDeviceBudget
 	case !st.Guesses.take(accountRate, now):
 		c.alert = st.Failures.wait(accountAlertRate, now) > 0
 		return c, newRateLimitError(st.Guesses.wait(accountRate, now), true)
@@ -126,11 +126,11 @@ func (st *state) charge(d deviceRef, now time.Time) (charge, error) {
 }
 
 // refund undoes one charge. Earlier failures stay counted.
-func (st *state) refund(d deviceRef, c charge) {
+func (st *accountState) refund(d deviceRef, c charge) {
 	switch known := st.known(d); {
-	case c.from == accountBudget:
+	case c.budget == accountBudget:
 		st.Guesses.refund(accountRate)
-	case c.from == knownDeviceBudget && known != nil:
+	case c.budget == knownDeviceBudget && known != nil:
 		known.Guesses.refund(knownDeviceRate)
 	}
 	if !c.alert {
@@ -139,15 +139,15 @@ func (st *state) refund(d deviceRef, c charge) {
 }
 
 // refill resets the budgets after a new PIN: earlier guesses are worthless now.
-func (st *state) refill() {
+func (st *accountState) refill() {
 	st.Guesses, st.Failures, st.Admission = 0, 0, admission{}
 	for i := range st.Devices {
 		st.Devices[i].Guesses = 0
 	}
 }
 
-// load returns an account's state, decoded and as stored. The error is ErrNoSecret.
-func (s *Service) load(ctx context.Context, person roster.PersonID) (st state, stored string, err error) {
+// loadState returns an account's state, decoded and as stored. The error is ErrNoSecret.
+func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st accountState, stored string, err error) {
 	if person == "" {
 		return st, "", ErrNoSecret
 	}
@@ -168,12 +168,12 @@ func (s *Service) load(ctx context.Context, person roster.PersonID) (st state, s
 	return st, "", err
 }
 
-// update changes an account's state atomically, by compare-and-swap: change may
+// updateState changes an account's state atomically, by compare-and-swap: change may
 // run several times. If it fails, nothing is stored and its error is returned.
 // The error is ErrNoSecret if there is no such account.
-func (s *Service) update(ctx context.Context, person roster.PersonID, change func(*state) error) error {
+func (s *Service) updateState(ctx context.Context, person roster.PersonID, change func(*accountState) error) error {
 	for ctx.Err() == nil {
-		st, old, err := s.load(ctx, person)
+		st, old, err := s.loadState(ctx, person)
 		if err != nil {
 			return fmt.Errorf("read the account: %w", err)
 		}

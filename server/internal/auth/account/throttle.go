@@ -14,8 +14,8 @@ import (
 
 // rate is the size of a token bucket and the time in which it regains one token.
 type rate struct {
-	burst int
-	every time.Duration
+	burst    int
+	interval time.Duration
 }
 
 // bucket is a token bucket, stored as the time at which it is full again, in
@@ -28,7 +28,7 @@ const clockSlack = 5 * time.Minute
 // debt returns how long the bucket needs to become full.
 func (b bucket) debt(r rate, now time.Time) time.Duration {
 	debt := time.UnixMilli(int64(b)).Sub(now)
-	if debt < 0 || debt > time.Duration(r.burst)*r.every+clockSlack { // the latter: the clock was set back
+	if debt < 0 || debt > time.Duration(r.burst)*r.interval+clockSlack { // the latter: the clock was set back
 		return 0
 	}
 	return debt
@@ -36,7 +36,7 @@ func (b bucket) debt(r rate, now time.Time) time.Duration {
 
 // wait returns the time until the bucket has a token, 0 if it has one now.
 func (b bucket) wait(r rate, now time.Time) time.Duration {
-	return max(0, b.debt(r, now)-time.Duration(r.burst-1)*r.every)
+	return max(0, b.debt(r, now)-time.Duration(r.burst-1)*r.interval)
 }
 
 // take removes a token and reports whether there was one.
@@ -44,17 +44,17 @@ func (b *bucket) take(r rate, now time.Time) bool {
 	if b.wait(r, now) > 0 {
 		return false
 	}
-	*b = bucket(now.Add(b.debt(r, now) + r.every).UnixMilli())
+	*b = bucket(now.Add(b.debt(r, now) + r.interval).UnixMilli())
 	return true
 }
 
 // refund returns one token that was taken.
-func (b *bucket) refund(r rate) { *b -= bucket(r.every.Milliseconds()) }
+func (b *bucket) refund(r rate) { *b -= bucket(r.interval.Milliseconds()) }
 
 // Limits of a source across all accounts.
 var (
-	// A device can change its id. This limit only keeps a device that does not
-	// from using up the budget of the address that it shares with others.
+	// An attacker can change the device ID. This limit only stops a device with a fixed
+	// ID from using up the budget of the address that it shares with others.
 	deviceRate = rate{15, time.Minute}
 	// An IPv4 address or IPv6 /64, which may be a whole room behind one router.
 	addressRate = rate{200, 10 * time.Second}
@@ -69,8 +69,8 @@ const (
 	backoffExpiry = 24 * time.Hour
 )
 
-// maxTracked bounds each table of the throttle.
-const maxTracked = 10_000
+// maxThrottleEntries bounds each table of the throttle.
+const maxThrottleEntries = 10_000
 
 // attempt is one try of a PIN.
 type attempt struct {
@@ -103,20 +103,20 @@ func newThrottle() *throttle {
 }
 
 // check returns a *RateLimitError if the attempt must wait. It charges nothing.
-func (t *throttle) check(a attempt, from budget, now time.Time) error {
+func (t *throttle) check(a attempt, payer budget, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.checkLocked(a, from, now)
+	return t.checkLocked(a, payer, now)
 }
 
-func (t *throttle) checkLocked(a attempt, from budget, now time.Time) error {
-	if from == admissionBudget {
+func (t *throttle) checkLocked(a attempt, payer budget, now time.Time) error {
+	if payer == admissionBudget {
 		return nil
 	}
 	if wait := t.backoffs[backoffKey{a.person, a.device}].wait(now); wait > 0 {
 		return newRateLimitError(wait, false)
 	}
-	if !a.limitedBySource(from) {
+	if !a.limitedBySource(payer) {
 		return nil
 	}
 	for network, r := range networksOf(a.address) {
@@ -132,13 +132,13 @@ func (t *throttle) checkLocked(a attempt, from budget, now time.Time) error {
 
 // limitedBySource is false for known and admitted devices, so that an attacker
 // behind the same router cannot block them.
-func (a attempt) limitedBySource(from budget) bool { return from == accountBudget && a.address != "" }
+func (a attempt) limitedBySource(payer budget) bool { return payer == accountBudget && a.address != "" }
 
 // charge counts the attempt as a failure, or returns a *RateLimitError.
-func (t *throttle) charge(a attempt, from budget, now time.Time) error {
+func (t *throttle) charge(a attempt, payer budget, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if err := t.checkLocked(a, from, now); err != nil {
+	if err := t.checkLocked(a, payer, now); err != nil {
 		return err
 	}
 	key := backoffKey{a.person, a.device}
@@ -147,7 +147,7 @@ func (t *throttle) charge(a attempt, from budget, now time.Time) error {
 		b.failures = 0
 	}
 	putBounded(t.backoffs, key, backoff{b.failures + 1, now}, func(b backoff) int64 { return b.last.UnixMilli() })
-	if a.limitedBySource(from) {
+	if a.limitedBySource(payer) {
 		takeFrom(t.devices, a.device, deviceRate, now)
 		for network, r := range networksOf(a.address) {
 			takeFrom(t.networks, network, r, now)
@@ -158,11 +158,11 @@ func (t *throttle) charge(a attempt, from budget, now time.Time) error {
 
 // refund undoes the charge of an attempt that had the right PIN, and ends the
 // backoff of that device at that account. Other failures stay counted.
-func (t *throttle) refund(a attempt, from budget) {
+func (t *throttle) refund(a attempt, payer budget) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.backoffs, backoffKey{a.person, a.device})
-	if a.limitedBySource(from) {
+	if a.limitedBySource(payer) {
 		refundTo(t.devices, a.device, deviceRate)
 		for network, r := range networksOf(a.address) {
 			refundTo(t.networks, network, r)
@@ -211,7 +211,7 @@ func refundTo[K comparable](table map[K]bucket, key K, r rate) {
 // putBounded sets an entry. If the table is full it evicts the entry of the
 // lowest weight, so a flood of new keys does not free an exhausted bucket.
 func putBounded[K comparable, V any](table map[K]V, key K, value V, weight func(V) int64) {
-	if _, ok := table[key]; !ok && len(table) >= maxTracked {
+	if _, ok := table[key]; !ok && len(table) >= maxThrottleEntries {
 		var lightest K
 		lowest := int64(1<<63 - 1)
 		for k, v := range table {

@@ -19,16 +19,16 @@ const refundTimeout = 10 * time.Second
 //
 // The attempt is stored as a failure before the PIN is compared, so concurrent requests and crashes give no extra
 // guesses.
-func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess func(*state)) (stored string, err error) {
+func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess func(*accountState)) (stored string, err error) {
 	var c charge
-	err = s.update(ctx, a.person, func(st *state) (err error) {
+	err = s.updateState(ctx, a.person, func(st *accountState) (err error) {
 		if c, err = st.charge(a.device, s.now()); err != nil {
 			return err
 		}
-		return s.throttle.check(a, c.from, s.now())
+		return s.throttle.check(a, c.budget, s.now())
 	})
 	if errors.Is(err, ErrNoSecret) {
-		err = s.throttle.check(a, c.from, s.now())
+		err = s.throttle.check(a, c.budget, s.now())
 	}
 	if err != nil {
 		if c.alert { // alerts are in memory, and the attack may have begun before a restart
@@ -36,14 +36,14 @@ func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess f
 		}
 		return "", err
 	}
-	stored, err = s.compare(ctx, a, c.from, pin)
+	stored, err = s.compare(ctx, a, c.budget, pin)
 	if errors.Is(err, ErrInvalidCredentials) {
 		s.alerts.failed(a.person, c.alert, s.now())
 		return "", err
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), refundTimeout)
 	defer cancel()
-	refundErr := s.update(ctx, a.person, func(st *state) error {
+	refundErr := s.updateState(ctx, a.person, func(st *accountState) error {
 		if st.refund(a.device, c); err == nil {
 			onSuccess(st)
 		}
@@ -59,9 +59,9 @@ func (s *Service) verify(ctx context.Context, a attempt, pin string, onSuccess f
 }
 
 // compare hashes the PIN and returns the stored hash if it matches. The source
-// is charged only once a hashing slot is free: a whole hall that signs in at
-// the same moment from one address then holds only a few tokens at a time.
-func (s *Service) compare(ctx context.Context, a attempt, from budget, pin string) (string, error) {
+// is charged only once a hashing slot is free: many users who sign in at
+// the same moment from one address then hold only a few tokens at a time.
+func (s *Service) compare(ctx context.Context, a attempt, payer budget, pin string) (string, error) {
 	if err := s.hasher.acquire(ctx); err != nil {
 		return "", err
 	}
@@ -70,14 +70,14 @@ func (s *Service) compare(ctx context.Context, a attempt, from budget, pin strin
 	if err != nil {
 		return "", err
 	}
-	if err := s.throttle.charge(a, from, s.now()); err != nil {
+	if err := s.throttle.charge(a, payer, s.now()); err != nil {
 		return "", err
 	}
 	// Without a secret it takes just as long, and nothing matches.
 	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
-	s.throttle.refund(a, from)
+	s.throttle.refund(a, payer)
 	return stored, nil
 }
 
@@ -100,12 +100,12 @@ type alert struct{ last, notified time.Time }
 // failed counts a wrong PIN. targeted is set if the account had too many.
 func (a *alerts) failed(person roster.PersonID, targeted bool, now time.Time) {
 	a.mu.Lock()
-	spread := !a.failures.take(roomAlertRate, now)
+	manyAccounts := !a.failures.take(roomAlertRate, now)
 	a.mu.Unlock()
 	if targeted {
 		a.raise(person, now)
 	}
-	if spread {
+	if manyAccounts {
 		a.raise("", now)
 	}
 }

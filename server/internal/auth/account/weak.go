@@ -9,11 +9,11 @@ import (
 )
 
 const (
-	minDigits   = 6
-	minRunes    = 8
-	maxSecret   = 128 // bytes, in NFC
-	maxRawBytes = 4 * maxSecret
-	maxPattern  = 3 // length of the longest repeated pattern that is rejected
+	minDigits        = 6
+	minRunes         = 8
+	maxSecret        = 128 // bytes, in NFC
+	maxRawBytes      = 4 * maxSecret
+	maxPatternLength = 3 // length of the longest repeated pattern that is rejected
 )
 
 // commonSecrets lists easily guessed secrets that the pattern rules do not catch. Most come from lists of popular
@@ -84,7 +84,7 @@ func isSequence(s []rune, step rune) bool {
 
 // isRepeatedPattern reports whether s is a repeated short group, such as 111111, 121212 or 123123.
 func isRepeatedPattern(s []rune) bool {
-	for size := 1; size <= maxPattern; size++ {
+	for size := 1; size <= maxPatternLength; size++ {
 		same := true
 		for i := size; i < len(s); i++ {
 			same = same && s[i] == s[i-size]

@@ -37,7 +37,7 @@ type Store interface {
 }
 
 const (
-	window = time.Hour // of aggregation
+	aggregationWindow = time.Hour // of aggregation
 	// maxEntriesPerWindow is how many entries of one kind and person are written before aggregation starts.
 	maxEntriesPerWindow = 30
 	// maxGroups is the number of groups above which refusals are no longer
@@ -55,14 +55,14 @@ type Log struct {
 }
 
 type groupKey struct {
-	what, person, code string
-	from               netip.Prefix
+	kind, person, code string
+	network            netip.Prefix
 }
 
 // group counts similar entries within one window.
 type group struct {
 	until   time.Time
-	seen    int
+	count   int
 	pending protocol.SignInRecord // the latest unwritten entry; Times holds the count
 }
 
@@ -71,49 +71,49 @@ func New(store Store, now func() time.Time) *Log {
 	return &Log{store: store, now: now, groups: map[groupKey]*group{}}
 }
 
-// Record writes an entry that is not a refusal; from is the client's address. A secretary's action (By is set) is
+// Record writes an entry that is not a refusal; remoteAddr is the client's address. A secretary's action (By is set) is
 // always written at once. So are other entries, up to 30 an hour per kind and person; the rest are aggregated into
 // one.
-func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, from string) error {
-	entry.At, entry.From = l.timestamp(), addressKind(parseAddress(from))
+func (l *Log) Record(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
+	entry.At, entry.From = l.timestamp(), addressKind(parseAddress(remoteAddr))
 	if entry.By != "" {
 		return l.store.Add(ctx, entry)
 	}
-	return l.aggregate(ctx, groupKey{what: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
+	return l.aggregate(ctx, groupKey{kind: entry.What, person: entry.Person}, entry, maxEntriesPerWindow)
 }
 
 // RecordRefusal writes a refused sign-in. The first is written at once; further ones for the same person and network
 // within an hour are aggregated into one entry.
-func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, from string) error {
-	address := parseAddress(from)
+func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, remoteAddr string) error {
+	address := parseAddress(remoteAddr)
 	entry.What, entry.At, entry.From, entry.Times = protocol.SignInRefused, l.timestamp(), addressKind(address), 1
 	return l.aggregate(ctx, groupKey{entry.What, entry.Person, entry.Code, network(address)}, entry, 1)
 }
 
 // aggregate writes the entry if it is among the first of its group, and counts it otherwise. It also writes the counts
 // of expired groups.
-func (l *Log) aggregate(ctx context.Context, key groupKey, entry protocol.SignInRecord, singly int) error {
+func (l *Log) aggregate(ctx context.Context, key groupKey, entry protocol.SignInRecord, maxIndividual int) error {
 	l.mu.Lock()
-	due := l.expire(entry.At)
+	toWrite := l.expire(entry.At)
 	if l.groups[key] == nil && len(l.groups) >= maxGroups {
-		key.from = netip.Prefix{}
+		key.network = netip.Prefix{}
 	}
 	g := l.groups[key]
 	if g == nil {
-		g = &group{until: entry.At.Add(window)}
+		g = &group{until: entry.At.Add(aggregationWindow)}
 		l.groups[key] = g
 	}
-	if g.seen++; g.seen <= singly {
-		due = append(due, entry)
+	if g.count++; g.count <= maxIndividual {
+		toWrite = append(toWrite, entry)
 	} else {
 		entry.Times = g.pending.Times + 1
 		g.pending = entry
 	}
 	l.mu.Unlock()
-	if len(due) == 0 {
+	if len(toWrite) == 0 {
 		return nil
 	}
-	return l.store.Add(ctx, due...)
+	return l.store.Add(ctx, toWrite...)
 }
 
 // Find flushes the pending counts and returns the matching entries, newest first.
@@ -147,7 +147,7 @@ func (l *Log) Flush(ctx context.Context) error {
 // expire removes the groups whose window has ended and returns their pending entries. The caller must hold l.mu.
 func (l *Log) expire(now time.Time) (entries []protocol.SignInRecord) {
 	for key, g := range l.groups {
-		if !now.Before(g.until) || g.until.Sub(now) > 2*window { // the latter: the clock was set back
+		if !now.Before(g.until) || g.until.Sub(now) > 2*aggregationWindow { // the latter: the clock was set back
 			if g.pending.Times > 0 {
 				entries = append(entries, g.pending)
 			}
@@ -159,11 +159,11 @@ func (l *Log) expire(now time.Time) (entries []protocol.SignInRecord) {
 
 func (l *Log) timestamp() time.Time { return l.now().UTC().Truncate(time.Millisecond) }
 
-func parseAddress(from string) netip.Addr {
-	if p, err := netip.ParseAddrPort(from); err == nil {
+func parseAddress(remoteAddr string) netip.Addr {
+	if p, err := netip.ParseAddrPort(remoteAddr); err == nil {
 		return p.Addr().Unmap().WithZone("")
 	}
-	a, err := netip.ParseAddr(from)
+	a, err := netip.ParseAddr(remoteAddr)
 	if err != nil {
 		return netip.Addr{}
 	}

@@ -16,44 +16,44 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	b := &fixture{t: t, now: time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)}
-	b.log = audit.New(audit.NewMemoryStore(), func() time.Time { return b.now })
-	return b
+	fx := &fixture{t: t, now: time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)}
+	fx.log = audit.New(audit.NewMemoryStore(), func() time.Time { return fx.now })
+	return fx
 }
 
-func (b *fixture) refuse(person, from string, times int) {
-	b.t.Helper()
-	for range times {
-		if err := b.log.RecordRefusal(b.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from); err != nil {
-			b.t.Fatal(err)
+func (fx *fixture) refuse(person, from string, count int) {
+	fx.t.Helper()
+	for range count {
+		if err := fx.log.RecordRefusal(fx.t.Context(), protocol.SignInRecord{Person: person, Code: protocol.CodeWrongPIN}, from); err != nil {
+			fx.t.Fatal(err)
 		}
 	}
 }
 
-func (b *fixture) lines() []protocol.SignInRecord {
-	b.t.Helper()
-	found, err := b.log.Find(b.t.Context(), audit.Query{Limit: 1000})
+func (fx *fixture) entries() []protocol.SignInRecord {
+	fx.t.Helper()
+	found, err := fx.log.Find(fx.t.Context(), audit.Query{Limit: 1000})
 	if err != nil {
-		b.t.Fatal(err)
+		fx.t.Fatal(err)
 	}
 	return found
 }
 
 // Guessing all day writes few entries, but every attempt is counted.
 func TestGuessingDoesNotFillTheLog(t *testing.T) {
-	b := newFixture(t)
+	fx := newFixture(t)
 	for range 24 * 60 {
-		b.refuse("p1", "192.168.1.20:50000", 10)
-		b.now = b.now.Add(time.Minute)
+		fx.refuse("p1", "192.168.1.20:50000", 10)
+		fx.now = fx.now.Add(time.Minute)
 	}
-	b.refuse("p2", "192.168.1.20:50000", 1)
-	b.refuse("p2", "192.168.1.21:50000", 1)
-	found, times := b.lines(), 0
+	fx.refuse("p2", "192.168.1.20:50000", 1)
+	fx.refuse("p2", "192.168.1.21:50000", 1)
+	found, count := fx.entries(), 0
 	for _, l := range found {
-		times += l.Times
+		count += l.Times
 	}
-	if len(found) > 51 || times != 24*60*10+2 {
-		t.Errorf("%d lines for %d tries", len(found), times)
+	if len(found) > 51 || count != 24*60*10+2 {
+		t.Errorf("%d lines for %d tries", len(found), count)
 	}
 	if found[0].Person != "p2" || found[1].Person != "p2" {
 		t.Errorf("another person or place has no line of its own: %+v", found[:3])
@@ -61,40 +61,40 @@ func TestGuessingDoesNotFillTheLog(t *testing.T) {
 }
 
 func TestKindsOfAddresses(t *testing.T) {
-	b := newFixture(t)
+	fx := newFixture(t)
 	for from, want := range map[string]string{
 		"127.0.0.1:4000": protocol.FromServer, "[::1]:4000": protocol.FromServer, "192.168.1.20:4000": protocol.FromNetwork, "[fe80::1%eth0]:4000": protocol.FromNetwork,
 		"[::ffff:10.0.0.9]:4000": protocol.FromNetwork, "[fd00::7]:4000": protocol.FromNetwork, "203.0.113.9:4000": protocol.FromOutside, "": "", "pipe": "",
 	} {
-		if err := b.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
+		if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
 			t.Fatal(err)
 		}
-		if got := b.lines()[0].From; got != want {
+		if got := fx.entries()[0].From; got != want {
 			t.Errorf("%q is %q, want %q", from, got, want)
 		}
 	}
 }
 
 func TestFloodsAreAggregated(t *testing.T) {
-	b := newFixture(t)
+	fx := newFixture(t)
 	const n = 5000
 	for i := range n {
 		from := fmt.Sprintf("10.0.%d.%d", i/250, i%250)
-		b.refuse("victim", from, 1)
+		fx.refuse("victim", from, 1)
 		for _, what := range []string{protocol.SignedIn, protocol.SignedOut} {
-			if err := b.log.Record(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
+			if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: what, Person: "attacker"}, from); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	if err := b.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
+	if err := fx.log.Record(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
 		t.Fatal(err)
 	}
-	found, times := b.lines(), 0
+	found, count := fx.entries(), 0
 	for _, l := range found {
-		times += max(l.Times, 1)
+		count += max(l.Times, 1)
 	}
-	if len(found) > 270 || times != 3*n+1 {
-		t.Errorf("%d lines stand for %d events", len(found), times)
+	if len(found) > 270 || count != 3*n+1 {
+		t.Errorf("%d lines stand for %d events", len(found), count)
 	}
 }

@@ -43,25 +43,25 @@ type ACMERenewer struct {
 
 // EnableACME configures the institution's certificate to come from an ACME CA. Call Run on the result to obtain it.
 // The CA validates on port 443 (tls-alpn-01, served by TLS) or port 80 (http-01, served by HTTPHandler).
-func (a *Authority) EnableACME(from ACMEConfig, log *slog.Logger) (*ACMERenewer, error) {
-	if !isValidHostName(from.Name) || !strings.Contains(from.Name, ".") || net.ParseIP(from.Name) != nil {
-		return nil, fmt.Errorf("%w: %q", ErrACME, from.Name)
+func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewer, error) {
+	if !isValidHostName(config.Name) || !strings.Contains(config.Name, ".") || net.ParseIP(config.Name) != nil {
+		return nil, fmt.Errorf("%w: %q", ErrACME, config.Name)
 	}
-	client := &acme.Client{DirectoryURL: from.Directory, UserAgent: "phonghop"}
-	if from.Roots != nil {
+	client := &acme.Client{DirectoryURL: config.Directory, UserAgent: "phonghop"}
+	if config.Roots != nil {
 		roots := x509.NewCertPool()
-		if !roots.AppendCertsFromPEM(from.Roots) {
-			return nil, fmt.Errorf("%w: no certificate in the PEM roots for %s", errInvalidKeyPair, from.Directory)
+		if !roots.AppendCertsFromPEM(config.Roots) {
+			return nil, fmt.Errorf("%w: no certificate in the PEM roots for %s", errInvalidKeyPair, config.Directory)
 		}
 		client.HTTPClient = &http.Client{Timeout: time.Minute, Transport: &http.Transport{
 			Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 		}}
 	}
-	m := &autocert.Manager{Prompt: autocert.AcceptTOS, Cache: acmeCache(a.dir), HostPolicy: autocert.HostWhitelist(from.Name), Client: client}
-	if from.KeyID != "" {
-		m.ExternalAccountBinding = &acme.ExternalAccountBinding{KID: from.KeyID, Key: from.HMACKey}
+	m := &autocert.Manager{Prompt: autocert.AcceptTOS, Cache: acmeCache(a.dir), HostPolicy: autocert.HostWhitelist(config.Name), Client: client}
+	if config.KeyID != "" {
+		m.ExternalAccountBinding = &acme.ExternalAccountBinding{KID: config.KeyID, Key: config.HMACKey}
 	}
-	a.renewal = &ACMERenewer{authority: a, name: from.Name, manager: m, log: log}
+	a.renewal = &ACMERenewer{authority: a, name: config.Name, manager: m, log: log}
 	return a.renewal, nil
 }
 
@@ -93,18 +93,18 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 
 // refresh installs the current certificate, obtaining one if needed.
 func (r *ACMERenewer) refresh(ctx context.Context) error {
-	got := make(chan error, 1)
+	done := make(chan error, 1)
 	go func() { // GetCertificate cannot be cancelled
 		cert, err := r.manager.GetCertificate(&tls.ClientHelloInfo{ServerName: r.name, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256}})
 		if err == nil {
 			r.install(cert)
 		}
-		got <- err
+		done <- err
 	}()
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
-	case err := <-got:
+	case err := <-done:
 		return err
 	}
 }

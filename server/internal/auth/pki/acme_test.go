@@ -58,10 +58,10 @@ func TestACMECertificate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, way := range []string{"TLS", "HTTP"} {
+	for _, challenge := range []string{"TLS", "HTTP"} {
 		dir := t.TempDir()
 		a := open(t, dir, time.Now(), "127.0.0.1")
-		quiet, store := log.New(io.Discard, "", 0), db.NewMemoryStore()
+		discardLog, store := log.New(io.Discard, "", 0), db.NewMemoryStore()
 		if err := store.AddExternalAccountKeyByID(account, secret); err != nil {
 			t.Fatal(err)
 		}
@@ -69,19 +69,19 @@ func TestACMECertificate(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var answers http.Handler
+		var challengeHandler http.Handler
 		plain := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			r.Host = name // on port 80, which tests cannot use, Host has no port
-			answers.ServeHTTP(w, r)
+			challengeHandler.ServeHTTP(w, r)
 		}))
 		defer plain.Close()
 		tlsPort := portOf(room)
-		if way == "HTTP" {
+		if challenge == "HTTP" {
 			tlsPort = portOf(plain.Listener) // a port without TLS
 		}
-		office := ca.New(quiet, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: 86400 * 90}})
-		front := wfe.New(quiet, store, va.New(quiet, portOf(plain.Listener), tlsPort, false, startLoopbackDNS(t), store), office, nil, false, true, 0, 0)
-		directory := httptest.NewTLSServer(front.Handler())
+		pebbleCA := ca.New(discardLog, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: 86400 * 90}})
+		frontEnd := wfe.New(discardLog, store, va.New(discardLog, portOf(plain.Listener), tlsPort, false, startLoopbackDNS(t), store), pebbleCA, nil, false, true, 0, 0)
+		directory := httptest.NewTLSServer(frontEnd.Handler())
 		defer directory.Close()
 
 		r, err := a.EnableACME(ACMEConfig{
@@ -91,26 +91,26 @@ func TestACMECertificate(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answers = r.HTTPHandler(http.NotFoundHandler())
-		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLS(time.Now), ErrorLog: quiet} //nolint:gosec // test server
+		challengeHandler = r.HTTPHandler(http.NotFoundHandler())
+		server := &http.Server{Handler: http.NotFoundHandler(), TLSConfig: a.TLS(time.Now), ErrorLog: discardLog} //nolint:gosec // test server
 		go func() { _ = server.ServeTLS(room, "", "") }()
 		defer func() { _ = server.Close() }()
 
 		if err := r.refresh(t.Context()); err != nil {
-			t.Fatalf("%s: %v", way, err)
+			t.Fatalf("%s: %v", challenge, err)
 		}
-		root := office.GetRootCert(0).PEM()
+		root := pebbleCA.GetRootCert(0).PEM()
 		c := browserConfig(t, root, name, time.Now())
 		c.NextProtos = []string{"h2", "http/1.1"}
 		conn, err := tls.Dial("tcp", room.Addr().String(), c)
 		if err != nil {
-			t.Fatalf("%s: a browser: %v", way, err)
+			t.Fatalf("%s: a browser: %v", challenge, err)
 		}
 		_ = conn.Close()
 		app := keypin.ClientConfig(pinned(t, a))
 		app.ServerName = name
 		if conn, err = tls.Dial("tcp", room.Addr().String(), app); err != nil {
-			t.Fatalf("%s: an app: %v", way, err)
+			t.Fatalf("%s: an app: %v", challenge, err)
 		}
 		_ = conn.Close()
 
@@ -122,7 +122,7 @@ func TestACMECertificate(t *testing.T) {
 			t.Fatal(err)
 		}
 		if err := r.refresh(t.Context()); err != nil || !again.Institution().Equal(a.Institution()) {
-			t.Errorf("%s: after a restart: %v", way, err)
+			t.Errorf("%s: after a restart: %v", challenge, err)
 		}
 	}
 }

@@ -36,8 +36,8 @@ func (a *Authority) openInstitution(now time.Time) error {
 	}
 	var p parsedFiles
 	if p.add(data, "") == nil {
-		if g, err := p.buildBundle(now); err == nil {
-			a.institution.Store(g.tlsCertificate())
+		if bundle, err := p.buildBundle(now); err == nil {
+			a.institution.Store(bundle.tlsCertificate())
 		}
 	}
 	return nil
@@ -45,15 +45,15 @@ func (a *Authority) openInstitution(now time.Time) error {
 
 // InstallInstitution saves the institution's certificate and serves it on new connections. Open connections are not
 // affected.
-func (a *Authority) InstallInstitution(g *Bundle) error {
-	data, err := g.encodePEM()
+func (a *Authority) InstallInstitution(bundle *Bundle) error {
+	data, err := bundle.encodePEM()
 	if err != nil {
 		return err
 	}
 	if err := writeFile(filepath.Join(a.dir, InstitutionFile), data); err != nil {
 		return fmt.Errorf("save the institution's certificate: %w", err)
 	}
-	a.institution.Store(g.tlsCertificate())
+	a.institution.Store(bundle.tlsCertificate())
 	return nil
 }
 

@@ -14,17 +14,17 @@ import (
 	"phonghop/shared/keypin"
 )
 
-func bundleOf(t *testing.T, o testCA) *Bundle {
+func bundleOf(t *testing.T, issuer testCA) *Bundle {
 	t.Helper()
-	key, err := x509.MarshalPKCS8PrivateKey(o.key)
+	key, err := x509.MarshalPKCS8PrivateKey(issuer.key)
 	if err != nil {
 		t.Fatal(err)
 	}
-	g, err := ParseBundle([][]byte{o.leaf.Raw, o.intermediate.cert.Raw, key}, "", today)
+	bundle, err := ParseBundle([][]byte{issuer.leaf.Raw, issuer.intermediate.cert.Raw, key}, "", today)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return g
+	return bundle
 }
 
 // Browsers get the institution's certificate once it is installed. Apps that pin the room's key are not affected when
@@ -35,24 +35,24 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	server := a.TLS(clock(today))
 	app := keypin.ClientConfig(pinned(t, a))
 	app.ServerName = "phonghop.hailam.gov.vn"
-	sees := func(o testCA, name string) bool {
-		c := browserConfig(t, pemOf(blockCert, o.root.cert.Raw), name, today)
+	browserTrusts := func(issuer testCA, name string) bool {
+		c := browserConfig(t, pemOf(blockCert, issuer.root.cert.Raw), name, today)
 		c.NextProtos = []string{"h2", "http/1.1"}
 		_, err := handshake(t, server, c)
 		return err == nil
 	}
 	first, second := newTestCA(t, nil), newTestCA(t, nil)
-	if sees(first, "phonghop.hailam.gov.vn") {
+	if browserTrusts(first, "phonghop.hailam.gov.vn") {
 		t.Fatal("trusted before it was there")
 	}
-	for _, o := range []testCA{first, second} {
-		if err := a.InstallInstitution(bundleOf(t, o)); err != nil {
+	for _, issuer := range []testCA{first, second} {
+		if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
 			t.Fatal(err)
 		}
-		if !sees(o, "phonghop.hailam.gov.vn") {
+		if !browserTrusts(issuer, "phonghop.hailam.gov.vn") {
 			t.Error("a browser does not trust the room")
 		}
-		if sees(o, "192.168.1.10") || !a.Institution().Equal(o.leaf) {
+		if browserTrusts(issuer, "192.168.1.10") || !a.Institution().Equal(issuer.leaf) {
 			t.Error("shown under a name that it is not for, or another is shown")
 		}
 		cs, err := handshake(t, server, app)
@@ -70,13 +70,13 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	}
 	a = open(t, dir, today, "192.168.1.10")
 	server = a.TLS(clock(today))
-	if !sees(second, "phonghop.hailam.gov.vn") {
+	if !browserTrusts(second, "phonghop.hailam.gov.vn") {
 		t.Error("a restart has lost it")
 	}
 	if err := a.RemoveInstitution(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(path); err == nil || sees(second, "phonghop.hailam.gov.vn") || a.Institution() != nil {
+	if _, err := os.Stat(path); err == nil || browserTrusts(second, "phonghop.hailam.gov.vn") || a.Institution() != nil {
 		t.Error("it is still there")
 	}
 	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
@@ -88,12 +88,12 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 }
 
 func TestInstitutionCertForIPAddress(t *testing.T) {
-	o := newTestCA(t, func(c *x509.Certificate) { c.DNSNames, c.IPAddresses = nil, []net.IP{net.IPv4(127, 0, 0, 1)} })
+	issuer := newTestCA(t, func(c *x509.Certificate) { c.DNSNames, c.IPAddresses = nil, []net.IP{net.IPv4(127, 0, 0, 1)} })
 	a := open(t, t.TempDir(), today)
-	if err := a.InstallInstitution(bundleOf(t, o)); err != nil {
+	if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
-	c := browserConfig(t, pemOf(blockCert, o.root.cert.Raw), "127.0.0.1", today)
+	c := browserConfig(t, pemOf(blockCert, issuer.root.cert.Raw), "127.0.0.1", today)
 	c.NextProtos = []string{"http/1.1"}
 	if _, err := handshake(t, a.TLS(clock(today)), c); err != nil {
 		t.Errorf("a browser: %v", err)
@@ -108,35 +108,35 @@ func TestInstitutionCertForIPAddress(t *testing.T) {
 
 func TestExpiresSoon(t *testing.T) {
 	for _, c := range []struct {
-		life, left time.Duration
-		want       bool
+		lifetime, left time.Duration
+		want           bool
 	}{
 		{397 * day, 61 * day, false}, {397 * day, 59 * day, true}, {90 * day, 30 * day, false}, {90 * day, 20 * day, true}, {day, 12 * time.Hour, false}, {day, -day, true},
 	} {
-		cert := &x509.Certificate{NotBefore: today.Add(c.left - c.life), NotAfter: today.Add(c.left)}
+		cert := &x509.Certificate{NotBefore: today.Add(c.left - c.lifetime), NotAfter: today.Add(c.left)}
 		if got := ExpiresSoon(cert, today); got != c.want {
-			t.Errorf("%v left of %v: %v", c.left, c.life, got)
+			t.Errorf("%v left of %v: %v", c.left, c.lifetime, got)
 		}
 	}
 }
 
 // Browsers that do not support its key type get the room's own certificate.
 func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
-	a, o := open(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
+	a, issuer := open(t, t.TempDir(), today, "192.168.1.10"), newTestCA(t, nil)
 	public, key, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	der := must[[]byte](t)(x509.CreateCertificate(rand.Reader, o.leaf, o.intermediate.cert, public, o.intermediate.key))
-	g, err := ParseBundle([][]byte{der, o.intermediate.cert.Raw, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key))}, "", today)
+	der := must[[]byte](t)(x509.CreateCertificate(rand.Reader, issuer.leaf, issuer.intermediate.cert, public, issuer.intermediate.key))
+	bundle, err := ParseBundle([][]byte{der, issuer.intermediate.cert.Raw, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key))}, "", today)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := a.InstallInstitution(g); err != nil {
+	if err := a.InstallInstitution(bundle); err != nil {
 		t.Fatal(err)
 	}
 	hello := &tls.ClientHelloInfo{
-		ServerName: o.leaf.DNSNames[0], SupportedProtos: []string{"h2", "http/1.1"}, SupportedVersions: []uint16{tls.VersionTLS13},
+		ServerName: issuer.leaf.DNSNames[0], SupportedProtos: []string{"h2", "http/1.1"}, SupportedVersions: []uint16{tls.VersionTLS13},
 		SupportedCurves: []tls.CurveID{tls.X25519}, SignatureSchemes: []tls.SignatureScheme{tls.ECDSAWithP256AndSHA256, tls.PSSWithSHA256},
 	}
 	if a.institutionCertFor(hello, today) != nil {
@@ -149,13 +149,13 @@ func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 
 // Devices that trust the room's CA can still connect after the institution's certificate expires.
 func TestExpiredInstitutionCertFallsBack(t *testing.T) {
-	a, o := open(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
-	if err := a.InstallInstitution(bundleOf(t, o)); err != nil {
+	a, issuer := open(t, t.TempDir(), today, "phonghop.hailam.gov.vn"), newTestCA(t, nil)
+	if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
-	for days, root := range map[int][]byte{-1: pemOf(blockCert, o.root.cert.Raw), 1: a.CertificatePEM()} {
-		at := o.leaf.NotAfter.AddDate(0, 0, days)
-		c := browserConfig(t, root, o.leaf.DNSNames[0], at)
+	for days, root := range map[int][]byte{-1: pemOf(blockCert, issuer.root.cert.Raw), 1: a.CertificatePEM()} {
+		at := issuer.leaf.NotAfter.AddDate(0, 0, days)
+		c := browserConfig(t, root, issuer.leaf.DNSNames[0], at)
 		c.NextProtos = []string{"h2", "http/1.1"}
 		if _, err := handshake(t, a.TLS(clock(at)), c); err != nil {
 			t.Errorf("%d days after its end: %v", days, err)

@@ -32,8 +32,8 @@ type FileCertificate struct {
 
 // fileStamp holds file sizes and modification times, to detect changes.
 type fileStamp [2]struct {
-	size int64
-	at   time.Time
+	size    int64
+	modTime time.Time
 }
 
 // LoadFileCertificate reads a PEM certificate chain and its PEM key. Errors name the file.
@@ -55,7 +55,7 @@ func (c *FileCertificate) statFiles() (s fileStamp, err error) {
 		if err != nil {
 			return fileStamp{}, err
 		}
-		s[i].size, s[i].at = info.Size(), info.ModTime()
+		s[i].size, s[i].modTime = info.Size(), info.ModTime()
 	}
 	return s, nil
 }

@@ -147,7 +147,7 @@ func TestFileCertificateRejectsInvalidFiles(t *testing.T) {
 	}
 }
 
-func TestInstitutionWithTheRoomsOwnAuthority(t *testing.T) {
+func TestFileCertificateIssuedByRoomCA(t *testing.T) {
 	dir := t.TempDir()
 	room := open(t, dir, today, "10.0.0.1")
 	certFile, keyFile := filepath.Join(dir, "c.pem"), filepath.Join(dir, "k.pem")

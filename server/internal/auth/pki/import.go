@@ -62,11 +62,11 @@ func ParseBundle(files [][]byte, password string, now time.Time) (*Bundle, error
 			return nil, err
 		}
 	}
-	g, err := p.buildBundle(now)
+	bundle, err := p.buildBundle(now)
 	if err != nil {
 		return nil, err
 	}
-	return g, g.validate(now)
+	return bundle, bundle.validate(now)
 }
 
 // parsedFiles collects the certificates and keys found in the files.
@@ -160,47 +160,47 @@ func (p *parsedFiles) buildBundle(now time.Time) (*Bundle, error) {
 	case len(p.keys) == 0:
 		return nil, &BundleError{Problem: NoKey}
 	}
-	var g *Bundle
+	var bundle *Bundle
 	for _, key := range p.keys {
 		for _, c := range p.certs {
 			public, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
-			if ok && public.Equal(c.PublicKey) && (g == nil || isBetterLeaf(c, g.Chain[0])) {
-				g = &Bundle{Key: key, Chain: []*x509.Certificate{c}}
+			if ok && public.Equal(c.PublicKey) && (bundle == nil || isBetterLeaf(c, bundle.Chain[0])) {
+				bundle = &Bundle{Key: key, Chain: []*x509.Certificate{c}}
 			}
 		}
 	}
-	if g == nil {
+	if bundle == nil {
 		return nil, &BundleError{Problem: KeyMismatch}
 	}
-	if isRoot(g.Chain[0]) {
+	if isRoot(bundle.Chain[0]) {
 		return nil, &BundleError{Problem: SelfSigned}
 	}
-	for len(g.Chain) <= len(p.certs) {
-		last := g.Chain[len(g.Chain)-1]
+	for len(bundle.Chain) <= len(p.certs) {
+		last := bundle.Chain[len(bundle.Chain)-1]
 		i := slices.IndexFunc(p.certs, func(c *x509.Certificate) bool {
 			return bytes.Equal(c.RawSubject, last.RawIssuer) && last.CheckSignatureFrom(c) == nil
 		})
 		if i < 0 {
-			if !g.isTrusted(now) {
-				g.UnknownIssuer = IssuerName(last)
+			if !bundle.isTrusted(now) {
+				bundle.UnknownIssuer = IssuerName(last)
 			}
-			return g, nil
+			return bundle, nil
 		}
 		if isRoot(p.certs[i]) {
-			return g, nil
+			return bundle, nil
 		}
-		g.Chain = append(g.Chain, p.certs[i])
+		bundle.Chain = append(bundle.Chain, p.certs[i])
 	}
-	return g, nil
+	return bundle, nil
 }
 
 // isBetterLeaf reports whether c is the better server certificate. It prefers non-CA certificates, because the files
 // may include the CA's own key, and then the later expiry.
-func isBetterLeaf(c, than *x509.Certificate) bool {
-	if c.IsCA != than.IsCA {
-		return than.IsCA
+func isBetterLeaf(c, other *x509.Certificate) bool {
+	if c.IsCA != other.IsCA {
+		return other.IsCA
 	}
-	return c.NotAfter.After(than.NotAfter)
+	return c.NotAfter.After(other.NotAfter)
 }
 
 func isRoot(c *x509.Certificate) bool { return bytes.Equal(c.RawSubject, c.RawIssuer) }
@@ -214,18 +214,18 @@ func IssuerName(c *x509.Certificate) string {
 }
 
 // isTrusted reports whether the system roots trust the chain.
-func (g *Bundle) isTrusted(now time.Time) bool {
-	between := x509.NewCertPool()
-	for _, c := range g.Chain[1:] {
-		between.AddCert(c)
+func (bundle *Bundle) isTrusted(now time.Time) bool {
+	intermediates := x509.NewCertPool()
+	for _, c := range bundle.Chain[1:] {
+		intermediates.AddCert(c)
 	}
-	_, err := g.Chain[0].Verify(x509.VerifyOptions{Intermediates: between, CurrentTime: now})
+	_, err := bundle.Chain[0].Verify(x509.VerifyOptions{Intermediates: intermediates, CurrentTime: now})
 	return err == nil
 }
 
 // validate returns an error if browsers would reject the certificate.
-func (g *Bundle) validate(now time.Time) error {
-	leaf := g.Chain[0]
+func (bundle *Bundle) validate(now time.Time) error {
+	leaf := bundle.Chain[0]
 	forServers := len(leaf.ExtKeyUsage)+len(leaf.UnknownExtKeyUsage) == 0 ||
 		slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageServerAuth) || slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageAny)
 	switch {
@@ -241,22 +241,22 @@ func (g *Bundle) validate(now time.Time) error {
 	return nil
 }
 
-func (g *Bundle) tlsCertificate() *tls.Certificate {
-	out := &tls.Certificate{PrivateKey: g.Key, Leaf: g.Chain[0]}
-	for _, c := range g.Chain {
+func (bundle *Bundle) tlsCertificate() *tls.Certificate {
+	out := &tls.Certificate{PrivateKey: bundle.Key, Leaf: bundle.Chain[0]}
+	for _, c := range bundle.Chain {
 		out.Certificate = append(out.Certificate, c.Raw)
 	}
 	return out
 }
 
 // encodePEM encodes the bundle in a form that ParseBundle accepts.
-func (g *Bundle) encodePEM() ([]byte, error) {
-	key, err := x509.MarshalPKCS8PrivateKey(g.Key)
+func (bundle *Bundle) encodePEM() ([]byte, error) {
+	key, err := x509.MarshalPKCS8PrivateKey(bundle.Key)
 	if err != nil {
 		return nil, fmt.Errorf("write the institution's key: %w", err)
 	}
 	out := pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: key})
-	for _, c := range g.Chain {
+	for _, c := range bundle.Chain {
 		out = append(out, pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: c.Raw})...)
 	}
 	return out, nil

@@ -26,12 +26,12 @@ type testCA struct {
 
 func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	t.Helper()
-	o := testCA{root: publicAuthority(t), key: newKey(t)}
-	between := newKey(t)
+	issuer := testCA{root: publicAuthority(t), key: newKey(t)}
+	intermediate := newKey(t)
 	var err error
-	if o.intermediate, err = sign(&x509.Certificate{
+	if issuer.intermediate, err = sign(&x509.Certificate{
 		Subject: pkix.Name{CommonName: "CA cấp tỉnh"}, NotBefore: today.AddDate(-1, 0, 0), NotAfter: today.AddDate(5, 0, 0), IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
-	}, o.root.cert, between, o.root.key); err != nil {
+	}, issuer.root.cert, intermediate, issuer.root.key); err != nil {
 		t.Fatal(err)
 	}
 	leaf := &x509.Certificate{
@@ -41,12 +41,12 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	if change != nil {
 		change(leaf)
 	}
-	p, err := sign(leaf, o.intermediate.cert, o.key, between)
+	p, err := sign(leaf, issuer.intermediate.cert, issuer.key, intermediate)
 	if err != nil {
 		t.Fatal(err)
 	}
-	o.leaf = p.cert
-	return o
+	issuer.leaf = p.cert
+	return issuer
 }
 
 func pemOf(kind string, der ...[]byte) (out []byte) {
@@ -90,14 +90,14 @@ func pkcs7Chain(t *testing.T, certs ...*x509.Certificate) []byte {
 
 // If the CA's own keys are among the files, the non-CA certificate is chosen, although the others expire later.
 func TestParseBundleIgnoresCAKeys(t *testing.T) {
-	o := newTestCA(t, nil)
-	files := [][]byte{o.root.cert.Raw, o.intermediate.cert.Raw, o.leaf.Raw}
-	for _, key := range []*ecdsa.PrivateKey{o.root.key, o.key, o.intermediate.key} {
+	issuer := newTestCA(t, nil)
+	files := [][]byte{issuer.root.cert.Raw, issuer.intermediate.cert.Raw, issuer.leaf.Raw}
+	for _, key := range []*ecdsa.PrivateKey{issuer.root.key, issuer.key, issuer.intermediate.key} {
 		files = append(files, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key)))
 	}
 	for range 2 {
-		if g, err := ParseBundle(files, "", today); err != nil || !g.Chain[0].Equal(o.leaf) || !g.Key.(*ecdsa.PrivateKey).Equal(o.key) {
-			t.Errorf("%+v, %v", g, err)
+		if bundle, err := ParseBundle(files, "", today); err != nil || !bundle.Chain[0].Equal(issuer.leaf) || !bundle.Key.(*ecdsa.PrivateKey).Equal(issuer.key) {
+			t.Errorf("%+v, %v", bundle, err)
 		}
 		slices.Reverse(files)
 	}
@@ -105,67 +105,67 @@ func TestParseBundleIgnoresCAKeys(t *testing.T) {
 
 // Every format gives the same certificate and ordered chain.
 func TestParseBundleFormats(t *testing.T) {
-	o := newTestCA(t, nil)
-	key := must[[]byte](t)(x509.MarshalPKCS8PrivateKey(o.key))
-	old := must[[]byte](t)(x509.MarshalECPrivateKey(o.key))
-	leaf, between, root := o.leaf.Raw, o.intermediate.cert.Raw, o.root.cert.Raw
+	issuer := newTestCA(t, nil)
+	key := must[[]byte](t)(x509.MarshalPKCS8PrivateKey(issuer.key))
+	old := must[[]byte](t)(x509.MarshalECPrivateKey(issuer.key))
+	leaf, intermediate, root := issuer.leaf.Raw, issuer.intermediate.cert.Raw, issuer.root.cert.Raw
 	pfx := func(e *pkcs12.Encoder) []byte {
-		return must[[]byte](t)(e.Encode(o.key, o.leaf, []*x509.Certificate{o.root.cert, o.intermediate.cert}, "mật khẩu"))
+		return must[[]byte](t)(e.Encode(issuer.key, issuer.leaf, []*x509.Certificate{issuer.root.cert, issuer.intermediate.cert}, "mật khẩu"))
 	}
 	for name, c := range map[string]struct {
-		files [][]byte
-		lacks string
+		files         [][]byte
+		unknownIssuer string
 	}{
-		"PEM, two files":             {[][]byte{pemOf(blockCert, leaf, between, root), pemOf(blockKey, key)}, ""},
-		"one file, the root first":   {[][]byte{slices.Concat(pemOf(blockCert, root, between, leaf), pemOf("EC PRIVATE KEY", old))}, ""},
-		"with a mark of Notepad's":   {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(blockKey, key), pemOf(blockCert, leaf, between, root))}, ""},
-		"DER, four files":            {[][]byte{root, key, leaf, between}, ""},
-		"a chain of Windows":         {[][]byte{pkcs7Chain(t, o.root.cert, o.leaf, o.intermediate.cert), key}, ""},
-		"the same as text":           {[][]byte{pemOf("PKCS7", pkcs7Chain(t, o.root.cert, o.leaf, o.intermediate.cert)), old}, ""},
+		"PEM, two files":             {[][]byte{pemOf(blockCert, leaf, intermediate, root), pemOf(blockKey, key)}, ""},
+		"one file, the root first":   {[][]byte{slices.Concat(pemOf(blockCert, root, intermediate, leaf), pemOf("EC PRIVATE KEY", old))}, ""},
+		"with a mark of Notepad's":   {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(blockKey, key), pemOf(blockCert, leaf, intermediate, root))}, ""},
+		"DER, four files":            {[][]byte{root, key, leaf, intermediate}, ""},
+		"a chain of Windows":         {[][]byte{pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert), key}, ""},
+		"the same as text":           {[][]byte{pemOf("PKCS7", pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert)), old}, ""},
 		"PFX of an old Windows":      {[][]byte{pfx(pkcs12.LegacyDES)}, ""},
 		"PFX of a new Windows":       {[][]byte{pfx(pkcs12.Modern)}, ""},
-		"PFX, and its parts besides": {[][]byte{pfx(pkcs12.Modern), leaf, between}, ""},
-		"without the root":           {[][]byte{leaf, between, key}, "a public authority"},
+		"PFX, and its parts besides": {[][]byte{pfx(pkcs12.Modern), leaf, intermediate}, ""},
+		"without the root":           {[][]byte{leaf, intermediate, key}, "a public authority"},
 		"without the one between":    {[][]byte{pemOf(blockCert, leaf), key}, "CA cấp tỉnh"},
 	} {
-		g, err := ParseBundle(c.files, "mật khẩu", today)
+		bundle, err := ParseBundle(c.files, "mật khẩu", today)
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		want := []*x509.Certificate{o.leaf, o.intermediate.cert}
-		if c.lacks == "CA cấp tỉnh" {
+		want := []*x509.Certificate{issuer.leaf, issuer.intermediate.cert}
+		if c.unknownIssuer == "CA cấp tỉnh" {
 			want = want[:1]
 		}
-		if !slices.EqualFunc(g.Chain, want, (*x509.Certificate).Equal) || !o.key.Equal(g.Key) || g.UnknownIssuer != c.lacks {
-			t.Errorf("%s: a chain of %d, lacks %q", name, len(g.Chain), g.UnknownIssuer)
+		if !slices.EqualFunc(bundle.Chain, want, (*x509.Certificate).Equal) || !issuer.key.Equal(bundle.Key) || bundle.UnknownIssuer != c.unknownIssuer {
+			t.Errorf("%s: a chain of %d, lacks %q", name, len(bundle.Chain), bundle.UnknownIssuer)
 		}
 	}
 }
 
 func TestParseBundleProblems(t *testing.T) {
-	o := newTestCA(t, nil)
+	issuer := newTestCA(t, nil)
 	der := func(key any) []byte { return must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key)) }
 	with := func(change func(*x509.Certificate)) [][]byte {
-		o := newTestCA(t, change)
-		return [][]byte{o.leaf.Raw, o.intermediate.cert.Raw, der(o.key)}
+		issuer := newTestCA(t, change)
+		return [][]byte{issuer.leaf.Raw, issuer.intermediate.cert.Raw, der(issuer.key)}
 	}
 	other := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
 	for want, files := range map[Problem][][]byte{
-		NoCertificate: {der(o.key), []byte("a letter")},
-		NoKey:         {o.leaf.Raw, o.intermediate.cert.Raw},
-		EncryptedKey:  {o.leaf.Raw, pemOf("ENCRYPTED PRIVATE KEY", []byte("secret"))},
-		WrongPassword: {must[[]byte](t)(pkcs12.Modern.Encode(o.key, o.leaf, nil, "another"))},
-		KeyMismatch:   {o.leaf.Raw, der(other)},
-		SelfSigned:    {o.root.cert.Raw, der(o.root.key)},
+		NoCertificate: {der(issuer.key), []byte("a letter")},
+		NoKey:         {issuer.leaf.Raw, issuer.intermediate.cert.Raw},
+		EncryptedKey:  {issuer.leaf.Raw, pemOf("ENCRYPTED PRIVATE KEY", []byte("secret"))},
+		WrongPassword: {must[[]byte](t)(pkcs12.Modern.Encode(issuer.key, issuer.leaf, nil, "another"))},
+		KeyMismatch:   {issuer.leaf.Raw, der(other)},
+		SelfSigned:    {issuer.root.cert.Raw, der(issuer.root.key)},
 		NoNames:       with(func(c *x509.Certificate) { c.DNSNames = nil }),
 		WrongKeyUsage: with(func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageEmailProtection} }),
 		Expired:       with(func(c *x509.Certificate) { c.NotAfter = today.Add(-time.Hour) }),
 		NotYetValid:   with(func(c *x509.Certificate) { c.NotBefore = today.Add(time.Hour) }),
 	} {
 		_, err := ParseBundle(files, "mật khẩu", today)
-		var flaw *BundleError
-		if !errors.As(err, &flaw) || flaw.Problem != want {
+		var bundleErr *BundleError
+		if !errors.As(err, &bundleErr) || bundleErr.Problem != want {
 			t.Errorf("%s: %v", want, err)
 		}
 	}
@@ -176,7 +176,7 @@ func FuzzReadGiven(f *testing.F) {
 	f.Add([]byte("-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n"), "")
 	f.Add([]byte{0x30, 0x80, 0x06, 0x09, 0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 0x01, 0x07, 0x02}, "x")
 	f.Fuzz(func(t *testing.T, data []byte, password string) {
-		if g, err := ParseBundle([][]byte{data, bytes.Clone(data)}, password, today); err == nil && (len(g.Chain) == 0 || g.Key == nil) {
+		if bundle, err := ParseBundle([][]byte{data, bytes.Clone(data)}, password, today); err == nil && (len(bundle.Chain) == 0 || bundle.Key == nil) {
 			t.Error("neither a certificate nor an error")
 		}
 	})

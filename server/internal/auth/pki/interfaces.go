@@ -31,14 +31,14 @@ func isVirtual(ifi net.Interface) bool {
 
 // hasHardware reports whether a Linux interface is backed by a network card, directly or through a bridge, bond or
 // VLAN.
-func hasHardware(sys fs.FS, name string, deep int) bool {
+func hasHardware(sys fs.FS, name string, maxDepth int) bool {
 	if _, err := fs.Stat(sys, name+"/device"); err == nil {
 		return true
 	}
 	parts, err := fs.ReadDir(sys, name)
-	return err == nil && deep > 0 && slices.ContainsFunc(parts, func(p fs.DirEntry) bool {
+	return err == nil && maxDepth > 0 && slices.ContainsFunc(parts, func(p fs.DirEntry) bool {
 		lower, ok := strings.CutPrefix(p.Name(), "lower_")
-		return ok && hasHardware(sys, lower, deep-1)
+		return ok && hasHardware(sys, lower, maxDepth-1)
 	})
 }
 

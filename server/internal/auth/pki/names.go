@@ -140,11 +140,11 @@ func Addresses() ([]LocalAddr, error) {
 		if err != nil {
 			continue // the interface was just removed
 		}
-		aside := isVirtual(ifi)
+		virtual := isVirtual(ifi)
 		for _, a := range list {
 			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachable(p.Addr().Unmap()) {
 				ip := p.Addr().Unmap()
-				out = append(out, LocalAddr{Addr: ip, Virtual: aside, isDefaultRoute: ip == gateway})
+				out = append(out, LocalAddr{Addr: ip, Virtual: virtual, isDefaultRoute: ip == gateway})
 			}
 		}
 	}
@@ -152,16 +152,16 @@ func Addresses() ([]LocalAddr, error) {
 }
 
 // sortAddrs sorts addresses in display order. If all are virtual, as in a container, it clears their Virtual flags.
-func sortAddrs(all []LocalAddr) []LocalAddr {
-	if !slices.ContainsFunc(all, func(p LocalAddr) bool { return !p.Virtual }) {
-		for i := range all {
-			all[i].Virtual = false
+func sortAddrs(addrs []LocalAddr) []LocalAddr {
+	if !slices.ContainsFunc(addrs, func(p LocalAddr) bool { return !p.Virtual }) {
+		for i := range addrs {
+			addrs[i].Virtual = false
 		}
 	}
-	slices.SortFunc(all, func(a, b LocalAddr) int {
-		return cmp.Or(compareTrueLast(a.Virtual, b.Virtual), cmp.Compare(rank(a.Addr), rank(b.Addr)), compareTrueLast(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
+	slices.SortFunc(addrs, func(a, b LocalAddr) int {
+		return cmp.Or(compareTrueLast(a.Virtual, b.Virtual), cmp.Compare(displayRank(a.Addr), displayRank(b.Addr)), compareTrueLast(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
 	})
-	return slices.CompactFunc(all, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
+	return slices.CompactFunc(addrs, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
 }
 
 // compareTrueLast orders false before true.
@@ -180,7 +180,7 @@ func isReachable(ip netip.Addr) bool {
 	return ip.IsGlobalUnicast() || ip.Is4() && ip.IsLinkLocalUnicast()
 }
 
-func rank(ip netip.Addr) int {
+func displayRank(ip netip.Addr) int {
 	r := 1
 	switch {
 	case ip.IsPrivate():

@@ -89,7 +89,7 @@ func TestNamesOfThisMachine(t *testing.T) {
 func TestOrderOfAddresses(t *testing.T) {
 	list := []string{"192.168.1.2", "8.8.8.8", "169.254.1.1", "fd00::1", "2001:db8::1"}
 	for i, a := range list[1:] {
-		if rank(netip.MustParseAddr(list[i])) >= rank(netip.MustParseAddr(a)) {
+		if displayRank(netip.MustParseAddr(list[i])) >= displayRank(netip.MustParseAddr(a)) {
 			t.Errorf("%s is not shown before %s", list[i], a)
 		}
 	}
@@ -104,7 +104,9 @@ func TestOrderOfAddresses(t *testing.T) {
 }
 
 func TestContainersAndVPNsComeLast(t *testing.T) {
-	at := func(s string, aside, usual bool) LocalAddr { return LocalAddr{netip.MustParseAddr(s), aside, usual} }
+	at := func(s string, virtual, isDefaultRoute bool) LocalAddr {
+		return LocalAddr{netip.MustParseAddr(s), virtual, isDefaultRoute}
+	}
 	for name, test := range map[string]struct {
 		all  []LocalAddr
 		want string

@@ -1,5 +1,5 @@
 // Package pki provides the server's TLS identity. [Authority] is a private CA, created at first start, whose key
-// devices pin (see package pin); it issues and renews the server certificate. [FileCertificate] serves a certificate
+// devices pin (see package keypin); it issues and renews the server certificate. [FileCertificate] serves a certificate
 // provided by the institution instead.
 package pki
 
@@ -144,8 +144,8 @@ func (a *Authority) ensureCACert(now time.Time) error {
 // ensureServerCert issues the server certificate if it is missing, about to expire or has other names. It reuses the
 // existing key.
 func (a *Authority) ensureServerCert(now time.Time) error {
-	all := a.names.with(a.seenAddrs)
-	if a.server.cert != nil && !needsRenewal(a.server.cert, now, renewBefore) && all.matches(a.server.cert) {
+	names := a.names.with(a.seenAddrs)
+	if a.server.cert != nil && !needsRenewal(a.server.cert, now, renewBefore) && names.matches(a.server.cert) {
 		a.setChain(a.server)
 		return nil
 	}
@@ -159,7 +159,7 @@ func (a *Authority) ensureServerCert(now time.Time) error {
 			return fmt.Errorf("generate server key: %w", err)
 		}
 	}
-	server, err := signServer(a.ca, key, all, now)
+	server, err := signServer(a.ca, key, names, now)
 	if err != nil {
 		return fmt.Errorf("create server certificate: %w", err)
 	}
@@ -187,13 +187,13 @@ func (a *Authority) setChain(server keyPair) {
 	}
 }
 
-// needsRenewal reports whether cert expires within left, or is not yet valid because the clock was ahead when it was
+// needsRenewal reports whether cert expires within margin, or is not yet valid because the clock was ahead when it was
 // issued. It returns false if now is implausible.
-func needsRenewal(cert *x509.Certificate, now time.Time, left time.Duration) bool {
+func needsRenewal(cert *x509.Certificate, now time.Time, margin time.Duration) bool {
 	if now.Before(minPlausibleTime) {
 		return false
 	}
-	return now.Before(cert.NotBefore) || now.Add(left).After(cert.NotAfter)
+	return now.Before(cert.NotBefore) || now.Add(margin).After(cert.NotAfter)
 }
 
 func signAuthority(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
@@ -237,13 +237,13 @@ func signServer(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time.Time
 	return sign(t, ca.cert, key, ca.key)
 }
 
-func sign(t, parent *x509.Certificate, key, by *ecdsa.PrivateKey) (keyPair, error) {
+func sign(t, parent *x509.Certificate, key, issuerKey *ecdsa.PrivateKey) (keyPair, error) {
 	serial, err := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127))
 	if err != nil {
 		return keyPair{}, err
 	}
 	t.SerialNumber = serial.Add(serial, big.NewInt(1))
-	der, err := x509.CreateCertificate(rand.Reader, t, parent, key.Public(), by)
+	der, err := x509.CreateCertificate(rand.Reader, t, parent, key.Public(), issuerKey)
 	if err != nil {
 		return keyPair{}, err
 	}

@@ -100,15 +100,15 @@ func TestDevicesRecogniseTheRoom(t *testing.T) {
 	if len(cs.PeerCertificates) != 2 || !keypin.IsRoomCA(cs.PeerCertificates[1]) {
 		t.Error("the authority was not sent with the certificate")
 	}
-	learnt := keypin.New(keypin.Fingerprint{})
-	if _, err := handshake(t, room.TLS(clock(today)), keypin.ClientConfig(learnt)); err != nil {
+	learnedPin := keypin.New(keypin.Fingerprint{})
+	if _, err := handshake(t, room.TLS(clock(today)), keypin.ClientConfig(learnedPin)); err != nil {
 		t.Fatal(err)
 	}
-	if f := learnt.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.Code() {
+	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.Code() {
 		t.Errorf("a device learns %s, the room says %s (%s)", f, room.Fingerprint(), room.Code())
 	}
 	var changed *keypin.KeyChangedError
-	if _, err := handshake(t, other.TLS(clock(today)), keypin.ClientConfig(learnt)); !errors.As(err, &changed) {
+	if _, err := handshake(t, other.TLS(clock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
 		t.Errorf("another room: %v, want a KeyChangedError", err)
 	}
 }
@@ -172,7 +172,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 	}
 }
 
-func TestFilesAreTheOwnersOnly(t *testing.T) {
+func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the folder's own access list decides there")
 	}
@@ -224,7 +224,7 @@ func TestRenewal(t *testing.T) {
 	}
 }
 
-func TestAuthorityOutlivesItsCertificate(t *testing.T) {
+func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	dir := t.TempDir()
 	room := open(t, dir, today)
 	fingerprint, old := room.Fingerprint(), room.CertificatePEM()

@@ -116,18 +116,18 @@ func (l *Log) write(b engine.Batch) {
 }
 
 // Tasks implements engine.Log.
-func (l *Log) Tasks(ctx context.Context, of engine.TaskFilter) ([]engine.TaskRow, error) {
+func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.TaskRow, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	is := func(want, got string) bool { return want == "" || want == got }
+	matches := func(want, got string) bool { return want == "" || want == got }
 	var out []engine.TaskRow
 	for _, id := range slices.Sorted(maps.Keys(l.tasks)) {
 		t := l.tasks[id]
-		if is(of.Task, t.Task) && is(of.Assigner, t.Assigner) && is(of.Meeting, t.Meeting) && (!of.Open || !t.Finished) &&
-			(of.Person == "" || slices.Contains(t.People, of.Person)) {
+		if matches(filter.Task, t.Task) && matches(filter.Assigner, t.Assigner) && matches(filter.Meeting, t.Meeting) && (!filter.Open || !t.Finished) &&
+			(filter.Person == "" || slices.Contains(t.People, filter.Person)) {
 			t.Body, t.People = bytes.Clone(t.Body), slices.Clone(t.People)
 			out = append(out, t)
 		}
@@ -250,27 +250,27 @@ func attachesFile(body []byte, hash string) bool {
 }
 
 // SaveSnapshots implements engine.Log.
-func (l *Log) SaveSnapshots(ctx context.Context, name string, reducer int, all []engine.Snapshot) error {
+func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducer int, snapshots []engine.Snapshot) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	o := l.owners[name]
+	o := l.owners[ownerID]
 	if o == nil {
 		o = newOwner()
 	}
-	for _, s := range all {
+	for _, s := range snapshots {
 		if s.Seq > o.heads[s.Stream] {
-			return fmt.Errorf("save snapshots of %s: stream %s is at seq %d, but the snapshot is at %d", name, s.Stream, o.heads[s.Stream], s.Seq)
+			return fmt.Errorf("save snapshots of %s: stream %s is at seq %d, but the snapshot is at %d", ownerID, s.Stream, o.heads[s.Stream], s.Seq)
 		}
 	}
-	for _, s := range all {
+	for _, s := range snapshots {
 		s.State = bytes.Clone(s.State)
 		o.addStream(s.Stream)
 		o.snapshots[s.Stream] = snapshot{s, reducer}
 	}
-	l.owners[name] = o
+	l.owners[ownerID] = o
 	return nil
 }
 

@@ -48,7 +48,7 @@ type Store interface {
 	Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error)
 	// Add adds ballots to allocated boxes in one write. It returns one result per ballot: nil, ErrSealed,
 	// ErrTokenUsed, ErrNoVote or ErrDuplicate.
-	Add(ctx context.Context, all []Ballot) ([]error, error)
+	Add(ctx context.Context, ballots []Ballot) ([]error, error)
 	// Count returns the number of ballots in a box.
 	Count(ctx context.Context, vote string) (int, error)
 	// Seal ends a vote, permanently deletes its private key and claims, and returns the ballots sorted by token. It is
@@ -96,14 +96,14 @@ const keygenDelay = 20 * time.Second
 
 // Service manages all ballot boxes. It is safe for concurrent use.
 type Service struct {
-	store Store
-	keys  chan *rsa.PrivateKey
-	casts chan pendingBallot
-	quit  chan struct{}
-	wg    sync.WaitGroup
+	store   Store
+	keys    chan *rsa.PrivateKey
+	pending chan pendingBallot
+	quit    chan struct{}
+	wg      sync.WaitGroup
 
 	// signing limits concurrent signing, to leave CPU for the meeting.
-	signing chan struct{}
+	signingSlots chan struct{}
 
 	mu          sync.Mutex
 	verifiers   map[string]*ballotVerifier
@@ -112,16 +112,16 @@ type Service struct {
 
 // ballotVerifier holds what is needed to check the ballots of one vote.
 type ballotVerifier struct {
-	checker *ballot.Verifier
-	poll    poll.Poll
+	signatures *ballot.Verifier
+	poll       poll.Poll
 }
 
 // Open starts the service. The caller remains responsible for closing store.
 func Open(store Store) *Service {
 	s := &Service{
-		store: store, keys: make(chan *rsa.PrivateKey, pregeneratedKeys), casts: make(chan pendingBallot), quit: make(chan struct{}),
-		signing:   make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
-		verifiers: map[string]*ballotVerifier{}, privateKeys: map[string]*rsa.PrivateKey{},
+		store: store, keys: make(chan *rsa.PrivateKey, pregeneratedKeys), pending: make(chan pendingBallot), quit: make(chan struct{}),
+		signingSlots: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
+		verifiers:    map[string]*ballotVerifier{}, privateKeys: map[string]*rsa.PrivateKey{},
 	}
 	s.wg.Go(s.generateKeys)
 	s.wg.Go(s.writeLoop)
@@ -245,8 +245,8 @@ func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte)
 		return nil, err
 	}
 	select {
-	case s.signing <- struct{}{}:
-		defer func() { <-s.signing }()
+	case s.signingSlots <- struct{}{}:
+		defer func() { <-s.signingSlots }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
@@ -313,13 +313,13 @@ func (s *Service) Count(ctx context.Context, vote string) (int, error) {
 
 // Seal ends a vote, deletes its signing key and returns the ballots sorted by token.
 func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, error) {
-	all, err := s.store.Seal(ctx, vote)
+	ballots, err := s.store.Seal(ctx, vote)
 	if err != nil {
 		return nil, err
 	}
 	s.evict(vote)
-	list := make([]poll.ListedBallot, len(all))
-	for i, b := range all {
+	list := make([]poll.ListedBallot, len(ballots))
+	for i, b := range ballots {
 		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
 	}
 	poll.SortList(list)

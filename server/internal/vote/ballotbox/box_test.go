@@ -33,31 +33,31 @@ type fixture struct {
 	store *ballots.Store
 }
 
-func openAt(t testing.TB, folder string) *fixture {
+func openAt(t testing.TB, dir string) *fixture {
 	t.Helper()
-	store, err := ballots.Open(context.Background(), folder)
+	store, err := ballots.Open(context.Background(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return &fixture{ballotbox.Open(store), store}
 }
 
-func (d *fixture) close(t testing.TB) {
+func (fx *fixture) close(t testing.TB) {
 	t.Helper()
-	d.Close()
-	if err := d.store.Close(); err != nil {
+	fx.Close()
+	if err := fx.store.Close(); err != nil {
 		t.Error(err)
 	}
 }
 
-func question() poll.Poll {
+func secretPoll() poll.Poll {
 	rule, _ := poll.BuiltinRule(poll.SetCommittee)
 	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 
-func key(t testing.TB, d *fixture, name string) []byte {
+func key(t testing.TB, fx *fixture, name string) []byte {
 	t.Helper()
-	k, err := d.Key(context.Background(), name)
+	k, err := fx.Key(context.Background(), name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,20 +65,20 @@ func key(t testing.TB, d *fixture, name string) []byte {
 }
 
 // credential obtains a signed token as a device does.
-func credential(t testing.TB, d *fixture, name, person string, seed byte) ballotbox.Ballot {
+func credential(t testing.TB, fx *fixture, name, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
-	r, err := ballot.NewRequest(name, key(t, d, name), append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := ballot.NewRequest(name, key(t, fx, name), append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := d.Claim(context.Background(), name, question(), 20, person, r.Blinded()); err != nil {
+	if err := fx.Claim(context.Background(), name, secretPoll(), 20, person, r.Blinded()); err != nil {
 		t.Fatal(err)
 	}
-	answer, err := d.Sign(context.Background(), name, person, r.Blinded())
+	blindSignature, err := fx.Sign(context.Background(), name, person, r.Blinded())
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := r.Finish(answer)
+	signature, err := r.Finish(blindSignature)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,93 +90,93 @@ func withMarks(b ballotbox.Ballot, marks ...int) ballotbox.Ballot {
 	return b
 }
 
-func castAndCheck(t testing.TB, d *fixture, b ballotbox.Ballot, wantAgain bool, want error) {
+func castAndCheck(t testing.TB, fx *fixture, b ballotbox.Ballot, wantDuplicate bool, want error) {
 	t.Helper()
-	again, err := d.Cast(context.Background(), b)
-	if again != wantAgain || !errors.Is(err, want) {
-		t.Errorf("marks %v: again %v, %v, want %v, %v", b.Marks, again, err, wantAgain, want)
+	duplicate, err := fx.Cast(context.Background(), b)
+	if duplicate != wantDuplicate || !errors.Is(err, want) {
+		t.Errorf("marks %v: again %v, %v, want %v, %v", b.Marks, duplicate, err, wantDuplicate, want)
 	}
 }
 
 func TestSecretBallots(t *testing.T) {
-	folder := t.TempDir()
-	d := openAt(t, folder)
+	dir := t.TempDir()
+	fx := openAt(t, dir)
 	ctx := context.Background()
-	an := credential(t, d, vote, "an", 1)
-	binh := credential(t, d, vote, "binh", 2)
-	other := credential(t, d, "m/i/w", "an", 3)
-	castAndCheck(t, d, withMarks(an, 0), false, nil)
-	castAndCheck(t, d, withMarks(an, 0), true, nil)
-	castAndCheck(t, d, withMarks(an, 1), false, ballotbox.ErrTokenUsed)
-	castAndCheck(t, d, withMarks(binh), false, ballotbox.ErrInvalidBallot)
-	castAndCheck(t, d, withMarks(binh, 3), false, ballotbox.ErrInvalidBallot)
-	castAndCheck(t, d, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
+	an := credential(t, fx, vote, "an", 1)
+	binh := credential(t, fx, vote, "binh", 2)
+	other := credential(t, fx, "m/i/w", "an", 3)
+	castAndCheck(t, fx, withMarks(an, 0), false, nil)
+	castAndCheck(t, fx, withMarks(an, 0), true, nil)
+	castAndCheck(t, fx, withMarks(an, 1), false, ballotbox.ErrTokenUsed)
+	castAndCheck(t, fx, withMarks(binh), false, ballotbox.ErrInvalidBallot)
+	castAndCheck(t, fx, withMarks(binh, 3), false, ballotbox.ErrInvalidBallot)
+	castAndCheck(t, fx, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
 	forged := binh
 	forged.Token[3] ^= 1
-	castAndCheck(t, d, withMarks(forged, 0), false, ballot.ErrForged)
+	castAndCheck(t, fx, withMarks(forged, 0), false, ballot.ErrForged)
 	moved := other
 	moved.Vote = vote
-	castAndCheck(t, d, withMarks(moved, 0), false, ballot.ErrForged)
+	castAndCheck(t, fx, withMarks(moved, 0), false, ballot.ErrForged)
 	nowhere := binh
 	nowhere.Vote = "m/i/none"
-	castAndCheck(t, d, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
+	castAndCheck(t, fx, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
 
 	// The server restarts between issuing the token and casting.
-	d.close(t)
-	d = openAt(t, folder)
-	defer d.close(t)
-	if again := credential(t, d, vote, "binh", 2); again.Token != binh.Token || string(again.Signature) != string(binh.Signature) {
+	fx.close(t)
+	fx = openAt(t, dir)
+	defer fx.close(t)
+	if duplicate := credential(t, fx, vote, "binh", 2); duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
 		t.Error("the same request was signed differently")
 	}
-	r, err := ballot.NewRequest(vote, key(t, d, vote), make([]byte, ballot.SeedSize))
+	r, err := ballot.NewRequest(vote, key(t, fx, vote), make([]byte, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := d.Claim(ctx, vote, question(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
+	if err := fx.Claim(ctx, vote, secretPoll(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second ballot of one person: %v", err)
 	}
-	if _, err := d.Sign(ctx, vote, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
+	if _, err := fx.Sign(ctx, vote, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrAlreadyClaimed) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
-	castAndCheck(t, d, withMarks(binh, 2), false, nil)
+	castAndCheck(t, fx, withMarks(binh, 2), false, nil)
 
-	list, err := d.Seal(ctx, vote)
+	list, err := fx.Seal(ctx, vote)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
-	castAndCheck(t, d, withMarks(binh, 2), true, nil)
-	late := withMarks(credential(t, d, "m/i/w", "chi", 9), 0)
+	castAndCheck(t, fx, withMarks(binh, 2), true, nil)
+	late := withMarks(credential(t, fx, "m/i/w", "chi", 9), 0)
 	late.Vote = vote
-	castAndCheck(t, d, late, false, ballot.ErrForged)
-	if err := d.Claim(ctx, vote, question(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
+	castAndCheck(t, fx, late, false, ballot.ErrForged)
+	if err := fx.Claim(ctx, vote, secretPoll(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrSealed) {
 		t.Errorf("a claim after the close: %v", err)
 	}
-	if err := d.Discard(ctx, vote); err != nil {
+	if err := fx.Discard(ctx, vote); err != nil {
 		t.Error(err)
 	}
-	castAndCheck(t, d, withMarks(binh, 2), false, ballotbox.ErrNoVote)
+	castAndCheck(t, fx, withMarks(binh, 2), false, ballotbox.ErrNoVote)
 }
 
 func TestClaimsRefused(t *testing.T) {
-	d := openAt(t, t.TempDir())
-	defer d.close(t)
+	fx := openAt(t, t.TempDir())
+	defer fx.close(t)
 	ctx := context.Background()
-	key(t, d, vote)
+	key(t, fx, vote)
 	for name, blinded := range map[string][]byte{"none": nil, "short": make([]byte, 255), "long": make([]byte, 257), "too large": bytes.Repeat([]byte{0xff}, 256)} {
-		if err := d.Claim(ctx, vote, question(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrInvalidBallot) {
+		if err := fx.Claim(ctx, vote, secretPoll(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrInvalidBallot) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := d.Claim(ctx, "none", question(), 20, "an", make([]byte, 256)); !errors.Is(err, ballotbox.ErrNoVote) {
+	if err := fx.Claim(ctx, "none", secretPoll(), 20, "an", make([]byte, 256)); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("no vote: %v", err)
 	}
 }
 
 // signedTokens signs n ballots directly with the vote's key. Blind signing gives equivalent signatures but is slower.
-func signedTokens(t testing.TB, d *fixture, n int) []ballotbox.Ballot {
+func signedTokens(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 	t.Helper()
-	key(t, d, vote)
-	b, err := d.store.Find(context.Background(), vote)
+	key(t, fx, vote)
+	b, err := fx.store.Find(context.Background(), vote)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,13 +185,13 @@ func signedTokens(t testing.TB, d *fixture, n int) []ballotbox.Ballot {
 		t.Fatal(err)
 	}
 	private := k.(*rsa.PrivateKey)
-	if err := d.Claim(context.Background(), vote, question(), n, "first", make([]byte, private.Size())); err != nil {
+	if err := fx.Claim(context.Background(), vote, secretPoll(), n, "first", make([]byte, private.Size())); err != nil {
 		t.Fatal(err)
 	}
 	out := make([]ballotbox.Ballot, n)
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	for w := range runtime.GOMAXPROCS(0) {
-		wait.Go(func() {
+		wg.Go(func() {
 			for i := w; i < n; i += runtime.GOMAXPROCS(0) {
 				x := ballotbox.Ballot{Vote: vote, Marks: []int{i % 3}}
 				_, _ = rand.Read(x.Token[:])
@@ -206,7 +206,7 @@ func signedTokens(t testing.TB, d *fixture, n int) []ballotbox.Ballot {
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 	return out
 }
 
@@ -216,29 +216,29 @@ func TestBurst(t *testing.T) {
 	if testing.Short() {
 		n = 500
 	}
-	d := openAt(t, t.TempDir())
-	defer d.close(t)
-	all := signedTokens(t, d, n)
-	var fresh, again atomic.Int64
-	var wait sync.WaitGroup
+	fx := openAt(t, t.TempDir())
+	defer fx.close(t)
+	all := signedTokens(t, fx, n)
+	var fresh, duplicate atomic.Int64
+	var wg sync.WaitGroup
 	for i := range 2 * n {
-		wait.Go(func() {
-			known, err := d.Cast(context.Background(), all[i%n])
+		wg.Go(func() {
+			known, err := fx.Cast(context.Background(), all[i%n])
 			switch {
 			case err != nil:
 				t.Errorf("ballot %d: %v", i%n, err)
 			case known:
-				again.Add(1)
+				duplicate.Add(1)
 			default:
 				fresh.Add(1)
 			}
 		})
 	}
-	wait.Wait()
-	if fresh.Load() != int64(n) || again.Load() != int64(n) {
-		t.Errorf("%d new and %d known of %d", fresh.Load(), again.Load(), n)
+	wg.Wait()
+	if fresh.Load() != int64(n) || duplicate.Load() != int64(n) {
+		t.Errorf("%d new and %d known of %d", fresh.Load(), duplicate.Load(), n)
 	}
-	list, err := d.Seal(context.Background(), vote)
+	list, err := fx.Seal(context.Background(), vote)
 	if err != nil || len(list) != n {
 		t.Fatalf("%d in the list, %v", len(list), err)
 	}
@@ -254,18 +254,18 @@ func TestBurst(t *testing.T) {
 	}
 }
 
-const childFolder = "PHONGHOP_TEST_BALLOTS"
+const childDirEnv = "PHONGHOP_TEST_BALLOTS"
 
 // TestCastingChild is the process that TestKilledWhileCasting kills.
 func TestCastingChild(t *testing.T) {
-	folder := os.Getenv(childFolder)
-	if folder == "" {
+	dir := os.Getenv(childDirEnv)
+	if dir == "" {
 		t.Skip("only as a child")
 	}
-	d := openAt(t, folder)
-	for _, b := range signedTokens(t, d, 2000) {
+	fx := openAt(t, dir)
+	for _, b := range signedTokens(t, fx, 2000) {
 		go func() {
-			if _, err := d.Cast(context.Background(), b); err == nil {
+			if _, err := fx.Cast(context.Background(), b); err == nil {
 				fmt.Printf("counted %x\n", b.Token) // one write, so lines do not interleave
 			}
 		}()
@@ -278,9 +278,9 @@ func TestKilledWhileCasting(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a process")
 	}
-	folder := t.TempDir()
+	dir := t.TempDir()
 	child := exec.Command(os.Args[0], "-test.run", "^TestCastingChild$") //nolint:gosec // the test binary
-	child.Env = append(os.Environ(), childFolder+"="+folder)
+	child.Env = append(os.Environ(), childDirEnv+"="+dir)
 	out, err := child.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -301,11 +301,11 @@ func TestKilledWhileCasting(t *testing.T) {
 	if len(counted) < 300 {
 		t.Fatalf("only %d were counted before the end", len(counted))
 	}
-	d := openAt(t, folder)
-	defer d.close(t)
-	more := credential(t, d, vote, "an", 1)
-	castAndCheck(t, d, withMarks(more, 1), false, nil)
-	list, err := d.Seal(context.Background(), vote)
+	fx := openAt(t, dir)
+	defer fx.close(t)
+	more := credential(t, fx, vote, "an", 1)
+	castAndCheck(t, fx, withMarks(more, 1), false, nil)
+	list, err := fx.Seal(context.Background(), vote)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -324,9 +324,9 @@ func TestKilledWhileCasting(t *testing.T) {
 // BenchmarkCredential measures issuing tokens sequentially, from blinded token to durable signature, without the
 // meeting's participation record.
 func BenchmarkCredential(b *testing.B) {
-	d := openAt(b, b.TempDir())
-	defer d.close(b)
-	pub := key(b, d, vote)
+	fx := openAt(b, b.TempDir())
+	defer fx.close(b)
+	pub := key(b, fx, vote)
 	var requests []*ballot.Request
 	for i := range 64 {
 		r, err := ballot.NewRequest(vote, pub, append(make([]byte, ballot.SeedSize-1), byte(i)))
@@ -340,10 +340,10 @@ func BenchmarkCredential(b *testing.B) {
 	for b.Loop() {
 		who, r := fmt.Sprint("voter-", n), requests[n%len(requests)]
 		n++
-		if err := d.Claim(ctx, vote, question(), 1000, who, r.Blinded()); err != nil {
+		if err := fx.Claim(ctx, vote, secretPoll(), 1000, who, r.Blinded()); err != nil {
 			b.Fatal(err)
 		}
-		if _, err := d.Sign(ctx, vote, who, r.Blinded()); err != nil {
+		if _, err := fx.Sign(ctx, vote, who, r.Blinded()); err != nil {
 			b.Fatal(err)
 		}
 	}

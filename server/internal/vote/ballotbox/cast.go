@@ -23,22 +23,22 @@ type pendingBallot struct {
 	result chan error
 }
 
-// Cast adds a ballot to its box. If err is nil, the ballot is durable and counted, and again reports whether it was
+// Cast adds a ballot to its box. If err is nil, the ballot is durable and counted, and duplicate reports whether it was
 // already there. After a context error the outcome is unknown, and the same ballot may be cast again.
-func (s *Service) Cast(ctx context.Context, b Ballot) (again bool, err error) {
-	o, err := s.verifierFor(ctx, b.Vote)
+func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error) {
+	verifier, err := s.verifierFor(ctx, b.Vote)
 	if err != nil {
 		return false, err
 	}
-	if _, what := o.poll.NormalizeBallot(poll.Ballot{Marks: b.Marks}); what != "" {
-		return false, fmt.Errorf("%w: %s", ErrInvalidBallot, what)
+	if _, problem := verifier.poll.NormalizeBallot(poll.Ballot{Marks: b.Marks}); problem != "" {
+		return false, fmt.Errorf("%w: %s", ErrInvalidBallot, problem)
 	}
-	if err := o.checker.Verify(b.Token, b.Signature); err != nil {
+	if err := verifier.signatures.Verify(b.Token, b.Signature); err != nil {
 		return false, err
 	}
 	c := pendingBallot{b, make(chan error, 1)}
 	select {
-	case s.casts <- c:
+	case s.pending <- c:
 	case <-ctx.Done():
 		return false, ctx.Err()
 	case <-s.quit:
@@ -58,10 +58,10 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (again bool, err error) {
 // verifierFor returns the verifier of a vote, cached while the vote is open.
 func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier, error) {
 	s.mu.Lock()
-	o := s.verifiers[vote]
+	verifier := s.verifiers[vote]
 	s.mu.Unlock()
-	if o != nil {
-		return o, nil
+	if verifier != nil {
+		return verifier, nil
 	}
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
@@ -70,30 +70,30 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	if len(b.Poll) == 0 {
 		return nil, ErrNoVote // no token has been claimed yet
 	}
-	o = &ballotVerifier{}
-	if err := json.Unmarshal(b.Poll, &o.poll); err != nil {
+	verifier = &ballotVerifier{}
+	if err := json.Unmarshal(b.Poll, &verifier.poll); err != nil {
 		return nil, fmt.Errorf("parse poll of %s: %w", vote, err)
 	}
-	if o.checker, err = ballot.NewVerifier(vote, b.Public); err != nil {
+	if verifier.signatures, err = ballot.NewVerifier(vote, b.Public); err != nil {
 		return nil, err
 	}
 	if b.Sealed {
-		return o, nil // the store rejects new ballots and recognizes duplicates
+		return verifier, nil // the store rejects new ballots and recognizes duplicates
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.verifiers) >= maxCachedVotes {
 		clear(s.verifiers)
 	}
-	s.verifiers[vote] = o
-	return o, nil
+	s.verifiers[vote] = verifier
+	return verifier, nil
 }
 
 // writeLoop writes waiting ballots in batches.
 func (s *Service) writeLoop() {
 	for {
 		select {
-		case c := <-s.casts:
+		case c := <-s.pending:
 			s.writeBatch(s.collectBatch(c))
 		case <-s.quit:
 			return
@@ -102,32 +102,32 @@ func (s *Service) writeLoop() {
 }
 
 func (s *Service) collectBatch(first pendingBallot) []pendingBallot {
-	all := []pendingBallot{first}
-	for len(all) < maxBatchSize {
+	batch := []pendingBallot{first}
+	for len(batch) < maxBatchSize {
 		select {
-		case c := <-s.casts:
-			all = append(all, c)
+		case c := <-s.pending:
+			batch = append(batch, c)
 			continue
 		default:
 		}
 		break
 	}
-	return all
+	return batch
 }
 
-func (s *Service) writeBatch(all []pendingBallot) {
-	ballots := make([]Ballot, len(all))
-	for i, c := range all {
+func (s *Service) writeBatch(batch []pendingBallot) {
+	ballots := make([]Ballot, len(batch))
+	for i, c := range batch {
 		ballots[i] = c.ballot
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	answers, err := s.store.Add(ctx, ballots)
-	for i, c := range all {
+	results, err := s.store.Add(ctx, ballots)
+	for i, c := range batch {
 		if err != nil {
 			c.result <- fmt.Errorf("save ballot: %w", err)
 			continue
 		}
-		c.result <- answers[i]
+		c.result <- results[i]
 	}
 }

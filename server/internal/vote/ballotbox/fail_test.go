@@ -16,9 +16,9 @@ var errFull = errors.New("the disk is full")
 func (fullDiskStore) Add(context.Context, []ballotbox.Ballot) ([]error, error) { return nil, errFull }
 
 func TestDiskIsFull(t *testing.T) {
-	d := openAt(t, t.TempDir())
-	b := withMarks(credential(t, d, vote, "an", 1), 0)
-	s := ballotbox.Open(fullDiskStore{d.store})
+	fx := openAt(t, t.TempDir())
+	b := withMarks(credential(t, fx, vote, "an", 1), 0)
+	s := ballotbox.Open(fullDiskStore{fx.store})
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, errFull) {
 		t.Errorf("%v", err)
 	}
@@ -26,20 +26,20 @@ func TestDiskIsFull(t *testing.T) {
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, ballotbox.ErrClosed) {
 		t.Errorf("after the end: %v", err)
 	}
-	castAndCheck(t, d, b, false, nil) // a retry succeeds
-	d.close(t)
+	castAndCheck(t, fx, b, false, nil) // a retry succeeds
+	fx.close(t)
 }
 
 func TestCancelledContext(t *testing.T) {
-	d := openAt(t, t.TempDir())
-	defer d.close(t)
-	b := withMarks(credential(t, d, vote, "an", 1), 0)
+	fx := openAt(t, t.TempDir())
+	defer fx.close(t)
+	b := withMarks(credential(t, fx, vote, "an", 1), 0)
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	if _, err := d.Cast(ctx, b); err != nil && !errors.Is(err, context.Canceled) {
+	if _, err := fx.Cast(ctx, b); err != nil && !errors.Is(err, context.Canceled) {
 		t.Errorf("%v", err)
 	}
-	if _, err := d.Cast(context.Background(), b); err != nil {
+	if _, err := fx.Cast(context.Background(), b); err != nil {
 		t.Errorf("%v", err)
 	}
 }

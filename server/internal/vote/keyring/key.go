@@ -56,12 +56,12 @@ func (k Key) Decrypt(purpose string, ciphertext []byte) ([]byte, error) {
 
 // Pseudonym returns a deterministic keyed hash (HMAC) of a value, which can be used for lookups but reveals nothing
 // without the key.
-func (k Key) Pseudonym(of string) ([]byte, error) {
+func (k Key) Pseudonym(value string) ([]byte, error) {
 	sub, err := k.derive("alias")
 	if err != nil {
 		return nil, err
 	}
 	sum := hmac.New(sha256.New, sub)
-	_, _ = sum.Write([]byte(of)) // never fails
+	_, _ = sum.Write([]byte(value)) // never fails
 	return sum.Sum(nil), nil
 }

@@ -35,11 +35,11 @@ type KeyCopy struct {
 // refill it.
 type Exchange interface {
 	// Announce records that a node is alive, and returns all live nodes, including it, and all key copies.
-	Announce(ctx context.Context, me Node) ([]Node, []KeyCopy, error)
+	Announce(ctx context.Context, self Node) ([]Node, []KeyCopy, error)
 	// Put stores copies, replacing those for the same key and node.
-	Put(ctx context.Context, all []KeyCopy) error
+	Put(ctx context.Context, copies []KeyCopy) error
 	// Delete removes copies.
-	Delete(ctx context.Context, all []KeyCopy) error
+	Delete(ctx context.Context, copies []KeyCopy) error
 	// KeysInUse returns the keys that a room's open votes refer to. If one of held is not among them, it returns only
 	// once a failover can no longer change that.
 	KeysInUse(ctx context.Context, room string, held []string) ([]string, error)
@@ -74,7 +74,7 @@ var (
 // keyEntry is a key held by this node.
 type keyEntry struct {
 	key         Key
-	since       time.Time
+	addedAt     time.Time
 	referenced  bool // a vote in the room's database has referred to it
 	createdHere bool
 	replicated  chan struct{} // closed once every live node has the key
@@ -100,8 +100,8 @@ type Ring struct {
 }
 
 // Open loads the keys in the directory at path, creating it if needed.
-func Open(path string, board Exchange, log *slog.Logger) (*Ring, error) {
-	r := &Ring{exchange: board, dir: keyDir(path), log: log, id: rand.Text(), wake: make(chan struct{}, 1), keys: map[string]*keyEntry{}, keyAdded: make(chan struct{})}
+func Open(path string, exchange Exchange, log *slog.Logger) (*Ring, error) {
+	r := &Ring{exchange: exchange, dir: keyDir(path), log: log, id: rand.Text(), wake: make(chan struct{}, 1), keys: map[string]*keyEntry{}, keyAdded: make(chan struct{})}
 	found, err := r.dir.load()
 	if err == nil {
 		err = r.rotateKeyPair()
@@ -110,7 +110,7 @@ func Open(path string, board Exchange, log *slog.Logger) (*Ring, error) {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
 	for name, k := range found {
-		r.keys[name] = &keyEntry{key: k, since: time.Now(), referenced: true, replicated: make(chan struct{})}
+		r.keys[name] = &keyEntry{key: k, addedAt: time.Now(), referenced: true, replicated: make(chan struct{})}
 	}
 	return r, nil
 }
@@ -127,29 +127,29 @@ func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err
 	if err := r.dir.save(name, k); err != nil {
 		return "", Key{}, errors.Join(err, r.dir.destroy(name))
 	}
-	h := r.add(name, k, true)
+	entry := r.add(name, k, true)
 	ctx, cancel := context.WithTimeout(ctx, replicationTimeout)
 	defer cancel()
 	select {
-	case <-h.replicated:
+	case <-entry.replicated:
 		return name, k, nil
 	case <-ctx.Done():
 		return "", Key{}, errors.Join(ErrNotReplicated, ctx.Err(), r.Destroy(name))
 	}
 }
 
-func (r *Ring) add(name string, k Key, made bool) *keyEntry {
+func (r *Ring) add(name string, k Key, createdHere bool) *keyEntry {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	h := r.keys[name]
-	if h == nil {
-		h = &keyEntry{key: k, since: time.Now(), createdHere: made, replicated: make(chan struct{})}
-		r.keys[name] = h
+	entry := r.keys[name]
+	if entry == nil {
+		entry = &keyEntry{key: k, addedAt: time.Now(), createdHere: createdHere, replicated: make(chan struct{})}
+		r.keys[name] = entry
 		close(r.keyAdded)
 		r.keyAdded = make(chan struct{})
 	}
 	r.wakeUp()
-	return h
+	return entry
 }
 
 // wakeUp makes Run poll the exchange immediately.
@@ -164,8 +164,8 @@ func (r *Ring) wakeUp() {
 func (r *Ring) Key(name string) (Key, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if h := r.keys[name]; h != nil {
-		return h.key, nil
+	if entry := r.keys[name]; entry != nil {
+		return entry.key, nil
 	}
 	return Key{}, ErrNoKey
 }
@@ -174,14 +174,14 @@ func (r *Ring) Key(name string) (Key, error) {
 func (r *Ring) Await(ctx context.Context, name string) {
 	for {
 		r.mu.Lock()
-		_, here := r.keys[name]
-		came := r.keyAdded
+		_, ok := r.keys[name]
+		keyAdded := r.keyAdded
 		r.mu.Unlock()
-		if here {
+		if ok {
 			return
 		}
 		select {
-		case <-came:
+		case <-keyAdded:
 		case <-ctx.Done():
 			return
 		}

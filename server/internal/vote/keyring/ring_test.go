@@ -22,136 +22,138 @@ const room = "room_a"
 // fakeExchange is an in-memory keyring.Exchange.
 type fakeExchange struct {
 	mu      sync.Mutex
-	servers map[string]keyring.Node
+	nodes   map[string]keyring.Node
 	copies  map[[2]string]keyring.KeyCopy
-	named   []string
-	away    error
-	seen    []byte // everything ever written to it
+	inUse   []string
+	outage  error
+	written []byte // everything ever written to it
 	changed chan struct{}
 }
 
 func newFakeExchange() *fakeExchange {
-	b := &fakeExchange{changed: make(chan struct{})}
-	b.empty()
-	return b
+	exchange := &fakeExchange{changed: make(chan struct{})}
+	exchange.empty()
+	return exchange
 }
 
-func (b *fakeExchange) do(f func()) error {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.away == nil {
+func (exchange *fakeExchange) do(f func()) error {
+	exchange.mu.Lock()
+	defer exchange.mu.Unlock()
+	if exchange.outage == nil {
 		f()
 	}
-	return b.away
+	return exchange.outage
 }
 
-func (b *fakeExchange) empty() {
-	b.servers, b.copies = map[string]keyring.Node{}, map[[2]string]keyring.KeyCopy{}
+func (exchange *fakeExchange) empty() {
+	exchange.nodes, exchange.copies = map[string]keyring.Node{}, map[[2]string]keyring.KeyCopy{}
 }
 
-func (b *fakeExchange) change(f func()) error {
-	return b.do(func() {
+func (exchange *fakeExchange) change(f func()) error {
+	return exchange.do(func() {
 		f()
-		close(b.changed)
-		b.changed = make(chan struct{})
+		close(exchange.changed)
+		exchange.changed = make(chan struct{})
 	})
 }
 
-func (b *fakeExchange) Announce(_ context.Context, me keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
-	err = b.do(func() {
-		b.servers[me.ID] = me
-		nodes, copies = slices.Collect(maps.Values(b.servers)), slices.Collect(maps.Values(b.copies))
+func (exchange *fakeExchange) Announce(_ context.Context, me keyring.Node) (nodes []keyring.Node, copies []keyring.KeyCopy, err error) {
+	err = exchange.do(func() {
+		exchange.nodes[me.ID] = me
+		nodes, copies = slices.Collect(maps.Values(exchange.nodes)), slices.Collect(maps.Values(exchange.copies))
 	})
 	return nodes, copies, err
 }
 
-func (b *fakeExchange) Put(_ context.Context, all []keyring.KeyCopy) error {
-	return b.change(func() {
+func (exchange *fakeExchange) Put(_ context.Context, all []keyring.KeyCopy) error {
+	return exchange.change(func() {
 		for _, c := range all {
-			if _, there := b.servers[c.NodeID]; there {
-				b.copies[[2]string{c.Key, c.NodeID}] = c
-				b.seen = append(b.seen, c.Ciphertext...)
+			if _, ok := exchange.nodes[c.NodeID]; ok {
+				exchange.copies[[2]string{c.Key, c.NodeID}] = c
+				exchange.written = append(exchange.written, c.Ciphertext...)
 			}
 		}
 	})
 }
 
-func (b *fakeExchange) Delete(_ context.Context, all []keyring.KeyCopy) error {
-	return b.change(func() {
+func (exchange *fakeExchange) Delete(_ context.Context, all []keyring.KeyCopy) error {
+	return exchange.change(func() {
 		for _, c := range all {
-			delete(b.copies, [2]string{c.Key, c.NodeID})
+			delete(exchange.copies, [2]string{c.Key, c.NodeID})
 		}
 	})
 }
 
-func (b *fakeExchange) KeysInUse(context.Context, string, []string) (named []string, err error) {
-	err = b.do(func() { named = slices.Clone(b.named) })
-	return named, err
+func (exchange *fakeExchange) KeysInUse(context.Context, string, []string) (inUse []string, err error) {
+	err = exchange.do(func() { inUse = slices.Clone(exchange.inUse) })
+	return inUse, err
 }
 
-func (b *fakeExchange) Replicated(context.Context) (bool, error) { return false, nil }
+func (exchange *fakeExchange) Replicated(context.Context) (bool, error) { return false, nil }
 
-func (b *fakeExchange) Wait(ctx context.Context) {
-	b.mu.Lock()
-	changed := b.changed
-	b.mu.Unlock()
+func (exchange *fakeExchange) Wait(ctx context.Context) {
+	exchange.mu.Lock()
+	changed := exchange.changed
+	exchange.mu.Unlock()
 	select {
 	case <-changed:
 	case <-ctx.Done():
 	}
 }
 
-func (b *fakeExchange) Leave(_ context.Context, id string) error {
-	return b.do(func() { b.gone(id) })
+func (exchange *fakeExchange) Leave(_ context.Context, id string) error {
+	return exchange.do(func() { exchange.removeNode(id) })
 }
 
-func (b *fakeExchange) gone(id string) {
-	delete(b.servers, id)
-	maps.DeleteFunc(b.copies, func(at [2]string, _ keyring.KeyCopy) bool { return at[1] == id })
+func (exchange *fakeExchange) removeNode(id string) {
+	delete(exchange.nodes, id)
+	maps.DeleteFunc(exchange.copies, func(at [2]string, _ keyring.KeyCopy) bool { return at[1] == id })
 }
 
-func (b *fakeExchange) name(all ...string) { _ = b.do(func() { b.named = all }) }
+func (exchange *fakeExchange) setInUse(all ...string) {
+	_ = exchange.do(func() { exchange.inUse = all })
+}
 
-// server is a node's keyring with its directory.
-type server struct {
+// testNode is a node's keyring with its directory.
+type testNode struct {
 	*keyring.Ring
-	folder string
-	end    func()
+	dir  string
+	stop func()
 }
 
-func start(t *testing.T, b keyring.Exchange, folder string) *server {
+func start(t *testing.T, exchange keyring.Exchange, dir string) *testNode {
 	t.Helper()
-	r, err := keyring.Open(folder, b, slog.New(slog.DiscardHandler))
+	r, err := keyring.Open(dir, exchange, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan struct{})
 	go func() { r.Run(ctx); close(ended) }()
-	return &server{r, folder, func() { cancel(); <-ended }}
+	return &testNode{r, dir, func() { cancel(); <-ended }}
 }
 
-func (s *server) has(t *testing.T, name string, want keyring.Key) {
+func (s *testNode) wantKey(t *testing.T, name string, want keyring.Key) {
 	t.Helper()
 	if got, err := s.Key(name); err != nil || got != want {
 		t.Errorf("the key is %x, %v, want %x", got, err, want)
 	}
-	if data, err := os.ReadFile(filepath.Join(s.folder, name)); err != nil || !bytes.Equal(data, want[:]) {
+	if data, err := os.ReadFile(filepath.Join(s.dir, name)); err != nil || !bytes.Equal(data, want[:]) {
 		t.Errorf("its file has %x, %v", data, err)
 	}
 }
 
-func (s *server) hasNone(t *testing.T, name string) {
+func (s *testNode) wantNoKey(t *testing.T, name string) {
 	t.Helper()
 	if k, err := s.Key(name); !errors.Is(err, keyring.ErrNoKey) {
 		t.Errorf("there is a key: %x, %v", k, err)
 	}
-	if left, _ := os.ReadDir(s.folder); len(left) > 0 {
+	if left, _ := os.ReadDir(s.dir); len(left) > 0 {
 		t.Errorf("files are left: %v", left)
 	}
 }
 
-func newKey(t *testing.T, s *server) (string, keyring.Key) {
+func newKey(t *testing.T, s *testNode) (string, keyring.Key) {
 	t.Helper()
 	name, k, err := s.NewKey(t.Context(), room)
 	if err != nil {
@@ -160,49 +162,49 @@ func newKey(t *testing.T, s *server) (string, keyring.Key) {
 	return name, k
 }
 
-const soon = 3 * time.Second // on the synctest clock
+const settleTime = 3 * time.Second // on the synctest clock
 
 // Every node has the key during the vote, including nodes that join or restart, and none has it afterwards.
-func TestServersShareKeys(t *testing.T) {
+func TestNodesShareKeys(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newFakeExchange()
-		first, second := start(t, b, t.TempDir()), start(t, b, t.TempDir())
+		exchange := newFakeExchange()
+		first, second := start(t, exchange, t.TempDir()), start(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
-		second.has(t, name, k) // already
-		b.name(name)
-		time.Sleep(soon)
-		first.end()
+		second.wantKey(t, name, k) // already
+		exchange.setInUse(name)
+		time.Sleep(settleTime)
+		first.stop()
 
-		third := start(t, b, t.TempDir())
-		time.Sleep(soon)
-		third.has(t, name, k)
+		third := start(t, exchange, t.TempDir())
+		time.Sleep(settleTime)
+		third.wantKey(t, name, k)
 
-		_ = b.change(b.empty) // a crash of the database
-		fourth := start(t, b, t.TempDir())
-		time.Sleep(soon)
-		fourth.has(t, name, k)
+		_ = exchange.change(exchange.empty) // a crash of the database
+		fourth := start(t, exchange, t.TempDir())
+		time.Sleep(settleTime)
+		fourth.wantKey(t, name, k)
 
-		for _, s := range []*server{second, third, fourth} { // all nodes lose power
-			s.end()
+		for _, s := range []*testNode{second, third, fourth} { // all nodes lose power
+			s.stop()
 		}
-		again, new := start(t, b, third.folder), start(t, b, t.TempDir())
-		time.Sleep(soon)
-		again.has(t, name, k)
-		new.has(t, name, k)
+		again, newNode := start(t, exchange, third.dir), start(t, exchange, t.TempDir())
+		time.Sleep(settleTime)
+		again.wantKey(t, name, k)
+		newNode.wantKey(t, name, k)
 
-		b.name() // the vote is over
-		if err := new.Destroy(name); err != nil {
+		exchange.setInUse() // the vote is over
+		if err := newNode.Destroy(name); err != nil {
 			t.Error(err)
 		}
-		new.hasNone(t, name)
-		late := start(t, b, first.folder) // it was offline and still has the key
-		time.Sleep(soon)
-		for _, s := range []*server{again, new, late} {
-			s.hasNone(t, name)
-			s.end()
+		newNode.wantNoKey(t, name)
+		late := start(t, exchange, first.dir) // it was offline and still has the key
+		time.Sleep(settleTime)
+		for _, s := range []*testNode{again, newNode, late} {
+			s.wantNoKey(t, name)
+			s.stop()
 		}
-		if len(b.copies) > 0 || bytes.Contains(b.seen, k[:]) {
-			t.Errorf("%d copies are left, or a key stood on the board", len(b.copies))
+		if len(exchange.copies) > 0 || bytes.Contains(exchange.written, k[:]) {
+			t.Errorf("%d copies are left, or a key stood on the board", len(exchange.copies))
 		}
 	})
 }
@@ -210,23 +212,23 @@ func TestServersShareKeys(t *testing.T) {
 // A node that receives the key of an ended vote cannot distinguish it from a new one, so it must not pass it on.
 func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newFakeExchange()
-		first := start(t, b, t.TempDir())
+		exchange := newFakeExchange()
+		first := start(t, exchange, t.TempDir())
 		name, _ := newKey(t, first)
-		b.name(name)
-		time.Sleep(soon)
-		slow := &pausedExchange{b, make(chan struct{})}
+		exchange.setInUse(name)
+		time.Sleep(settleTime)
+		slow := &pausedExchange{exchange, make(chan struct{})}
 		late := start(t, slow, t.TempDir())
-		time.Sleep(soon) // a key copy is waiting for this node
-		b.name()
-		time.Sleep(soon)
-		close(slow.on)
-		time.Sleep(soon)
-		first.hasNone(t, name)
+		time.Sleep(settleTime) // a key copy is waiting for this node
+		exchange.setInUse()
+		time.Sleep(settleTime)
+		close(slow.resume)
+		time.Sleep(settleTime)
+		first.wantNoKey(t, name)
 		time.Sleep(10 * time.Minute)
-		for _, s := range []*server{first, late} {
-			s.hasNone(t, name)
-			s.end()
+		for _, s := range []*testNode{first, late} {
+			s.wantNoKey(t, name)
+			s.stop()
 		}
 	})
 }
@@ -234,30 +236,30 @@ func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 // pausedExchange pauses its node after the first round.
 type pausedExchange struct {
 	*fakeExchange
-	on chan struct{}
+	resume chan struct{}
 }
 
 func (s *pausedExchange) Wait(ctx context.Context) {
-	<-s.on
+	<-s.resume
 	s.fakeExchange.Wait(ctx)
 }
 
-// A failover empties the board. The node that returns to it first does not conclude
+// A failover empties the exchange. The node that returns to it first does not conclude
 // that it is alone, unless the others stay away.
 func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newFakeExchange()
-		slow := &pausedExchange{b, make(chan struct{})}
-		first, second := start(t, b, t.TempDir()), start(t, slow, t.TempDir())
-		time.Sleep(soon)
-		_ = b.change(b.empty)
-		time.AfterFunc(2*time.Second, func() { close(slow.on) })
+		exchange := newFakeExchange()
+		slow := &pausedExchange{exchange, make(chan struct{})}
+		first, second := start(t, exchange, t.TempDir()), start(t, slow, t.TempDir())
+		time.Sleep(settleTime)
+		_ = exchange.change(exchange.empty)
+		time.AfterFunc(2*time.Second, func() { close(slow.resume) })
 		name, k := newKey(t, first)
-		second.has(t, name, k)
-		time.Sleep(soon)
-		second.end()
+		second.wantKey(t, name, k)
+		time.Sleep(settleTime)
+		second.stop()
 		newKey(t, first)
-		first.end()
+		first.stop()
 	})
 }
 
@@ -265,33 +267,33 @@ func TestNewKeyWaitsForPeersAfterFailover(t *testing.T) {
 // time does not count towards the expiry of its key.
 func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newFakeExchange()
-		s := start(t, b, t.TempDir())
+		exchange := newFakeExchange()
+		s := start(t, exchange, t.TempDir())
 		name, k := newKey(t, s)
-		_ = b.do(func() { b.away = errors.New("away") })
+		_ = exchange.do(func() { exchange.outage = errors.New("away") })
 		time.Sleep(time.Hour)
-		b.mu.Lock()
-		b.away = nil
-		b.mu.Unlock()
-		time.Sleep(soon)
-		s.has(t, name, k)
-		s.end()
+		exchange.mu.Lock()
+		exchange.outage = nil
+		exchange.mu.Unlock()
+		time.Sleep(settleTime)
+		s.wantKey(t, name, k)
+		s.stop()
 	})
 }
 
 // An unused key is destroyed, but only after unusedKeyTTL.
 func TestKeyWithoutVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newFakeExchange()
-		first, second := start(t, b, t.TempDir()), start(t, b, t.TempDir())
+		exchange := newFakeExchange()
+		first, second := start(t, exchange, t.TempDir()), start(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
 		time.Sleep(time.Minute)
-		first.has(t, name, k)
-		second.has(t, name, k)
+		first.wantKey(t, name, k)
+		second.wantKey(t, name, k)
 		time.Sleep(10 * time.Minute)
-		for _, s := range []*server{first, second} {
-			s.hasNone(t, name)
-			s.end()
+		for _, s := range []*testNode{first, second} {
+			s.wantNoKey(t, name)
+			s.stop()
 		}
 	})
 }
@@ -299,25 +301,25 @@ func TestKeyWithoutVote(t *testing.T) {
 // During a database outage no vote starts and no key is lost.
 func TestExchangeUnavailable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newFakeExchange()
-		s := start(t, b, t.TempDir())
+		exchange := newFakeExchange()
+		s := start(t, exchange, t.TempDir())
 		name, k := newKey(t, s)
-		b.name(name)
-		time.Sleep(soon)
-		b.mu.Lock()
-		b.away = errors.New("away")
-		b.mu.Unlock()
+		exchange.setInUse(name)
+		time.Sleep(settleTime)
+		exchange.mu.Lock()
+		exchange.outage = errors.New("away")
+		exchange.mu.Unlock()
 		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrNotReplicated) {
 			t.Errorf("a key that only one has: %v", err)
 		}
 		time.Sleep(time.Hour)
-		s.has(t, name, k)
-		b.mu.Lock()
-		b.away = nil
-		b.mu.Unlock()
+		s.wantKey(t, name, k)
+		exchange.mu.Lock()
+		exchange.outage = nil
+		exchange.mu.Unlock()
 		newKey(t, s)
-		s.has(t, name, k)
-		s.end()
+		s.wantKey(t, name, k)
+		s.stop()
 	})
 }
 

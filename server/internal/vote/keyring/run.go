@@ -17,7 +17,7 @@ func (r *Ring) Run(ctx context.Context) {
 		}
 		if unavailable != (err != nil) && ctx.Err() == nil {
 			unavailable = err != nil
-			r.log.Warn("availability of the vote key exchange changed", "away", unavailable, "err", err)
+			r.log.Warn("availability of the vote key exchange changed", "unavailable", unavailable, "err", err)
 		}
 		r.waitForWork(ctx, err != nil)
 	}
@@ -31,8 +31,8 @@ func (r *Ring) Run(ctx context.Context) {
 // restartTimers keeps an outage of the database from counting towards any timeout.
 func (r *Ring) restartTimers() {
 	r.aloneSince = time.Time{}
-	for _, h := range r.snapshot() {
-		h.since = time.Now()
+	for _, entry := range r.snapshot() {
+		entry.addedAt = time.Now()
 	}
 }
 
@@ -61,9 +61,9 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 		<-ctx.Done()
 		return
 	}
-	heard := make(chan struct{})
+	watcherDone := make(chan struct{})
 	go func() {
-		defer close(heard)
+		defer close(watcherDone)
 		select {
 		case <-r.wake:
 			cancel()
@@ -72,7 +72,7 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 	}()
 	r.exchange.Wait(ctx)
 	cancel()
-	<-heard // a consumed wake-up is handled by the next round
+	<-watcherDone // a consumed wake-up is handled by the next round
 }
 
 // syncOnce runs one round: it receives keys, destroys unused ones and sends missing ones.
@@ -83,7 +83,7 @@ func (r *Ring) syncOnce(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	put, drop, err := r.receiveKeys(copies)
+	toStore, toDelete, err := r.receiveKeys(copies)
 	if err != nil {
 		return err
 	}
@@ -99,75 +99,75 @@ func (r *Ring) syncOnce(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if len(drop) > 0 {
-		if err := r.exchange.Delete(ctx, drop); err != nil {
+	if len(toDelete) > 0 {
+		if err := r.exchange.Delete(ctx, toDelete); err != nil {
 			return err
 		}
 	}
-	if put = append(put, more...); len(put) > 0 {
-		return r.exchange.Put(ctx, put)
+	if toStore = append(toStore, more...); len(toStore) > 0 {
+		return r.exchange.Put(ctx, toStore)
 	}
 	return nil
 }
 
 // receiveKeys decrypts and saves the keys addressed to this node. It returns the acknowledgements to store and the
 // copies to delete.
-func (r *Ring) receiveKeys(copies []KeyCopy) (put, drop []KeyCopy, err error) {
-	taken := false
+func (r *Ring) receiveKeys(copies []KeyCopy) (toStore, toDelete []KeyCopy, err error) {
+	received := false
 	for _, c := range copies {
 		if c.NodeID != r.id {
 			continue
 		}
-		_, missing := r.Key(c.Key)
+		_, lookupErr := r.Key(c.Key)
 		if len(c.Ciphertext) == 0 {
-			if missing != nil { // destroyed since
-				drop = append(drop, c)
+			if lookupErr != nil { // destroyed since
+				toDelete = append(toDelete, c)
 			}
 			continue
 		}
 		content, err := hpke.Open(r.private, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.Key), c.Ciphertext)
 		var k Key
 		if err != nil || copy(k[:], content) != len(k) || roomOf(c.Key) == "" {
-			drop = append(drop, c) // encrypted to an old key pair; it will be sent again
+			toDelete = append(toDelete, c) // encrypted to an old key pair; it will be sent again
 			continue
 		}
-		taken = true
-		if missing != nil {
+		received = true
+		if lookupErr != nil {
 			if err := r.dir.save(c.Key, k); err != nil {
 				r.log.Error("cannot save a vote key to disk; the vote survives a node failure, but is lost after a power cut of all nodes", "err", err)
 			}
 			r.add(c.Key, k, false)
 		}
-		put = append(put, KeyCopy{Key: c.Key, NodeID: r.id})
+		toStore = append(toStore, KeyCopy{Key: c.Key, NodeID: r.id})
 	}
-	if taken {
+	if received {
 		err = r.rotateKeyPair()
 	}
-	return put, drop, err
+	return toStore, toDelete, err
 }
 
 // destroyUnusedKeys destroys the keys of ended votes, and expired keys that no vote has used.
 func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 	rooms := map[string][]string{}
-	all := r.snapshot()
-	for name := range all {
+	entries := r.snapshot()
+	for name := range entries {
 		rooms[roomOf(name)] = append(rooms[roomOf(name)], name)
 	}
-	for room, here := range rooms {
-		found, err := r.exchange.KeysInUse(ctx, room, here)
+	for room, held := range rooms {
+		found, err := r.exchange.KeysInUse(ctx, room, held)
 		if err != nil {
 			return fmt.Errorf("list the open secret votes of %s: %w", room, err)
 		}
-		named := map[string]bool{}
+		inUse := map[string]bool{}
 		for _, name := range found {
-			named[name] = true
+			inUse[name] = true
 		}
-		for _, name := range here {
-			h := all[name]
+		for _, name := range held {
+			entry := entries[name]
 			switch {
-			case named[name]:
-				h.referenced = true
-			case h.referenced, time.Since(h.since) > unusedKeyTTL:
+			case inUse[name]:
+				entry.referenced = true
+			case entry.referenced, time.Since(entry.addedAt) > unusedKeyTTL:
 				if err := r.Destroy(name); err != nil {
 					r.log.Error("cannot destroy the key of an ended secret vote", "file", name, "err", err)
 				}
@@ -179,46 +179,46 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 
 // distributeKeys encrypts this node's keys for the nodes that lack them. If there are enough nodes, it releases the
 // callers of NewKey whose key all of them have.
-func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (put []KeyCopy, err error) {
-	type place struct{ key, server string }
-	there := map[place]KeyCopy{}
+func (r *Ring) distributeKeys(nodes []Node, copies []KeyCopy, enough bool) (toStore []KeyCopy, err error) {
+	type copyID struct{ key, node string }
+	existing := map[copyID]KeyCopy{}
 	for _, c := range copies {
-		there[place{c.Key, c.NodeID}] = c
+		existing[copyID{c.Key, c.NodeID}] = c
 	}
-	for name, h := range r.snapshot() {
-		all := true
-		for _, s := range nodes {
-			c, given := there[place{name, s.ID}]
+	for name, entry := range r.snapshot() {
+		allHaveIt := true
+		for _, node := range nodes {
+			c, sent := existing[copyID{name, node.ID}]
 			switch {
-			case s.ID == r.id:
-				if !given {
-					put = append(put, KeyCopy{Key: name, NodeID: r.id})
+			case node.ID == r.id:
+				if !sent {
+					toStore = append(toStore, KeyCopy{Key: name, NodeID: r.id})
 				}
 				continue
-			case given:
-				all = all && len(c.Ciphertext) == 0
+			case sent:
+				allHaveIt = allHaveIt && len(c.Ciphertext) == 0
 				continue
-			case !h.referenced && !h.createdHere: // the vote may have ended, and the other nodes may have destroyed the key
+			case !entry.referenced && !entry.createdHere: // the vote may have ended, and the other nodes may have destroyed the key
 				continue
 			}
-			all = false
-			ciphertext, err := encryptFor(s, name, h.key)
+			allHaveIt = false
+			ciphertext, err := encryptFor(node, name, entry.key)
 			if err != nil {
 				return nil, err
 			}
-			put = append(put, KeyCopy{name, s.ID, ciphertext})
+			toStore = append(toStore, KeyCopy{name, node.ID, ciphertext})
 		}
-		if all && enough {
-			h.once.Do(func() { close(h.replicated) })
+		if allHaveIt && enough {
+			entry.once.Do(func() { close(entry.replicated) })
 		}
 	}
-	return put, nil
+	return toStore, nil
 }
 
-func encryptFor(s Node, name string, k Key) ([]byte, error) {
-	public, err := hpke.MLKEM768X25519().NewPublicKey(s.Public)
+func encryptFor(node Node, name string, k Key) ([]byte, error) {
+	public, err := hpke.MLKEM768X25519().NewPublicKey(node.Public)
 	if err != nil {
-		return nil, fmt.Errorf("node %s has an invalid public key: %w", s.ID, err)
+		return nil, fmt.Errorf("node %s has an invalid public key: %w", node.ID, err)
 	}
 	return hpke.Seal(public, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(name), k[:])
 }

@@ -50,16 +50,16 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 	}))
 	defer s.Close()
 	for name, want := range map[string]struct {
-		offers   bool
-		origin   string
-		most, at int
+		offersCompression  bool
+		origin             string
+		maxBytes, minBytes int
 	}{
 		"an app":               {true, "", len(long) / 10, 0},
 		"an app of before":     {false, "", len(long) + 500, len(long)},
 		"a page that would be": {true, s.URL, len(long) + 500, len(long)},
 	} {
 		var n atomic.Int64
-		d := websocket.Dialer{EnableCompression: want.offers, NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
+		d := websocket.Dialer{EnableCompression: want.offersCompression, NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			c, err := (&net.Dialer{}).DialContext(ctx, network, addr)
 			return countingConn{c, &n}, err
 		}}
@@ -78,7 +78,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 			}
 		}
 		// The last message is not a broadcast, so it is sent uncompressed.
-		if got := int(n.Load()) - len(long); got > want.most || got < want.at {
+		if got := int(n.Load()) - len(long); got > want.maxBytes || got < want.minBytes {
 			t.Errorf("%s: %d bytes for %d", name, got, len(long))
 		}
 		_ = ws.Close()

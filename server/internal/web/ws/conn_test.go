@@ -33,7 +33,7 @@ type pipeConn struct {
 type hijackableWriter struct {
 	http.ResponseWriter
 	net.Conn
-	in     *bufio.Reader
+	reader *bufio.Reader
 	writes *atomic.Int64
 }
 
@@ -43,7 +43,7 @@ func (w hijackableWriter) Write(p []byte) (int, error) {
 }
 
 func (w hijackableWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
-	return w, bufio.NewReadWriter(w.in, bufio.NewWriter(w)), nil
+	return w, bufio.NewReadWriter(w.reader, bufio.NewWriter(w)), nil
 }
 
 // pipe connects a person whose session lasts one hour.
@@ -124,14 +124,14 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 		for i := range 200 {
 			all = append(all, pipe(t, h, strconv.Itoa(i)))
 		}
-		began := time.Now()
+		start := time.Now()
 		for _, p := range all {
 			p.startPings()
 			p.deliverRange(0, 3)
 		}
 		last := all[len(all)-1] // none of the earlier peers reads
-		if last.expectRange(t, 0, 3); time.Since(began) > 0 {
-			t.Errorf("he waited for %s", time.Since(began))
+		if last.expectRange(t, 0, 3); time.Since(start) > 0 {
+			t.Errorf("he waited for %s", time.Since(start))
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
 		go func() { _, _, _ = last.peer.ReadMessage() }() // the peer reads its pings
@@ -216,12 +216,12 @@ func TestLongMessagesKeepOrder(t *testing.T) {
 
 func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p, pings, began := pipe(t, NewHub(1), "one"), 0, time.Now()
+		p, pings, start := pipe(t, NewHub(1), "one"), 0, time.Now()
 		p.peer.SetPingHandler(func(string) error { pings++; return nil })
 		p.startPings()
 		_, _, err := p.peer.ReadMessage()
-		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(began) > time.Hour+2*protocol.PingInterval {
-			t.Errorf("after %s: %v", time.Since(began), err)
+		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(start) > time.Hour+2*protocol.PingInterval {
+			t.Errorf("after %s: %v", time.Since(start), err)
 		}
 		if want := int(time.Hour / protocol.PingInterval); pings != want {
 			t.Errorf("%d pings, not %d", pings, want)
@@ -282,12 +282,12 @@ func TestSubscriptionsAreRateLimited(t *testing.T) { // [L2]
 				answered++
 			}
 		}()
-		d, began := newSocketSession(&Handler{}, p.conn), time.Now()
-		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(began) > 0 {
-			t.Errorf("the first streams took %s: %v", time.Since(began), err)
+		d, start := newSocketSession(&Handler{}, p.conn), time.Now()
+		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(start) > 0 {
+			t.Errorf("the first streams took %s: %v", time.Since(start), err)
 		}
-		if err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond)); err != nil || time.Since(began) < 9*time.Second {
-			t.Errorf("more took %s: %v", time.Since(began), err)
+		if err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond)); err != nil || time.Since(start) < 9*time.Second {
+			t.Errorf("more took %s: %v", time.Since(start), err)
 		}
 		synctest.Wait()
 		_ = p.peer.Close()

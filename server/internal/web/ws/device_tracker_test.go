@@ -25,14 +25,14 @@ func TestProgramsAndSystems(t *testing.T) { // [H37]
 			t.Errorf("%q: %q, %q", program, name, system)
 		}
 	}
-	for agent, want := range map[string]string{
+	for userAgent, want := range map[string]string{
 		"Mozilla/5.0 (Linux; Android 14; SM-X210) AppleWebKit/537.36": protocol.SystemAndroid,
 		"Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit":       protocol.SystemWindows,
 		"Mozilla/5.0 (iPad; CPU OS 17_0 like Mac OS X)":               protocol.SystemIOS,
 		"curl/8": "",
 	} {
-		if got := systemOf(agent); got != want {
-			t.Errorf("%s: %q, want %q", agent, got, want)
+		if got := systemOf(userAgent); got != want {
+			t.Errorf("%s: %q, want %q", userAgent, got, want)
 		}
 	}
 }
@@ -56,11 +56,11 @@ func (hangingStore) Open(ctx context.Context, _ string) (kvstore.File, bool, err
 
 func TestDeviceSaveTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		began := time.Now()
+		start := time.Now()
 		s := &Handler{Responder: &httpx.Responder{Log: slog.New(slog.DiscardHandler)}, Config: Config{Devices: NewDeviceTracker(hangingStore{}, time.Now)}}
 		s.Devices.Touch("a", nil)
 		s.saveDevices(true)
-		if took := time.Since(began); took > 10*time.Second {
+		if took := time.Since(start); took > 10*time.Second {
 			t.Errorf("it took %s", took)
 		}
 	})

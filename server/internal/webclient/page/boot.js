@@ -1,52 +1,52 @@
-// Fetches the client's program, shows how far it has come, and starts it. What the person reads comes from the page.
+// Downloads the WebAssembly client, shows the progress and starts it. Texts and URLs come from the body's data attributes.
 "use strict";
 (function () {
-  var said = document.body.dataset;
+  var config = document.body.dataset;
   var boot = document.getElementById("boot");
   var bar = document.getElementById("boot-progress");
   var text = document.getElementById("boot-text");
-  var keeper = "phonghop-program"; // which program this browser has started before
-  var tries = 6; // how often a download that breaks off is begun again
-  var failed = false; // what was said last stays
-  var wanted = window.AbortController ? new AbortController() : null; // ends the download where it is of no use
+  var lastProgramKey = "phonghop-program"; // localStorage key of the program URL that was last started
+  var maxRetries = 6; // for an interrupted download
+  var failed = false; // once set, the error message is not overwritten
+  var downloadAbort = window.AbortController ? new AbortController() : null; // cancels the download if the client cannot run
 
   function mark(name) {
     if (window.performance && performance.mark) performance.mark("phonghop-" + name);
   }
 
-  // ways are what a person can do where the client does not start.
-  function way(id, tag, words, make) {
+  // addAction adds a button or link to the error screen, once per id.
+  function addAction(id, tag, message, configure) {
     if (document.getElementById(id)) return;
-    var there = document.createElement(tag);
-    there.id = id;
-    there.className = "way";
-    there.textContent = words;
-    make(there);
-    boot.appendChild(there);
+    var element = document.createElement(tag);
+    element.id = id;
+    element.className = "way";
+    element.textContent = message;
+    configure(element);
+    boot.appendChild(element);
   }
 
-  function say(words) {
-    if (!failed) text.textContent = words;
+  function showStatus(message) {
+    if (!failed) text.textContent = message;
   }
 
-  // fail says what is wrong; again offers to load the page once more, plain to read without the client.
-  function fail(words, again, plain) {
-    say(words);
+  // fail shows an error, optionally with a reload button and a link to the reader that needs no scripts.
+  function fail(message, offerReload, offerReader) {
+    showStatus(message);
     failed = true;
     bar.hidden = true;
     boot.classList.remove("gone");
     boot.setAttribute("role", "alert");
-    if (again) way("boot-again", "button", said.again, function (b) { b.addEventListener("click", function () { location.reload(); }); });
-    if (plain) way("boot-plain", "a", said.plain, function (a) { a.href = "/read"; });
-    way("boot-help", "a", said.help, function (a) { a.href = "/help"; });
+    if (offerReload) addAction("boot-again", "button", config.again, function (b) { b.addEventListener("click", function () { location.reload(); }); });
+    if (offerReader) addAction("boot-plain", "a", config.plain, function (a) { a.href = "/read"; });
+    addAction("boot-help", "a", config.help, function (a) { a.href = "/help"; });
   }
 
-  function remembered() {
-    try { return localStorage.getItem(keeper); } catch (e) { return null; }
+  function lastProgramURL() {
+    try { return localStorage.getItem(lastProgramKey); } catch (e) { return null; }
   }
 
-  function remember() {
-    try { localStorage.setItem(keeper, said.program); } catch (e) { /* a private window keeps nothing, and needs nothing */ }
+  function saveProgramURL() {
+    try { localStorage.setItem(lastProgramKey, config.program); } catch (e) { /* storage is unavailable in private browsing */ }
   }
 
   function hasWebGL() {
@@ -60,154 +60,153 @@
     } catch (e) { return false; }
   }
 
-  var comma = said.lang === "vi" ? "," : ".";
+  var decimalSeparator = config.lang === "vi" ? "," : ".";
 
-  function megabytes(part) {
-    var all = Number(said.wire) / 1e6;
-    return (all * part).toFixed(1).replace(".", comma) + "/" + all.toFixed(1).replace(".", comma) + " MB";
+  function formatMegabytes(fraction) {
+    var total = Number(config.wire) / 1e6;
+    return (total * fraction).toFixed(1).replace(".", decimalSeparator) + "/" + total.toFixed(1).replace(".", decimalSeparator) + " MB";
   }
 
-  function progress(part) {
-    bar.value = part;
-    say(said.loading + " " + Math.floor(part * 100) + " % (" + megabytes(part) + ")");
+  function showProgress(fraction) {
+    bar.value = fraction;
+    showStatus(config.loading + " " + Math.floor(fraction * 100) + " % (" + formatMegabytes(fraction) + ")");
   }
 
-  // counted shows how much of an answer has come. The length on the wire is compressed, so that what arrives is measured against
-  // the length of the program itself. It reads beside the one that compiles: browsers keep the compiled program of an answer that
-  // nobody has put together anew. A step is shown a few times a second, which is as often as a person looks.
-  function counted(answer) {
-    if (!answer.body || !window.ReadableStream) return answer;
-    var all = Number(said.bytes), got = 0, shown = 0, reader = answer.clone().body.getReader();
+  // trackProgress shows the download progress ten times a second, measured against the uncompressed size. It reads a clone
+  // of the response, because browsers cache the compiled code only for an unmodified response.
+  function trackProgress(response) {
+    if (!response.body || !window.ReadableStream) return response;
+    var total = Number(config.bytes), received = 0, lastShownAt = 0, reader = response.clone().body.getReader();
     function next() {
       return reader.read().then(function (step) {
         if (step.done) {
           mark("fetched");
-          say(said.starting);
+          showStatus(config.starting);
           return;
         }
-        got += step.value.length;
+        received += step.value.length;
         var now = Date.now();
-        if (now - shown >= 100) {
-          shown = now;
-          progress(Math.min(1, got / all));
+        if (now - lastShownAt >= 100) {
+          lastShownAt = now;
+          showProgress(Math.min(1, received / total));
         }
         return next();
       });
     }
-    next().catch(function () { /* whoever compiles it hears of it, too */ });
-    return answer;
+    next().catch(function () { /* the compiler gets the same error */ });
+    return response;
   }
 
-  // Why a program did not come: Replaced where a server with another client has taken the place of the one this page
-  // came from, Captive where something else answers in the server's place.
-  function Replaced() {}
-  function Captive() {}
+  // Download errors: ReplacedError means that the server was upgraded after this page was loaded, and CaptivePortalError
+  // that something other than the server responded.
+  function ReplacedError() {}
+  function CaptivePortalError() {}
 
-  function fetched() {
-    return fetch(said.program, wanted ? { credentials: "same-origin", signal: wanted.signal } : { credentials: "same-origin" }).then(function (answer) {
-      if (answer.status === 404) throw new Replaced();
-      var kind = answer.headers.get("Content-Type") || "";
-      if (answer.redirected || answer.ok && kind.indexOf("application/wasm") !== 0 || answer.status === 511) throw new Captive();
-      if (!answer.ok) throw new TypeError("status " + answer.status);
-      return answer;
+  function fetchProgram() {
+    return fetch(config.program, downloadAbort ? { credentials: "same-origin", signal: downloadAbort.signal } : { credentials: "same-origin" }).then(function (response) {
+      if (response.status === 404) throw new ReplacedError();
+      var kind = response.headers.get("Content-Type") || "";
+      if (response.redirected || response.ok && kind.indexOf("application/wasm") !== 0 || response.status === 511) throw new CaptivePortalError();
+      if (!response.ok) throw new TypeError("status " + response.status);
+      return response;
     });
   }
 
   function load(imports) {
     if (!WebAssembly.instantiateStreaming) {
-      return fetched().then(function (a) { return counted(a).arrayBuffer(); }).then(function (bytes) { return WebAssembly.instantiate(bytes, imports); });
+      return fetchProgram().then(function (a) { return trackProgress(a).arrayBuffer(); }).then(function (bytes) { return WebAssembly.instantiate(bytes, imports); });
     }
-    // What the browser has already is there before a person could read how far it has come.
-    if (remembered() !== said.program) return WebAssembly.instantiateStreaming(fetched().then(counted), imports);
+    // A cached program loads too quickly for a progress bar.
+    if (lastProgramURL() !== config.program) return WebAssembly.instantiateStreaming(fetchProgram().then(trackProgress), imports);
     bar.removeAttribute("value");
-    say(said.starting);
-    return WebAssembly.instantiateStreaming(fetched(), imports);
+    showStatus(config.starting);
+    return WebAssembly.instantiateStreaming(fetchProgram(), imports);
   }
 
-  // later waits, or until the network is back.
-  function later(ms) {
+  // waitOrOnline resolves after ms, or as soon as the network is back.
+  function waitOrOnline(ms) {
     return new Promise(function (go) {
       setTimeout(go, ms);
       window.addEventListener("online", go, { once: true });
     });
   }
 
-  // patiently loads, and again by itself where the network breaks off. Some browsers keep what had come and ask for the rest.
-  function patiently(imports, tried) {
-    return load(imports).catch(function (why) {
-      // A broken download is a TypeError, or an error of compiling in some browsers.
-      var network = why instanceof TypeError || why instanceof WebAssembly.CompileError;
-      if (!network || tried >= tries) throw why;
-      say(said.retrying);
-      return later(1000 << Math.min(tried, 3)).then(function () { return patiently(imports, tried + 1); });
+  // loadWithRetry retries after network errors, with backoff. Some browsers resume the partial download.
+  function loadWithRetry(imports, attempt) {
+    return load(imports).catch(function (err) {
+      // An interrupted download is a TypeError, or a CompileError in some browsers.
+      var network = err instanceof TypeError || err instanceof WebAssembly.CompileError;
+      if (!network || attempt >= maxRetries) throw err;
+      showStatus(config.retrying);
+      return waitOrOnline(1000 << Math.min(attempt, 3)).then(function () { return loadWithRetry(imports, attempt + 1); });
     });
   }
 
-  // watch takes the page away when the client has drawn its first picture.
-  function watch() {
-    var seen = new MutationObserver(function () {
+  // hideWhenDrawn hides the boot screen once the client has drawn its first frame.
+  function hideWhenDrawn() {
+    var observer = new MutationObserver(function () {
       if (!document.querySelector("body > canvas")) return;
       mark("canvas");
-      seen.disconnect();
-      requestAnimationFrame(function () { requestAnimationFrame(function () { setTimeout(gone, 120); }); });
+      observer.disconnect();
+      requestAnimationFrame(function () { requestAnimationFrame(function () { setTimeout(hideBootScreen, 120); }); });
     });
-    seen.observe(document.body, { childList: true });
+    observer.observe(document.body, { childList: true });
   }
 
-  function gone() {
-    if (failed) return; // the picture was the last thing it made
+  function hideBootScreen() {
+    if (failed) return; // the client crashed after its first frame
     boot.classList.add("gone");
     mark("shown");
-    settle(0);
+    registerWorker(0);
   }
 
-  // settle has the browser keep the client's files, so that it starts without the network as well. Browsers do that only where they
-  // trust the server's certificate; without it everything else works. Of a worker that is there already they look for a new one only
-  // when they have nothing else to do: so they are told to, or they would start the client of an old server.
-  function settle(tried) {
+  // registerWorker installs the service worker that lets the client start offline. That needs a trusted certificate;
+  // everything else works without it. Browsers update an existing worker only when idle, so the update is requested
+  // explicitly. Otherwise they would start an old server's client.
+  function registerWorker(attempt) {
     if (!navigator.serviceWorker) return;
-    navigator.serviceWorker.register(said.worker, { scope: "/", updateViaCache: "none" }).then(function (there) {
-      there.onupdatefound = function () { follow(there.installing, tried); };
-      if (there.active) return there.update();
-      there.onupdatefound();
-    }).catch(function (why) {
-      console.info("phonghop: this browser does not start the client without the network: " + why.message);
-      if (why instanceof TypeError) settleLater(tried); // the network
+    navigator.serviceWorker.register(config.worker, { scope: "/", updateViaCache: "none" }).then(function (element) {
+      element.onupdatefound = function () { watchInstall(element.installing, attempt); };
+      if (element.active) return element.update();
+      element.onupdatefound();
+    }).catch(function (err) {
+      console.info("phonghop: this browser does not start the client without the network: " + err.message);
+      if (err instanceof TypeError) retryRegisterWorker(attempt); // a network error
     });
   }
 
-  // follow waits for a set of files, and asks again for one that did not come whole. What has come is kept.
-  function follow(worker, tried) {
+  // watchInstall retries if the worker fails to install. Files that were already downloaded stay cached.
+  function watchInstall(worker, attempt) {
     if (!worker || worker.phonghopFollowed) return;
     worker.phonghopFollowed = true;
-    var whole = false;
+    var installed = false;
     worker.addEventListener("statechange", function () {
-      if (worker.state === "installed") whole = true;
-      if (worker.state === "redundant" && !whole) settleLater(tried);
+      if (worker.state === "installed") installed = true;
+      if (worker.state === "redundant" && !installed) retryRegisterWorker(attempt);
     });
   }
 
-  function settleLater(tried) {
-    if (tried < tries) later(4000 << tried).then(function () { settle(tried + 1); });
+  function retryRegisterWorker(attempt) {
+    if (attempt < maxRetries) waitOrOnline(4000 << attempt).then(function () { registerWorker(attempt + 1); });
   }
 
-  // reloadOnce loads the page of a new server, and does so once, so that no page turns for ever.
+  // reloadOnce loads an upgraded server's page, at most once to avoid a reload loop.
   function reloadOnce() {
     try {
-      if (sessionStorage.getItem("phonghop-replaced") === said.program) return false;
-      sessionStorage.setItem("phonghop-replaced", said.program);
+      if (sessionStorage.getItem("phonghop-replaced") === config.program) return false;
+      sessionStorage.setItem("phonghop-replaced", config.program);
       location.reload();
       return true;
-    } catch (e) { return false; /* then the person loads it again */ }
+    } catch (e) { return false; /* the user must reload by hand */ }
   }
 
-  // refusal is the answer of a database that cannot be opened.
-  function refusal(why) {
+  // failedOpenRequest returns an IndexedDB open request that fails with err.
+  function failedOpenRequest(err) {
     var request = new EventTarget();
     request.readyState = "pending";
-    request.error = why;
+    request.error = err;
     request.result = undefined;
-    Object.setPrototypeOf(request, IDBRequest.prototype); // by which the toolkit knows an answer
+    Object.setPrototypeOf(request, IDBRequest.prototype); // Fyne checks the type of the request
     setTimeout(function () {
       request.readyState = "done";
       request.dispatchEvent(new Event("error"));
@@ -215,97 +214,97 @@
     return request;
   }
 
-  // sayNo has browsers that keep nothing say so by an answer. Some throw instead, or have no databases at all, and the toolkit
-  // counts on an answer.
-  function sayNo() {
-    var none;
-    try { none = !window.indexedDB; } catch (e) { none = true; }
-    if (none) {
+  // patchIndexedDB makes indexedDB.open report failure with an error event, which Fyne expects. Without storage, some
+  // browsers throw instead or have no IndexedDB at all.
+  function patchIndexedDB() {
+    var unavailable;
+    try { unavailable = !window.indexedDB; } catch (e) { unavailable = true; }
+    if (unavailable) {
       window.IDBRequest = window.IDBRequest || EventTarget;
-      Object.defineProperty(window, "indexedDB", { value: { open: function () { return refusal(new DOMException("no databases", "NotSupportedError")); } } });
+      Object.defineProperty(window, "indexedDB", { value: { open: function () { return failedOpenRequest(new DOMException("no databases", "NotSupportedError")); } } });
       return;
     }
     var open = IDBFactory.prototype.open;
     IDBFactory.prototype.open = function () {
-      try { return open.apply(this, arguments); } catch (e) { return refusal(e); }
+      try { return open.apply(this, arguments); } catch (e) { return failedOpenRequest(e); }
     };
   }
 
-  // prepare has the browser get its graphics ready while the program is on its way: the first who asks for them waits for that,
-  // which is a script beside the page. What a page may have can be less than what that finds.
-  function prepare(ask) {
-    if (!window.Worker || !window.OffscreenCanvas) { ask(); return; }
+  // warmUpWebGL initializes WebGL in a web worker during the download, because the first context is slow to create. It then
+  // calls checkWebGL, because the page may have fewer capabilities than the worker.
+  function warmUpWebGL(checkWebGL) {
+    if (!window.Worker || !window.OffscreenCanvas) { checkWebGL(); return; }
     try {
-      var beside = new Worker(said.graphics);
-      beside.onmessage = function () {
-        beside.terminate();
-        ask();
+      var worker = new Worker(config.graphics);
+      worker.onmessage = function () {
+        worker.terminate();
+        checkWebGL();
       };
-    } catch (e) { /* the program finds out */ }
+    } catch (e) { /* the program detects missing WebGL itself */ }
   }
 
   function start() {
-    if (typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(said.noWasm, false, true); return; }
+    if (typeof WebAssembly !== "object" || typeof Go !== "function" || typeof Promise !== "function" || !window.fetch) { fail(config.noWasm, false, true); return; }
     mark("boot");
-    sayNo();
-    var go = new Go(), loading = patiently(go.importObject, 0); // on its way while the device is looked at
-    var asked = false, running = false;
-    // ask says so where there are no graphics; nothing is of use then. A program that is there already is not held up by that: it
-    // finds out itself, and why it ended is asked after it.
-    function ask() {
-      if (asked || failed || running) return;
-      asked = true;
+    patchIndexedDB();
+    var go = new Go(), loading = loadWithRetry(go.importObject, 0); // downloads while WebGL is checked
+    var checked = false, running = false;
+    // checkWebGL shows an error if WebGL is missing. It does not delay a program that is already loaded: if that exits, the
+  // check runs afterwards to explain why.
+    function checkWebGL() {
+      if (checked || failed || running) return;
+      checked = true;
       if (hasWebGL()) return;
-      tries = 0;
-      if (wanted) wanted.abort();
-      fail(said.noWebgl, false, true);
+      maxRetries = 0;
+      if (downloadAbort) downloadAbort.abort();
+      fail(config.noWebgl, false, true);
     }
-    prepare(ask);
-    loading.then(function (made) {
+    warmUpWebGL(checkWebGL);
+    loading.then(function (result) {
       mark("loaded");
-      if (!window.WebGLRenderingContext) ask();
+      if (!window.WebGLRenderingContext) checkWebGL();
       if (failed) return;
-      watch();
-      remember();
+      hideWhenDrawn();
+      saveProgramURL();
       running = true;
-      go.env = { GOGC: "800" }; // until the first screen is there: what is made until then mostly stays
-      return go.run(made.instance).then(function () { throw new Error("it ended"); });
-    }).catch(function (why) {
+      go.env = { GOGC: "800" }; // until the first screen is shown: most early allocations stay alive
+      return go.run(result.instance).then(function () { throw new Error("it ended"); });
+    }).catch(function (err) {
       if (running) {
         running = false;
-        ask();
+        checkWebGL();
       }
       if (failed) return;
-      if (why instanceof Replaced && reloadOnce()) return;
-      console.error(why);
-      if (why instanceof Captive) { fail(said.captive, true, false); return; }
-      var network = why instanceof TypeError || why instanceof Replaced;
-      fail(network ? said.network : said.broken, true, !network);
+      if (err instanceof ReplacedError && reloadOnce()) return;
+      console.error(err);
+      if (err instanceof CaptivePortalError) { fail(config.captive, true, false); return; }
+      var network = err instanceof TypeError || err instanceof ReplacedError;
+      fail(network ? config.network : config.broken, true, !network);
     });
   }
 
-  // Where the connection is not encrypted, browsers give no clipboard: what the client copies goes the old way.
-  function clipboard() {
+  // polyfillClipboard copies with execCommand, because browsers have no Clipboard API over plain HTTP.
+  function polyfillClipboard() {
     if (navigator.clipboard) return;
     Object.defineProperty(navigator, "clipboard", { value: {
       readText: function () { return Promise.resolve(""); },
-      writeText: function (words) {
-        var held = document.createElement("textarea");
-        held.className = "copied";
-        held.value = words;
-        document.body.appendChild(held);
-        held.select();
+      writeText: function (message) {
+        var textarea = document.createElement("textarea");
+        textarea.className = "copied";
+        textarea.value = message;
+        document.body.appendChild(textarea);
+        textarea.select();
         var done = document.execCommand("copy");
-        held.remove();
+        textarea.remove();
         return done ? Promise.resolve() : Promise.reject(new Error("not copied"));
       }
     } });
   }
 
-  // What a browser does by itself with fingers and the right button would be in the way of the client.
+  // Disable the browser's own gestures and context menu, which would interfere with the client.
   ["gesturestart", "gesturechange", "dblclick", "dragstart", "selectstart", "contextmenu"].forEach(function (name) {
     document.addEventListener(name, function (e) { if (e.target.id !== "keyboard" && e.target.id !== "keyboard-lines") e.preventDefault(); }, { passive: false });
   });
-  clipboard();
+  polyfillClipboard();
   start();
 })();

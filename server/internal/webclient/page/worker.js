@@ -1,68 +1,67 @@
-// Starts the client without the network: it keeps the page and its files, one complete set of one version, and gives them where
-// the server does not answer. What is said between client and server never goes through here.
+// Service worker that lets the client start offline. It caches the page and all files of one version, and serves them when
+// the server does not respond. API and WebSocket traffic never passes through it.
 "use strict";
 const version = "{{version}}";
 const files = {{files}};
-const kept = "phonghop-client-" + version;
-const patience = 4000; // milliseconds for the page, on a network that is there but does not carry
+const cacheName = "phonghop-client-" + version;
+const pageTimeout = 4000; // ms to wait for the page on a stalled network
 
-self.addEventListener("install", (e) => e.waitUntil(take()));
-self.addEventListener("activate", (e) => e.waitUntil(replace()));
+self.addEventListener("install", (e) => e.waitUntil(install()));
+self.addEventListener("activate", (e) => e.waitUntil(activate()));
 self.addEventListener("fetch", (e) => {
-  const to = new URL(e.request.url);
-  if (e.request.method !== "GET" || to.origin !== location.origin) return;
-  if (e.request.mode === "navigate" && to.pathname === "/") e.respondWith(page(e));
-  else if (files.includes(to.pathname)) e.respondWith(file(e.request));
+  const url = new URL(e.request.url);
+  if (e.request.method !== "GET" || url.origin !== location.origin) return;
+  if (e.request.mode === "navigate" && url.pathname === "/") e.respondWith(servePage(e));
+  else if (files.includes(url.pathname)) e.respondWith(serveFile(e.request));
 });
 
-// take fetches the whole set or fails: a set of two versions would start neither.
-async function take() {
-  const cache = await caches.open(kept);
-  const answer = await fetch("/", { cache: "no-cache", credentials: "omit" });
-  if (!ours(answer)) throw new Error("the server has another version");
-  await Promise.all([cache.put("/", answer), ...files.map((f) => cache.match(f).then((there) => there || cache.add(f)))]);
+// install caches all files or fails, because a mix of two versions would not start.
+async function install() {
+  const cache = await caches.open(cacheName);
+  const response = await fetch("/", { cache: "no-cache", credentials: "omit" });
+  if (!isThisVersion(response)) throw new Error("the server has another version");
+  await Promise.all([cache.put("/", response), ...files.map((f) => cache.match(f).then((cached) => cached || cache.add(f)))]);
   await self.skipWaiting();
 }
 
-async function replace() {
-  await drop();
+async function activate() {
+  await deleteOldCaches();
   await self.clients.claim();
 }
 
-// drop gives back the sets of other versions.
-async function drop() {
+// deleteOldCaches deletes the caches of other versions.
+async function deleteOldCaches() {
   for (const name of await caches.keys()) {
-    if (name.startsWith("phonghop-client-") && name !== kept) await caches.delete(name);
+    if (name.startsWith("phonghop-client-") && name !== cacheName) await caches.delete(name);
   }
 }
 
-function ours(answer) { return answer.ok && answer.headers.get("X-Phonghop-Client") === version; }
+function isThisVersion(response) { return response.ok && response.headers.get("X-Phonghop-Client") === version; }
 
-// page is the server's, which may be a newer one; the kept one where it does not come.
-async function page(e) {
-  let late;
+// servePage returns the server's page, which may be newer, and falls back to the cached one.
+async function servePage(e) {
+  let timer;
   try {
-    const answer = await Promise.race([fetch(e.request), new Promise((_, fail) => { late = setTimeout(fail, patience, new Error("late")); })]);
-    if (answer.status >= 500) throw new Error("status " + answer.status);
-    if (ours(answer)) e.waitUntil(renew(answer.clone()));
-    return answer;
-  } catch (why) {
-    return await caches.match("/", { cacheName: kept, ignoreVary: true }) || fetch(e.request);
+    const response = await Promise.race([fetch(e.request), new Promise((_, reject) => { timer = setTimeout(reject, pageTimeout, new Error("late")); })]);
+    if (response.status >= 500) throw new Error("status " + response.status);
+    if (isThisVersion(response)) e.waitUntil(updateCachedPage(response.clone()));
+    return response;
+  } catch (err) {
+    return await caches.match("/", { cacheName, ignoreVary: true }) || fetch(e.request);
   } finally {
-    clearTimeout(late);
+    clearTimeout(timer);
   }
 }
 
-// renew keeps the page as it is now, in a set that is there: a worker whose place another has taken, and whose set is dropped, may
-// still be asked for something, and would make the set anew by opening it. The sets of other versions go again: a browser may end
-// a worker just as it takes another's place.
-async function renew(answer) {
-  if (!await caches.has(kept)) return;
-  await (await caches.open(kept)).put("/", answer);
-  await drop();
+// updateCachedPage stores the current page, but only in an existing cache: a replaced worker may still get requests and
+// must not recreate its deleted cache. Old caches are deleted again, because a browser may stop a worker during activation.
+async function updateCachedPage(response) {
+  if (!await caches.has(cacheName)) return;
+  await (await caches.open(cacheName)).put("/", response);
+  await deleteOldCaches();
 }
 
-// file never changes under its name.
-async function file(request) {
-  return await caches.match(request, { cacheName: kept, ignoreVary: true, ignoreSearch: true }) || fetch(request);
+// serveFile prefers the cache, because file names contain a content hash.
+async function serveFile(request) {
+  return await caches.match(request, { cacheName, ignoreVary: true, ignoreSearch: true }) || fetch(request);
 }

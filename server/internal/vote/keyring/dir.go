@@ -60,11 +60,11 @@ func (f keyDir) destroy(name string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	gone := os.Remove(filepath.Join(string(f), name))
-	if errors.Is(gone, fs.ErrNotExist) { // removed concurrently
-		gone = nil
+	removeErr := os.Remove(filepath.Join(string(f), name))
+	if errors.Is(removeErr, fs.ErrNotExist) { // removed concurrently
+		removeErr = nil
 	}
-	if err = errors.Join(err, gone); err != nil {
+	if err = errors.Join(err, removeErr); err != nil {
 		return fmt.Errorf("destroy the key of a secret vote: %w", err)
 	}
 	return f.sync()
