@@ -203,7 +203,7 @@ func TestAbandonedRoomIsOfferedToAll(t *testing.T) {
 		c.step(testTimeouts.Heartbeat, neverPaused)
 	}
 	if n := c.acquire()["r0"]; n != 3 {
-		t.Errorf("%d nodes want it", n)
+		t.Errorf("room is offered to %d nodes, want 3", n)
 	}
 }
 
@@ -216,7 +216,7 @@ func TestDrainingNodeGetsNoRooms(t *testing.T) {
 	for id, w := range c.detectors {
 		wanted, _ := w.plan(c.view, id)
 		if id != draining && len(wanted) != 3 {
-			t.Errorf("the other one takes %d rooms", len(wanted))
+			t.Errorf("remaining node wants %d rooms, want 3", len(wanted))
 		}
 	}
 }

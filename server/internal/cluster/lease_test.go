@@ -18,7 +18,7 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 		a, b := s.ownerAndPeer()
 		socket := s.connect(1, 0)
 		if servedBy := socket.state(); servedBy != a.Address {
-			t.Fatalf("%q answers", servedBy)
+			t.Fatalf("unexpected reply from %q", servedBy)
 		}
 		a.registry.cut.Store(true)
 		_ = b.PeerListener.Close()

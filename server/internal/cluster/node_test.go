@@ -72,7 +72,7 @@ func TestShortPauseKeepsConnections(t *testing.T) {
 			resume()
 			time.Sleep(testTimeouts.Heartbeat)
 			if servedBy := c.state(); servedBy != a.Address {
-				t.Fatalf("%q answers", servedBy)
+				t.Fatalf("unexpected reply from %q", servedBy)
 			}
 		}
 	})

@@ -22,7 +22,7 @@ func (fx *fixture) allowedReaders(stream string) (who []string) {
 		if m.Code == "" {
 			who = append(who, w)
 		} else if m.Code != protocol.CodeNotFound || m.Snapshot != nil || m.Events != nil || m.Seq != 0 {
-			fx.t.Errorf("%s is refused with %+v", w, m)
+			fx.t.Errorf("%s: refusal = %+v, want a bare not_found", w, m)
 		}
 		fx.registry.UnsubscribeAll(r)
 	}
@@ -35,7 +35,7 @@ func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
 		assertEqual(t, "the meeting", fx.allowedReaders("meeting/m1"), []string{"desk", "clerk"})
 		assertEqual(t, "an item", fx.allowedReaders("item/m1/i1"), []string{"desk", "clerk"})
 		if v := fx.view("head", "m1"); len(v) != 0 {
-			t.Errorf("the head's view of a draft: %v", v)
+			t.Errorf("chair's view of a draft = %v, want none", v)
 		}
 		if _, ok, err := fx.registry.MayRead(context.Background(), "head", "m1", "i1", hash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
@@ -68,7 +68,7 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 		}
 		// The meeting stream reveals nothing about the restricted item.
 		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "Kín") || strings.Contains(s, "kin.pdf") {
-			t.Errorf("the meeting reads %s", s)
+			t.Errorf("meeting snapshot leaks restricted content: %s", s)
 		}
 	})
 }
@@ -79,13 +79,13 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 		by      string
 		dropped []string // of the readers below
 	}{
-		"restricted":         {meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"deputy"}}, "desk", []string{"member", "guest", "wall", "head"}},
-		"no longer invited":  {meeting.SetAudience{ID: "i1"}, "desk", []string{"guest"}},
-		"the item has ended": {meeting.SetItemState{Item: "i1", To: meeting.Done}, "head", []string{"guest"}},
-		"between sittings":   {meeting.EndSitting{}, "head", []string{"guest"}},
-		"the meeting closed": {meeting.Close{}, "head", []string{"guest"}},
-		"taken off":          {meeting.RemoveParticipant{Person: "member"}, "desk", []string{"member"}},
-		"now a guest":        {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}}, "desk", []string{"member"}},
+		"restricted":          {meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"deputy"}}, "desk", []string{"member", "guest", "wall", "head"}},
+		"no longer invited":   {meeting.SetAudience{ID: "i1"}, "desk", []string{"guest"}},
+		"the item has ended":  {meeting.SetItemState{Item: "i1", To: meeting.Done}, "head", []string{"guest"}},
+		"between sittings":    {meeting.EndSitting{}, "head", []string{"guest"}},
+		"the meeting closed":  {meeting.Close{}, "head", []string{"guest"}},
+		"participant removed": {meeting.RemoveParticipant{Person: "member"}, "desk", []string{"member"}},
+		"now a guest":         {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}}, "desk", []string{"member"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
@@ -96,7 +96,7 @@ func TestExcludedSubscriberIsDroppedFirst(t *testing.T) { // [A6]
 					readers[who].take(t)
 				}
 				fx.mustDo(c.by, "m1", c.cmd)
-				fx.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused where it is closed
+				fx.do("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused if the meeting is closed
 				for who, r := range readers {
 					got := withoutPresence(r.take(t))
 					if slices.Contains(c.dropped, who) {

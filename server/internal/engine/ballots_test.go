@@ -34,11 +34,11 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 					fx.cast(who, i%2)
 					received := eventsOf(voters[i].take(t))
 					if len(received) == 0 || received[len(received)-1].By != who {
-						t.Fatalf("%s has his answer, and of his ballot he has not heard", who)
+						t.Fatalf("%s got the result before their own ballot event", who)
 					}
 					time.Sleep(10 * time.Millisecond)
 				}
-				fx.mustDo("head", "m1", showPage(2)) // at once, and after the ballots
+				fx.mustDo("head", "m1", showPage(2)) // sent at once, after the buffered ballots
 
 				got := withoutPresence(newClient.take(t))
 				if n := len(got) - 1; n > 25 {
@@ -46,13 +46,13 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				}
 				all := eventsOf(got)
 				if n := len(eventsOf(oldClient.take(t))); n != len(all) || n != len(people)+1 {
-					t.Errorf("%d events, and %d for an older program", len(all), n)
+					t.Errorf("got %d events, and %d on an old client; want one per command on both", len(all), n)
 				}
 				s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
 				must(t, err)
 				for i, e := range all {
 					if e.Seq != startSeq+uint64(i)+1 {
-						t.Fatalf("event %d comes as number %d", e.Seq, i)
+						t.Fatalf("event with seq %d is out of order at index %d", e.Seq, i)
 					}
 					s = meeting.Apply(s, decodeEvent(t, protocol.Message{Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}))
 				}
@@ -98,12 +98,12 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 		fx.cast(people[2], 0)
 		time.Sleep(time.Second)
 		if n := len(eventsOf(first.take(t))); n != 3 {
-			t.Errorf("who was there heard of %d ballots", n)
+			t.Errorf("early subscriber got %d ballots, want 3", n)
 		}
 		got := withoutPresence(late.take(t))
 		all := slices.DeleteFunc(eventsOf(got), func(e protocol.Event) bool { return e.Seq <= got[0].Seq })
 		if len(all) != 1 || all[0].Seq != got[0].Seq+1 {
-			t.Errorf("who came later has %d and got %+v", got[0].Seq, all)
+			t.Errorf("late subscriber at seq %d got %+v, want only the next event", got[0].Seq, all)
 		}
 	})
 }
@@ -117,14 +117,14 @@ func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 		for _, r := range []*fakeSubscriber{voter, other} {
 			r.take(t)
 		}
-		for _, who := range people { // within a moment
+		for _, who := range people { // with no delay between them
 			fx.cast(who, 0)
 			expect(t, "the voter", voter.take(t), "event item/m1/i1 vote.cast")
-			expect(t, "who has not voted", other.take(t), "event item/m1/i1 vote.cast")
+			expect(t, "non-voter", other.take(t), "event item/m1/i1 vote.cast")
 		}
 		time.Sleep(time.Second)
 		expect(t, "the voter, later", withoutPresence(voter.take(t)))
-		expect(t, "who has not voted, later", withoutPresence(other.take(t)))
+		expect(t, "non-voter, later", withoutPresence(other.take(t)))
 	})
 }
 

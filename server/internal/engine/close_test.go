@@ -138,13 +138,13 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 		}
 		done.Wait()
 		if a, n := results.Load(), taken.Load(); a != n {
-			t.Fatalf("%d commands were taken, %d answered", n, a)
+			t.Fatalf("%d commands were accepted, but %d answered", n, a)
 		}
 		fx.open()
 		var c meeting.Content
 		decode(t, fx.view("head", "m1")["item/m1/i1"].Snapshot, &c)
 		if int64(c.Recalls) != results.Load() {
-			t.Fatalf("%d were carried out, %d are there", results.Load(), c.Recalls)
+			t.Fatalf("%d commands were acknowledged, but %d are stored", results.Load(), c.Recalls)
 		}
 		fx.registry.Close()
 	}

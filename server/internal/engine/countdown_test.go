@@ -53,7 +53,7 @@ func TestClockSetDuringAVote(t *testing.T) { // [E4] [Q17]
 					t.Errorf("%s, closed %v after its opening", s.Voting.State, s.Voting.Closed.Sub(s.Voting.Opened))
 				}
 				if d := time.Until(fx.registry.Now()); d != by {
-					t.Errorf("after the vote the room is %v from the machine's clock, not %v", d, by)
+					t.Errorf("clock offset after the vote = %v, want %v", d, by)
 				}
 				fx.clockOffset.Store(-int64(time.Hour))
 				fx.reopen()
@@ -77,7 +77,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 		time.Sleep(time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
-			t.Errorf("%s after a minute", s.Voting.State)
+			t.Errorf("state = %s after a minute, want tallied with one ballot", s.Voting.State)
 		}
 		fx.checkTimeMonotonic()
 	})
@@ -103,7 +103,7 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 		release()
 		for _, r := range []engine.Result{<-first, <-second} {
 			if r.Code != "" && !protocol.IsTransient(r.Code) {
-				t.Errorf("refused for good: %s %s", r.Code, r.What)
+				t.Errorf("got permanent refusal %s %s, want a retryable one", r.Code, r.What)
 			}
 		}
 		fx.cast("head", 0)
@@ -126,9 +126,9 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 		meanwhile func(*fixture)
 		open      time.Duration // after its date
 	}{
-		"as it comes":              {func(*fixture) { time.Sleep(day) }, 0},
-		"the server was off":       {func(fx *fixture) { fx.registry.Close(); time.Sleep(day); fx.open() }, writtenOpinionGrace},
-		"the clock was set beyond": {func(fx *fixture) { fx.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
+		"server keeps running":          {func(*fixture) { time.Sleep(day) }, 0},
+		"the server was off":            {func(fx *fixture) { fx.registry.Close(); time.Sleep(day); fx.open() }, writtenOpinionGrace},
+		"clock jumps past the deadline": {func(fx *fixture) { fx.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, writtenOpinionGrace - time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {

@@ -41,7 +41,7 @@ func TestRefusalsLeakNothing(t *testing.T) { // [H4] [C8]
 				meetingID = "m1"
 			}
 			if got, want := fx.do(c.who, "m1", c.cmd), fx.do(c.who, meetingID, c.sameAs); got.Code != want.Code || got.What != want.What || got.Code == "" {
-				t.Errorf("%s: %s gets %s %q, and where there is nothing %s %q", name, c.who, got.Code, got.What, want.Code, want.What)
+				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q", name, c.who, got.Code, got.What, want.Code, want.What)
 			}
 		}
 		// A user who prepares the meeting gets the real reason.
@@ -69,7 +69,7 @@ func TestHiddenDraftLooksMissing(t *testing.T) { // [H4]
 				t.Errorf("the ink of %s: %v %v", id, ok, err)
 			}
 			if _, ok, err := fx.registry.PageBounds(ctx, "head", id, "i1", "d1"); ok || err != nil {
-				t.Errorf("a sheet of %s: %v %v", id, ok, err)
+				t.Errorf("PageBounds(%s) = %v, %v, want false, nil", id, ok, err)
 			}
 		}
 	})

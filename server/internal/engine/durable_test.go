@@ -163,7 +163,7 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 			{Person: "head", Client: key.Client, Command: "k-other"},
 		} {
 			if got := <-fx.send(other, "m1", meeting.RecallFollowers{Item: "i1"}); got.Code != "" || got.Positions[0].Seq == first.Positions[0].Seq {
-				t.Errorf("%+v is another wish: %+v", other, got)
+				t.Errorf("key %+v: result = %+v, want a new execution", other, got)
 			}
 		}
 	})
@@ -183,9 +183,9 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 		fx.files[hash("c")] = engine.FileInfo{Pages: 1, Bytes: 1}
 		assertEqual(t, "again", <-fx.send(turn, "m1", showPage(2)), refused)
 		assertEqual(t, "again", <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: hash("c"), Name: "c.pdf"}), unknown)
-		fx.mustDo("member", "m1", showPage(2)) // as another command
+		fx.mustDo("member", "m1", showPage(2)) // with a new key it succeeds
 
-		release := fx.log.hold() // and in one batch
+		release := fx.log.hold() // the same within one batch
 		fx.send(fx.key("member"), "m1", showPage(3))
 		synctest.Wait()
 		turn = fx.key("head")

@@ -20,7 +20,7 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 		r := fx.join("member", "item/m1/i1")
 		time.Sleep(10 * engine.IdleCheckInterval)
 		if got := fx.registry.Running(); !slices.Equal(got, []string{"m1"}) {
-			t.Fatalf("running: %q, and somebody follows m1", got)
+			t.Fatalf("Running() = %q, want m1, which has a subscriber", got)
 		}
 		fx.registry.UnsubscribeAll(r)
 		key := fx.key("head")
@@ -31,9 +31,9 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 			t.Fatalf("still in memory: %q", got)
 		}
 		assertEqual(t, "the list", fx.registry.Meetings("desk"), list)
-		assertEqual(t, "what is in it", fx.view("desk", "m1"), before)
+		assertEqual(t, "view", fx.view("desk", "m1"), before)
 		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPage(3)), first)
-		assertEqual(t, "and what is in it then", fx.view("desk", "m1"), before)
+		assertEqual(t, "view after the retry", fx.view("desk", "m1"), before)
 		r = fx.join("member", "item/m1/i1")
 		r.take(t)
 		fx.mustDo("head", "m1", showPage(4))
@@ -49,7 +49,7 @@ func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
 		time.Sleep(3*engine.IdleCheckInterval - time.Second)
 		fx.registry.UnsubscribeAll(r)
 		time.Sleep(time.Minute)
-		assertEqual(t, "he may be back at once", fx.registry.Running(), []string{"m1"})
+		assertEqual(t, "running right after the disconnect", fx.registry.Running(), []string{"m1"})
 		for range 10 {
 			fx.registry.UnsubscribeAll(&fakeSubscriber{who: "head"})
 			time.Sleep(engine.IdleCheckInterval / 4)
@@ -74,12 +74,12 @@ func TestEvictionIsFasterAboveLimit(t *testing.T) {
 		}
 		for i := range many {
 			if v := fx.view("desk", fmt.Sprint("old", i)); len(v) == 0 {
-				t.Fatalf("nothing is left of meeting %d", i)
+				t.Fatalf("meeting %d is empty after eviction", i)
 			}
 		}
 		r.take(t)
 		fx.mustDo("head", "m1", showPage(4))
-		expect(t, "who follows", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
+		expect(t, "subscriber", withoutPresence(r.take(t)), "event item/m1/i1 page.shown")
 	})
 }
 
@@ -178,7 +178,7 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		before := fx.view("desk", "m1")["item/m1/i1"].Seq
 		fx.mustDo("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: hash("b"), Name: "b.pdf"})
 		if now := fx.view("desk", "m1")["item/m1/i1"].Seq; now != before+1 || times < 2 {
-			t.Errorf("the stream went from %d to %d, and the file was looked at %d times", before, now, times)
+			t.Errorf("seq went from %d to %d with %d file lookups, want one event and at least 2 lookups", before, now, times)
 		}
 	})
 }

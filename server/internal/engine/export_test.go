@@ -42,7 +42,7 @@ func (a *MeetingActor) evictNow() (retry bool) {
 	if err != nil || !evictable {
 		return false
 	}
-	a.idle.timer.Reset(0) // now that nobody is asking
+	a.idle.timer.Reset(0) // no request is pending now
 	select {
 	case <-a.done:
 		return false

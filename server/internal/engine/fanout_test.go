@@ -68,7 +68,7 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 		fx.mustDo("head", "m1", showPage(3))
 		r := fx.join("member", "item/m1/i1")
 		if m := takeStreamMessage(t, r); m.Seq != seq+1 {
-			t.Errorf("the stream stands at %d, want %d", m.Seq, seq+1)
+			t.Errorf("seq = %d, want %d", m.Seq, seq+1)
 		}
 	})
 }
@@ -96,10 +96,10 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 			}
 		}
 		if n := fx.log.Appends() - before; n != 2 {
-			t.Errorf("%d writes for what waited together, want 2", n)
+			t.Errorf("got %d writes for the queued commands, want 2", n)
 		}
 		last := fx.view("member", "m1")["item/m1/i1"]
-		for _, r := range all { // and nobody misses anything
+		for _, r := range all { // no subscriber misses an event
 			got := withoutPresence(r.take(t))
 			s, err := meeting.State{}.RestoreItem("i1", got[0].Snapshot)
 			must(t, err)

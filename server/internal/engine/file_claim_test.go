@@ -36,7 +36,7 @@ func TestAttachFilePermissions(t *testing.T) {
 		}
 		// A file of another meeting, or of an item that the user cannot see, is reported as not found.
 		foreign := try("outsider", "m2", attach("x", "o1", "a"), protocol.CodeNotFound)
-		assertEqual(t, "a file that is there, and one that is not", foreign, fx.do("outsider", "m2", attach("x", "o1", "c")))
+		assertEqual(t, "refusals for a hidden and a missing file", foreign, fx.do("outsider", "m2", attach("x", "o1", "c")))
 		try("clerk", "m1", attach("i1", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m2", attach("x", "c1", "b"), protocol.CodeNotFound)
 		try("clerk", "m1", replace("i1", "d1", "b"), protocol.CodeNotFound)

@@ -37,7 +37,7 @@ type faultyLog struct {
 	blocked        chan struct{}
 	killed         bool // if set, snapshots are no longer saved
 	onSave         func([]engine.Snapshot)
-	receiptLookups int  // for receipts
+	receiptLookups int  // calls of Receipt
 	lostReceipts   bool // receipts of no-op commands were lost, because no later write carried them
 }
 

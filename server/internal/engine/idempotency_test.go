@@ -21,8 +21,8 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 	for name, cmds := range map[string][]meeting.Command{
 		"a ballot is cast as it was, then changed":        {vote(0), vote(1)},
 		"an item that is open is opened, then restricted": {open, closed},
-		"a page is turned to where it is, then on":        {showPage(1), showPage(5)},
-		"what is refused, then what allows it":            {meeting.RemoveDocument{Item: "i1", Document: "d1"}, showPage(3)},
+		"the current page is shown again, then another":   {showPage(1), showPage(5)},
+		"a refused command, then a successful one":        {meeting.RemoveDocument{Item: "i1", Document: "d1"}, showPage(3)},
 	} {
 		for how, restart := range map[string]func(*fixture){
 			"": func(*fixture) {}, ", after a restart": (*fixture).reopen, ", after a power cut": (*fixture).crash,
@@ -46,7 +46,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 					before := fx.observe()
 					restart(fx)
 					for i, w := range cmds {
-						assertEqual(t, "given again: "+w.Kind(), <-fx.send(keys[i], "m1", w), results[i])
+						assertEqual(t, "retry of "+w.Kind(), <-fx.send(keys[i], "m1", w), results[i])
 					}
 					assertEqual(t, "the meeting", fx.observe(), before)
 				})
@@ -65,7 +65,7 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 			fx.mustDo("head", "m1", showPage(1))
 		}
 		if n := fx.log.Appends() - before; n != 0 {
-			t.Errorf("%d writes for idle taps", n)
+			t.Errorf("got %d writes for no-op commands, want 0", n)
 		}
 		fx.mustDo("head", "m1", showPage(2))
 		if n := fx.log.Appends() - before; n != 1 {
@@ -75,7 +75,7 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 			fx.mustDo("head", "m1", showPage(2))
 		}
 		if n := fx.log.Appends() - before; n < 2 || n > 5 {
-			t.Errorf("%d writes for 2,000 idle taps", n)
+			t.Errorf("got %d writes for 2,000 no-op commands, want 2 to 5", n)
 		}
 	})
 }
@@ -90,7 +90,7 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 		assertEqual(t, "the first", <-fx.send(first, "m1", showPage(2)), engine.Result{Code: protocol.CodeUnavailable})
 		next := func() engine.Result { return <-fx.sendAfter(first.Command, second, "m1", showPage(5)) }
 		if r := next(); r.Code != protocol.CodeUnavailable {
-			t.Fatalf("it overtook the first: %+v", r)
+			t.Fatalf("second command ran before the first: %+v", r)
 		}
 		if r := <-fx.send(first, "m1", showPage(2)); r.Code != "" {
 			t.Fatalf("the first, again: %+v", r)
@@ -121,7 +121,7 @@ func TestFastPathIsIdempotent(t *testing.T) { // [C4]
 			fx.mustDo("head", "m1", showPage(2+i%2))
 		}
 		if n := fx.log.receiptLookupCount() - before; n != 0 {
-			t.Errorf("the log was asked %d times for 100 new commands", n)
+			t.Errorf("got %d receipt lookups for 100 new commands, want 0", n)
 		}
 		at := fx.view("head", "m1")["item/m1/i1"].Seq
 		release := fx.log.hold()
@@ -153,7 +153,7 @@ func TestRetrySucceedsWhenDiskIsFull(t *testing.T) { // [C4] [C6]
 		first := <-fx.send(old, "m1", meeting.RecallFollowers{Item: "i1"})
 		fx.reopen() // only the log has the receipt
 		fx.log.FailNext(engine.ErrStorageFull)
-		assertEqual(t, "given again", <-fx.send(old, "m1", meeting.RecallFollowers{Item: "i1"}), first)
+		assertEqual(t, "retry", <-fx.send(old, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		fx.log.FailNext(engine.ErrStorageFull)
 		if r := fx.do("head", "m1", meeting.RecallFollowers{Item: "i1"}); r.Code != protocol.CodeStorageFull {
 			t.Errorf("a new one: %+v", r)

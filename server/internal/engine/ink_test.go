@@ -48,8 +48,8 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 		unsubscribed.take(t)
 		res := fx.mustDo("head", "m1", addStroke(t, "s1"))
 		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: "epoch-1", Seq: 1}})
-		expect(t, "who has the document open", withoutPresence(member.take(t)), "event "+layerStream+" stroke.added")
-		expect(t, "who has not", withoutPresence(unsubscribed.take(t)))
+		expect(t, "layer subscriber", withoutPresence(member.take(t)), "event "+layerStream+" stroke.added")
+		expect(t, "subscriber without the layer", withoutPresence(unsubscribed.take(t)))
 		for stream, v := range fx.view("member", "m1") {
 			if strings.Contains(string(v.Snapshot), "s1") {
 				t.Errorf("the stroke is in %s", stream)
@@ -71,22 +71,22 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 		snapshot := here.take(t)[0]
 		chair.take(t)
 		fx.mustDo("head", "m1", hide(true))
-		expect(t, "who has the document open", here.take(t), "event "+layerStream+" layer.hidden")
+		expect(t, "layer subscriber", here.take(t), "event "+layerStream+" layer.hidden")
 		fx.mustDo("head", "m1", addStroke(t, "meanwhile"))
 		fx.mustDo("head", "m1", addStroke(t, "gone"))
 		fx.mustDo("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: []string{"gone"}})
-		expect(t, "and is told no more", here.take(t))
+		expect(t, "layer subscriber while hidden", here.take(t))
 		expect(t, "the chair", chair.take(t), "event "+layerStream+" layer.hidden", "event "+layerStream+" stroke.added",
 			"event "+layerStream+" stroke.added", "event "+layerStream+" strokes.erased")
 		late, back := fx.join("deputy", layerStream), &fakeSubscriber{who: "member"}
 		fx.subscribe(back, protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq})
-		for who, r := range map[string]*fakeSubscriber{"who opens it now": late, "who comes back": back} {
+		for who, r := range map[string]*fakeSubscriber{"new subscriber": late, "resuming subscriber": back} {
 			if m := r.take(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
 				t.Errorf("%s has %s, %s %d", who, m.Snapshot, m.Epoch, m.Seq)
 			}
 		}
 		fx.mustDo("head", "m1", hide(false))
-		for who, r := range map[string]*fakeSubscriber{"who saw it before": here, "who did not": late} {
+		for who, r := range map[string]*fakeSubscriber{"earlier subscriber": here, "subscriber who joined while hidden": late} {
 			shown := r.take(t)
 			expect(t, who, shown, "event "+layerStream+" layer.hidden")
 			// The sequence number is not the next one for either client, so both resubscribe.
@@ -122,7 +122,7 @@ func TestLayerIsForItsAudience(t *testing.T) {
 		open := fx.join("member", "ink/m1/i3/d9")
 		open.take(t)
 		fx.mustDo("clerk", "m1", meeting.RemoveDocument{Item: "i3", Document: "d9"})
-		expect(t, "when the document has gone", open.take(t), "dropped ink/m1/i3/d9 not_found")
+		expect(t, "after the document is removed", open.take(t), "dropped ink/m1/i3/d9 not_found")
 	})
 }
 
@@ -168,9 +168,9 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 		fx.openSitting()
 		far := addStroke(t, "far")
 		far.Stroke.Ink = packPoints(t, ink.Point{X: 700, Y: 10})
-		assertEqual(t, "beside the page", fx.do("head", "m1", far), fx.do("head", "m1", far))
-		assertEqual(t, "beside the page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
-		assertEqual(t, "in pieces", fx.do("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
+		assertEqual(t, "outside the page", fx.do("head", "m1", far), fx.do("head", "m1", far))
+		assertEqual(t, "outside the page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
+		assertEqual(t, "ReplaceStrokes outside the page", fx.do("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
 		far.Stroke.Page = 10
 		assertEqual(t, "on no page", fx.do("head", "m1", far).Code, protocol.CodeInvalid)
 		fx.mustDo("head", "m1", addStroke(t, "near"))
@@ -209,11 +209,11 @@ func TestLiveStrokes(t *testing.T) {
 		if parts != 30 || len(got) > 21 {
 			t.Errorf("%d parts in %d frames", parts, len(got))
 		}
-		assertEqual(t, "who has it not open", takePresence(t, unsubscribed, protocol.PresenceInk), []protocol.Presence(nil))
+		assertEqual(t, "subscriber without the layer", takePresence(t, unsubscribed, protocol.PresenceInk), []protocol.Presence(nil))
 		fx.waitIdle("m1")
 		late := fx.join("member", layerStream)
 		if l := decodeLayer(t, late.take(t)[0]); l.Len() != 0 {
-			t.Error("what was not finished is history")
+			t.Error("unfinished strokes were stored")
 		}
 	})
 }
@@ -235,8 +235,8 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			}
 		}
 		checkFrames("the presenter", head, segment, 1)
-		checkFrames("who does not present", member, segment, 0)
-		checkFrames("who does not follow the layer", stranger, segment, 0)
+		checkFrames("not the presenter", member, segment, 0)
+		checkFrames("not subscribed", stranger, segment, 0)
 		for what, change := range map[string]func(*protocol.LiveStroke){
 			"no ink": func(s *protocol.LiveStroke) { s.Ink = "" }, "no id": func(s *protocol.LiveStroke) { s.ID = "" },
 			"odd tool": func(s *protocol.LiveStroke) { s.Tool = "spray" }, "from": func(s *protocol.LiveStroke) { s.From = -1 },
@@ -248,7 +248,7 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 		}
 		checkFrames("two at once", head, protocol.Presence{Kind: protocol.PresenceInk, Strokes: append(segment.Strokes, segment.Strokes...)}, 0)
 		fx.mustDo("head", "m1", meeting.OpenInk{Item: "i1"})
-		checkFrames("common work", member, segment, 1)
+		checkFrames("layer open to everyone", member, segment, 1)
 		fx.mustDo("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
 		checkFrames("locked", member, segment, 0)
 		checkFrames("locked, the chair", head, segment, 1)
@@ -291,7 +291,7 @@ func TestLaserPointer(t *testing.T) {
 		assertEqual(t, "taken away", take(head, off), []protocol.Presence{off})
 		later := fx.join("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "kept for nobody", takePresence(t, later, protocol.PresenceLaser), []protocol.Presence(nil))
+		assertEqual(t, "later subscriber", takePresence(t, later, protocol.PresenceLaser), []protocol.Presence(nil))
 	})
 }
 
@@ -301,7 +301,7 @@ func TestLaserRejectsNaN(t *testing.T) {
 		head := fx.join("head", "item/m1/i1")
 		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceLaser, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
 		time.Sleep(time.Second)
-		assertEqual(t, "no place at all", takePresence(t, head, protocol.PresenceLaser), []protocol.Presence(nil))
+		assertEqual(t, "NaN coordinate", takePresence(t, head, protocol.PresenceLaser), []protocol.Presence(nil))
 	})
 }
 

@@ -45,7 +45,7 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 			r.take(t)
 		}
 		fx.sendPresence(head, "item/m1/i1", readingPresence(true)) // the presenter follows nobody
-		fx.sendPresence(wall, "item/m1/i1", readingPresence(true)) // and a screen is nobody
+		fx.sendPresence(wall, "item/m1/i1", readingPresence(true)) // projectors are not counted
 		fx.sendPresence(member, "item/m1/i1", readingPresence(false))
 		fx.sendPresence(phone, "item/m1/i1", readingPresence(true)) // one person with two devices
 		fx.sendPresence(deputy, "item/m1/i1", readingPresence(false))
@@ -81,12 +81,12 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		}
 		fx.sendPresence(head, "room", view)
 		fx.sendPresence(head, "meeting/m1", view)
-		fx.sendPresence(head, "item/m1/i3", view)                         // not followed
-		fx.sendPresence(&fakeSubscriber{who: "head"}, "item/m1/i1", view) // nor here
+		fx.sendPresence(head, "item/m1/i3", view)                         // not subscribed
+		fx.sendPresence(&fakeSubscriber{who: "head"}, "item/m1/i1", view) // this connection is not subscribed
 		fx.sendPresence(head, "item/m9/i1", view)                         // no such meeting
 		time.Sleep(time.Second)
-		assertEqual(t, "what is not to be believed", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
-		for i := range 100 { // a finger on the page
+		assertEqual(t, "invalid viewports", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
+		for i := range 100 { // fast scrolling
 			fx.sendPresence(head, "item/m1/i1", with(func(v *protocol.Presence) { v.Top = float64(i) / 100; v.Followers = 99 }))
 		}
 		time.Sleep(time.Second)
@@ -94,8 +94,8 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		assertEqual(t, "only the newest counts", takePresence(t, member, protocol.PresenceView), []protocol.Presence{last})
 		late := fx.join("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "who comes late", takePresence(t, late, protocol.PresenceView), []protocol.Presence{last})
-		assertEqual(t, "who was there is not told again for each who comes", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
+		assertEqual(t, "late subscriber", takePresence(t, late, protocol.PresenceView), []protocol.Presence{last})
+		assertEqual(t, "existing subscriber after another joins", takePresence(t, member, protocol.PresenceView), []protocol.Presence(nil))
 		fx.mustDo("head", "m1", showPage(2))
 		later := fx.join("clerk", "item/m1/i1")
 		time.Sleep(time.Second)
@@ -118,6 +118,6 @@ func TestPresenceStaysInTheAudience(t *testing.T) { // [N2]
 		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceView, Document: "d1", Version: 1, Page: 1, Height: 1})
 		time.Sleep(time.Second)
 		expect(t, "the guest", guest.take(t))
-		assertEqual(t, "the guest's word", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
+		assertEqual(t, "counts after a removed guest's update", takePresence(t, head, protocol.PresenceFollowers), []protocol.Presence(nil))
 	})
 }

@@ -79,7 +79,7 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 				t.Errorf("of the restricted item: %+v", m)
 			}
 			if text := string(m.Snapshot) + string(m.Body); strings.Contains(text, "Kín") || strings.Contains(text, "kin.pdf") || strings.Contains(text, hash("b")) {
-				t.Errorf("it says: %s", text)
+				t.Errorf("message leaks restricted content: %s", text)
 			}
 		}
 		if _, ok, err := fx.registry.MayRead(context.Background(), "left", "m1", "i2", hash("b")); ok || err != nil {
@@ -94,7 +94,7 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 		expect(t, "the wall", got[:1], "dropped item/m1/i3 "+protocol.CodeNotFound)
 		for _, m := range got {
 			if strings.Contains(string(m.Body), "Kín") {
-				t.Errorf("it says: %s", m.Body)
+				t.Errorf("message leaks restricted content: %s", m.Body)
 			}
 		}
 	})

@@ -59,7 +59,7 @@ func TestReplayEqualsLive(t *testing.T) { // [R3] [C4] [C6]
 		for _, g := range all {
 			fx.checkRetryResult(g)
 		}
-		assertEqual(t, "after all was given again", fx.observe(), before)
+		assertEqual(t, "state after retrying all commands", fx.observe(), before)
 	})
 }
 
@@ -74,7 +74,7 @@ type issuedCommand struct {
 func (fx *fixture) checkRetryResult(g issuedCommand) {
 	fx.t.Helper()
 	if len(g.result.Positions) > 0 || !fx.log.hasLostReceipts() {
-		assertEqual(fx.t, "given again", <-fx.send(g.key, g.meeting, g.cmd), g.result)
+		assertEqual(fx.t, "retry", <-fx.send(g.key, g.meeting, g.cmd), g.result)
 	}
 }
 

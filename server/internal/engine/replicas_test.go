@@ -27,7 +27,7 @@ type testClient struct {
 	replica    *replica.Replica
 	conn       *fakeSubscriber
 	results    map[string]string // by command ID; empty while pending
-	needsRetry bool              // something was put off
+	needsRetry bool              // a command failed with a retryable error
 }
 
 func (fx *fixture) newClient(who string) *testClient {
@@ -234,7 +234,7 @@ func settle(fx *fixture, all []*testClient) {
 			return
 		}
 	}
-	fx.t.Error("it does not come to rest")
+	fx.t.Error("clients are still receiving messages after 100 rounds")
 }
 
 func checkConverged(fx *fixture, all []*testClient) {
@@ -285,7 +285,7 @@ func (s *testClient) compare(id string) {
 		snapshot++
 	}
 	if snapshot != len(views) {
-		s.p.t.Errorf("%s: %d streams of %s are held, %d are for him", s.who, snapshot, id, len(views))
+		s.p.t.Errorf("%s: replica has %d streams of %s, want %d", s.who, snapshot, id, len(views))
 	}
 	for _, v := range views {
 		name, _ := protocol.ParseStream(v.Stream)

@@ -119,15 +119,15 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 			subscribe("member", item, "epoch-0", seq+1), subscribe("outsider", item, "epoch-1", seq+1), subscribe("member", item, "epoch-1", seq),
 		} {
 			if m.Epoch == "" && m.Code == "" || renewals > 0 || fx.registry.Epoch().Name() != "epoch-1" {
-				t.Errorf("%+v proves nothing", m)
+				t.Errorf("epoch was renewed by %+v, want no renewal", m)
 			}
 		}
 		m := subscribe("member", item, "epoch-1", seq+1)
 		if m.Snapshot == nil || m.Epoch == "epoch-1" || renewals != 1 {
-			t.Errorf("told %d times, %+v", renewals, m)
+			t.Errorf("got %d renewals, want 1; message %+v", renewals, m)
 		}
 		if other := subscribe("head", item, "epoch-1", seq); other.Snapshot == nil || other.Epoch != m.Epoch {
-			t.Errorf("went on with numbers of the old epoch: %+v", other)
+			t.Errorf("got %+v, want a snapshot in the new epoch", other)
 		}
 		if fx.mustDo("head", "m1", showPage(3)).Positions[0].Epoch != m.Epoch {
 			t.Error("a command was answered in the old epoch")
@@ -135,7 +135,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		// Repeating the request does not renew the epoch again.
 		for range 3 {
 			if again := subscribe("member", item, m.Epoch, seq+99); again.Epoch != m.Epoch || renewals != 1 {
-				t.Errorf("told %d times, %+v", renewals, again)
+				t.Errorf("got %d renewals, want 1; message %+v", renewals, again)
 			}
 		}
 		fx.reopen()
@@ -144,7 +144,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		}
 		subscribe("member", "meeting/m2", m.Epoch, 7)
 		if fx.registry.Epoch().Name() == m.Epoch {
-			t.Error("a meeting is missing, and nothing was noticed")
+			t.Error("epoch was not renewed for a position in a missing meeting")
 		}
 	})
 }
@@ -287,7 +287,7 @@ func TestResumeFrameWeightMatchesEvents(t *testing.T) {
 		r := &fakeSubscriber{who: "member"}
 		fx.subscribe(r, protocol.Position{Stream: "item/m1/i1", Epoch: "epoch-1", Seq: seq + 1})
 		if n := r.frames[0].Weight(); n != 0 {
-			t.Errorf("%d bytes for who has missed nothing", n)
+			t.Errorf("Weight() = %d for an up-to-date subscriber, want 0", n)
 		}
 	})
 }

@@ -43,7 +43,7 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 		expect(t, "joined", r.take(t), "stream room")
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, roster.SetRoomName{Name: "Phòng họp số 1"}))
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false)))
-		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false))) // means nothing
+		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByID("new", false))) // a no-op
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, removePerson("new")))
 		expect(t, "told", r.take(t), "event room room.named", "event room person.set", "event room person.removed")
 		for name, c := range map[string]struct {

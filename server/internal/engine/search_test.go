@@ -108,7 +108,7 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 			{"desk", "hop", engine.MeetingFilter{After: starts, Before: starts.Add(1)}, "m2: meeting |m2: meeting "},
 			{"desk", "hop", engine.MeetingFilter{Before: starts}, "m1: meeting "},
 			{"desk", "hop", engine.MeetingFilter{Unit: query("tai chinh")}, "m1: meeting "},
-			{"guest", "hop", engine.MeetingFilter{Unit: query("tai chinh")}, ""}, // not his item
+			{"guest", "hop", engine.MeetingFilter{Unit: query("tai chinh")}, ""}, // the guest may not see that item
 		} {
 			if got := strings.Join(fx.search(c.who, c.phrase, c.filter), "|"); got != c.want {
 				t.Errorf("%s finds %q in %+v: %q, want %q", c.who, c.phrase, c.filter, got, c.want)

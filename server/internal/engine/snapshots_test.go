@@ -36,11 +36,11 @@ func (d *faultyLog) recordSnapshots(hold chan struct{}) (stored func() []string)
 func TestSnapshotsDoNotBlockCommands(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.reopen() // all are stored
+		fx.reopen() // saves all snapshots
 		hold := make(chan struct{})
 		stored := fx.log.recordSnapshots(hold)
 		for i := range 1100 {
-			fx.mustDo("head", "m1", showPage(2+i%2)) // also while one is being stored
+			fx.mustDo("head", "m1", showPage(2+i%2)) // including while a snapshot is being saved
 		}
 		if got := stored(); len(got) > 0 {
 			t.Errorf("stored %q while the disk is busy", got)
@@ -48,7 +48,7 @@ func TestSnapshotsDoNotBlockCommands(t *testing.T) {
 		close(hold)
 		synctest.Wait()
 		if got := stored(); !slices.Equal(got, []string{"item/m1/i1"}) {
-			t.Errorf("stored %q, and only item/m1/i1 has moved on", got)
+			t.Errorf("saved snapshots = %q, want only item/m1/i1", got)
 		}
 		saved, err := fx.log.Load(context.Background(), "meeting/m1", meeting.ReducerVersion)
 		must(t, err)
@@ -62,7 +62,7 @@ func TestSnapshotsDoNotBlockCommands(t *testing.T) {
 		fx.open()
 		fx.registry.Close()
 		if got := stored(); len(got) > 0 {
-			t.Errorf("stored %q, and nothing has happened", got)
+			t.Errorf("saved snapshots = %q without changes, want none", got)
 		}
 		fx.open()
 	})

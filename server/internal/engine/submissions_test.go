@@ -18,16 +18,16 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		fx.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 300}
 		submit := meeting.Submit{Item: "i2", Submission: "h1", Hash: hash("e"), Name: "to-trinh.docx"}
 		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || fx.registry.MayUpload("member") {
-			t.Errorf("nobody asked him: %+v", r)
+			t.Errorf("unrequested submission: result = %+v, want not_found and no upload permission", r)
 		}
 		fx.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
 		fx.mustDo("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
-		assertEqual(t, "to hand in", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
+		assertEqual(t, "submission requests", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
 		if !fx.registry.MayUpload("member") || fx.registry.MayPrepare("member") || len(fx.registry.Meetings("member")) != 0 {
-			t.Error("he may not upload, or more than that")
+			t.Error("submitter must be allowed to upload, and nothing more")
 		}
 		if r := fx.mustDo("member", "m1", submit); len(r.Positions) != 0 {
-			t.Errorf("he would wait for %+v", r.Positions)
+			t.Errorf("Positions = %+v, want none that the submitter cannot read", r.Positions)
 		}
 		submit.Submission, submit.Hash = "h2", hash("b") // knows the hash but has not uploaded the file
 		if r := fx.do("member", "m1", submit); r.Code != protocol.CodeNotFound || r.What != "hash" {
@@ -50,18 +50,18 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		}
 		fx.mustDo("desk", "m1", meeting.Publish{})
 		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "to-trinh") {
-			t.Errorf("the meeting reads %s", s)
+			t.Errorf("meeting snapshot leaks restricted content: %s", s)
 		}
 		fx.mustDo("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
 		assertEqual(t, "approved", readers(), []string{"desk", "deputy", "member"})
 		fx.mustDo("desk", "m1", meeting.RemoveParticipant{Person: "member"})
 		if len(fx.registry.SubmissionRequests("member")) != 0 || fx.registry.MayUpload("member") {
-			t.Error("who takes part no more still hands in")
+			t.Error("removed participant can still submit")
 		}
 		fx.mustDo("head", "m1", meeting.OpenSitting{})
 		fx.mustDo("head", "m1", meeting.Close{})
 		if len(fx.registry.SubmissionRequests("guest")) != 0 {
-			t.Error("for a closed meeting documents are waited for")
+			t.Error("closed meeting still has submission requests")
 		}
 	})
 }

@@ -43,22 +43,22 @@ func TestChairDisconnects(t *testing.T) {
 		eventSummaries(t, clerk)
 		fx.disconnect(head)
 		time.Sleep(10 * time.Second)
-		head = fx.join("head", "meeting/m1") // changed the access point
+		head = fx.join("head", "meeting/m1") // reconnects after Wi-Fi roaming
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) > 0 {
-			t.Fatalf("a short break is news: %q", all)
+			t.Fatalf("events after a short disconnect = %q, want none", all)
 		}
 		fx.disconnect(head)
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.cut_off" {
-			t.Fatalf("the secretary is told %q", all)
+			t.Fatalf("events = %q, want chair.cut_off", all)
 		}
 		fx.mustDo("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
 		fx.mustDo("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "acting.taken clerk" || all[1] != "item.state_set clerk" {
-			t.Errorf("the log claims what was not so: %q", all)
+			t.Errorf("events = %q, want both in the secretary's own name", all)
 		}
 		fx.join("head", "meeting/m1")
 		fx.mustDo("head", "m1", meeting.AllowActing{Person: "clerk"})
@@ -79,7 +79,7 @@ func TestChairReconnects(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "chair.cut_off" || all[1] != "chair.back" {
-			t.Errorf("told %q", all)
+			t.Errorf("events = %q, want chair.cut_off and chair.back", all)
 		}
 		fx.mustDo("clerk", "m1", meeting.PassChair{To: "deputy"})
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.passed clerk" {
@@ -101,14 +101,14 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 			}
 		}
 		if err := fx.registry.ReassignOrphans(ctx, successor); err != nil || len(fx.registry.Meetings("heir")) != 0 {
-			t.Fatalf("taken from the clerk, who is still there: %v", err)
+			t.Fatalf("meeting was reassigned although it has a secretary (error %v)", err)
 		}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: "clerk"}); err != nil {
 			t.Fatal(err)
 		}
 		fx.reopen() // the server stopped before the reassignment
 		if all := fx.registry.Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
-			t.Fatalf("the heir has %+v", all)
+			t.Fatalf("successor's meetings = %+v, want m1", all)
 		}
 		fx.mustDo("heir", "m1", meeting.Publish{})
 	})
@@ -145,7 +145,7 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 			t.Error("nobody can read the item any more")
 		}
 		if len(fx.registry.Meetings("heir")) != 0 {
-			t.Error("the meeting has a secretary, and goes to another")
+			t.Error("meeting was reassigned although it has a secretary")
 		}
 	})
 }

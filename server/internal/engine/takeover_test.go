@@ -18,24 +18,24 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 		if err := fx.registry.Roster().Do(context.Background(), roster.Actor{Owner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}}); err != nil {
 			t.Fatal(err)
 		}
-		assertEqual(t, "of others", fx.registry.OtherMeetings("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
+		assertEqual(t, "takeover candidates", fx.registry.OtherMeetings("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
 		if r := fx.do("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
 			t.Errorf("a member takes over a draft: %+v", r)
 		}
 		fx.mustDo("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
 		if len(fx.registry.OtherMeetings("outsider")) != 0 || len(fx.registry.Meetings("outsider")) != 1 {
-			t.Error("the meeting is not his now")
+			t.Error("meeting was not taken over")
 		}
 		if s := string(fx.view("outsider", "m1")["meeting/m1"].Snapshot); !strings.Contains(s, "Văn thư") || strings.Contains(s, "Người khác") {
-			t.Errorf("named by himself: %s", s)
+			t.Errorf("client-supplied name was used: %s", s)
 		}
 		fx.mustDo("outsider", "m1", meeting.Publish{})
 		for who, want := range map[string]string{"desk": "outsider", "clerk": "outsider", "outsider": "outsider", "member": ""} {
 			if got := fx.registry.Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
-				t.Errorf("%s is told that it was taken over by %+v", who, got)
+				t.Errorf("%s: unexpected TakenOver %+v", who, got)
 			}
 		}
-		assertEqual(t, "of others, to the desk", fx.registry.OtherMeetings("desk"), []protocol.TakeoverCandidate(nil))
+		assertEqual(t, "takeover candidates of the meeting's secretary", fx.registry.OtherMeetings("desk"), []protocol.TakeoverCandidate(nil))
 	})
 }
 

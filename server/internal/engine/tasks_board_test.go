@@ -22,11 +22,11 @@ func TestDecodeTasksSortsManyRows(t *testing.T) {
 	}
 	for i, x := range all {
 		if want := task.ID(fmt.Sprint(len(rows) - 1 - i)); x.ID != want {
-			t.Fatalf("%s stands where %s should", x.ID, want)
+			t.Fatalf("task ID = %s, want %s", x.ID, want)
 		}
 	}
 	rows[2400].Body = []byte("{")
 	if _, err := engine.DecodeTasks(rows); err == nil || !strings.Contains(err.Error(), "task 2400") {
-		t.Errorf("a damaged line: %v", err)
+		t.Errorf("DecodeTasks error = %v, want one that names task 2400", err)
 	}
 }

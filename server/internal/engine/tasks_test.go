@@ -56,13 +56,13 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		member, head, guest := fx.join("member", "tasks/member"), fx.join("head", "tasks/head"), fx.join("guest", "tasks/guest", "tasks/member")
-		expect(t, "nobody has any", member.take(t), "stream tasks/member")
-		expect(t, "another's are not his", guest.take(t), "stream tasks/guest", "stream tasks/member not_found")
+		expect(t, "empty task list", member.take(t), "stream tasks/member")
+		expect(t, "another person's task stream", guest.take(t), "stream tasks/guest", "stream tasks/member not_found")
 		head.take(t)
 		fx.mustDoTasks("clerk", assignTask("member"))
 		messages := member.take(t)
-		expect(t, "who leads it", messages, "event tasks/member task.given")
-		expect(t, "who gives it", head.take(t), "event tasks/head task.given")
+		expect(t, "assignee", messages, "event tasks/member task.given")
+		expect(t, "assigner", head.take(t), "event tasks/head task.given")
 		expect(t, "nobody else", guest.take(t))
 		if messages[0].By != "clerk" || messages[0].For != "head" {
 			t.Errorf("given by %q for %q", messages[0].By, messages[0].For)
@@ -79,7 +79,7 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 		}
 		got, _ := fx.tasksOf("member").Task("t1")
 		if got.State != task.Confirmed || got.Assignee.Name != "Ủy viên" || got.Assigner.Name != "Chủ tịch" {
-			t.Errorf("he has %+v", got)
+			t.Errorf("task = %+v, want confirmed, with names from the roster", got)
 		}
 	})
 }
@@ -97,7 +97,7 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 		first := fx.doTask(key, report)
 		refused := fx.key("guest")
 		if r := fx.doTask(refused, task.Accept{Ref: t1}); r.Code != protocol.CodeNotFound {
-			t.Errorf("not his: %+v", r)
+			t.Errorf("another person's task: result = %+v, want not_found", r)
 		}
 		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": fx.reopen, "after a crash": fx.crash} {
 			restart()
@@ -111,7 +111,7 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 		}
 		early := engine.TaskCommand{Key: fx.key("member"), Payload: task.Accept{Ref: t1}, After: "unheard"}
 		if r, err := fx.registry.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
-			t.Errorf("it has overtaken another: %+v, %v", r, err)
+			t.Errorf("out-of-order command = %+v, %v, want unavailable", r, err)
 		}
 	})
 }
@@ -130,15 +130,15 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 			cmd  task.Command
 			code string
 		}{
-			"an item that he does not see":  {"clerk", hidden, "not_found"},
-			"in whose name he may not":      {"member", assignTask("guest"), "not_allowed"},
-			"in his own name":               {"member", own, "not_allowed"},
-			"somebody who is not there":     {"clerk", nobody, "not_found"},
-			"a big screen":                  {"clerk", projector, "not_found"},
-			"somebody who is not a person":  {"nobody", own, "not_allowed"},
-			"a meeting that he is not in":   {"outsider", assignTask("guest"), "not_allowed"},
-			"a task that is not there":      {"head", task.Withdraw{Ref: t1, Text: "Thôi"}, "not_found"},
-			"what only the server can know": {"head", task.RemovePerson{Ref: t1, Person: "member"}, "not_found"},
+			"hidden source item":                        {"clerk", hidden, "not_found"},
+			"on behalf of the chair without permission": {"member", assignTask("guest"), "not_allowed"},
+			"in own name without permission":            {"member", own, "not_allowed"},
+			"unknown assignee":                          {"clerk", nobody, "not_found"},
+			"projector as assignee":                     {"clerk", projector, "not_found"},
+			"unknown sender":                            {"nobody", own, "not_allowed"},
+			"sender outside the meeting":                {"outsider", assignTask("guest"), "not_allowed"},
+			"a task that is not there":                  {"head", task.Withdraw{Ref: t1, Text: "Thôi"}, "not_found"},
+			"server-only command":                       {"head", task.RemovePerson{Ref: t1, Person: "member"}, "not_found"},
 		} {
 			if r := fx.doTask(fx.key(c.who), c.cmd); r.Code != c.code {
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
@@ -146,7 +146,7 @@ func TestServerOverridesTaskFacts(t *testing.T) { // [C7] [Z2]
 		}
 		fx.mustDoTasks("clerk", assignTask("member"))
 		if r := fx.doTask(fx.key("member"), file("a")); r.Code != protocol.CodeNotFound {
-			t.Errorf("a file that he only knows the hash of: %+v", r)
+			t.Errorf("file uploaded by someone else: result = %+v, want not_found", r)
 		}
 		fx.files[hash("e")] = engine.FileInfo{Pages: 3, Bytes: 30}
 		fx.mustDoTasks("member", file("e"))
@@ -163,7 +163,7 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 		must(t, fx.registry.Roster().Do(context.Background(), owner, removePerson("member")))
 		synctest.Wait()
 		if got, _ := fx.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
-			t.Errorf("nobody knows that he is gone: %+v", got.Assignee)
+			t.Errorf("assignee = %+v, want RemovedAt set", got.Assignee)
 		}
 		// The server is killed before the tasks are updated.
 		fx.mustDoTasks("head", task.Reassign{Ref: t1, To: task.Party{Person: "guest"}})
@@ -201,7 +201,7 @@ func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 		fx.crash()
 		fx.mustDoTasks("head", task.Withdraw{Ref: t1, Text: "Thôi"})
 		if got, _ := fx.tasksOf("guest").Task("t2"); got.State != task.Withdrawn {
-			t.Errorf("a part has outlived its whole: %+v", got)
+			t.Errorf("subtask = %+v, want it withdrawn with its parent", got)
 		}
 	})
 }

@@ -17,7 +17,7 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 	}{
 		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, true},
 		{poll.Secret, meeting.Posed, meeting.OpenVote{Item: "i", Vote: "v"}, true},
-		{poll.Secret, meeting.Polling, meeting.OpenVote{Item: "i", Vote: "v"}, false}, // it has one: nothing to do
+		{poll.Secret, meeting.Polling, meeting.OpenVote{Item: "i", Vote: "v"}, false}, // already open, with a key
 		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v", Key: "key"}, false},
 		{poll.NamedAfterResult, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "v"}, false},
 		{poll.Secret, meeting.Prepared, meeting.OpenVote{Item: "i", Vote: "none"}, false}, // for Decide to refuse

@@ -29,7 +29,7 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 					t.Fatalf("%s, %s: %t, %v", when, who, ok, err)
 				}
 				if got := slices.Sorted(maps.Keys(s.Times)); !slices.Equal(got, people) {
-					t.Errorf("%s, %s is told when %q voted, want %q", when, who, got, people)
+					t.Errorf("%s, %s sees ballot times of %q, want %q", when, who, got, people)
 				}
 			}
 		}

@@ -118,7 +118,7 @@ func TestVoteEndsByItself(t *testing.T) {
 		time.Sleep(59 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
-			t.Fatalf("%s after 59 seconds", s.Voting.State)
+			t.Fatalf("state = %s after 59 seconds, want polling", s.Voting.State)
 		}
 		time.Sleep(time.Second)
 		synctest.Wait()
@@ -134,7 +134,7 @@ func TestVoteEndsByItself(t *testing.T) {
 		}
 		last := withoutPresence(r.take(t))
 		if n := len(last); n < 2 || !strings.Contains(string(last[n-2].Body), "vote.closed") || last[n-2].By != "" {
-			t.Errorf("the room was told %q", describe(last))
+			t.Errorf("messages = %q, want vote.closed by the server", describe(last))
 		}
 		fx.mustDo("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		if s := fx.voteView("deputy"); s.Result == nil || s.Voting.Choices.Len() != 1 {
@@ -146,7 +146,7 @@ func TestVoteEndsByItself(t *testing.T) {
 
 // The deadline keeps running while the server is down, and the vote ends without any client connecting.
 func TestVoteEndsAfterARestart(t *testing.T) {
-	for name, away := range map[string]time.Duration{"in time": 10 * time.Second, "over it": time.Hour} {
+	for name, away := range map[string]time.Duration{"before the deadline": 10 * time.Second, "past the deadline": time.Hour} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.openSitting()
@@ -160,7 +160,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 					time.Sleep(time.Minute - away - time.Second)
 					synctest.Wait()
 					if fx.log.Appends() != before {
-						t.Fatal("it ended early")
+						t.Fatal("vote ended early")
 					}
 				}
 				time.Sleep(9 * time.Second)
@@ -171,7 +171,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
 				if fx.log.Appends() == before {
-					t.Fatal("nothing ended it")
+					t.Fatal("vote did not end")
 				}
 				if s := fx.voteView("head"); s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil {
 					t.Errorf("%+v", s.Voting)
@@ -189,13 +189,13 @@ func TestExtendedVoteEndsLater(t *testing.T) {
 		time.Sleep(119 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
-			t.Fatal("it ended at its old time")
+			t.Fatal("vote ended at its original deadline")
 		}
 		fx.mustDo("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
 		time.Sleep(24 * time.Hour)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
-			t.Error("it ended without a limit")
+			t.Error("vote without a deadline ended")
 		}
 	})
 }
@@ -221,7 +221,7 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
-			t.Errorf("%s with everybody there", s.Voting.State)
+			t.Errorf("state = %s with all voters connected, want tallied", s.Voting.State)
 		}
 	})
 }
@@ -236,7 +236,7 @@ func TestVoteEndIsRetriedAfterFullDisk(t *testing.T) {
 		time.Sleep(61 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
-			t.Fatalf("%s, and nothing of it is kept", s.Voting.State)
+			t.Fatalf("state = %s although the write failed, want polling", s.Voting.State)
 		}
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
@@ -261,7 +261,7 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
-			t.Fatalf("%s of a broken box", s.Voting.State)
+			t.Fatalf("state = %s while the ballot box fails, want closed", s.Voting.State)
 		}
 		fx.crash() // it goes on after a restart
 		fx.box.fail(false)
@@ -276,7 +276,7 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		}
 		for stream, v := range fx.view("head", "m1") {
 			if text := string(v.Snapshot); strings.Contains(text, "0700000000") || strings.Contains(text, `"cast":`) {
-				t.Errorf("%s tells too early: %s", stream, text)
+				t.Errorf("%s reveals the result before the announcement: %s", stream, text)
 			}
 		}
 		fx.checkSameAfterRestart(fx.reopen)
@@ -324,7 +324,7 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 					fx.mustDo(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 				}
 				fx.box.put(listedBallot(1, 0))
-				fx.box.fail(true) // this does not reflect ballots in flight
+				fx.box.fail(true) // a failed count must not end the wait
 				fx.mustDo("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				time.Sleep(2 * time.Second)
 				fx.box.fail(false)
@@ -333,7 +333,7 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 				time.Sleep(2 * time.Second)
 				synctest.Wait()
 				if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
-					t.Fatalf("%s with a ballot on its way", s.Voting.State)
+					t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
 				}
 				fx.box.put(listedBallot(3, 0))
 				time.Sleep(time.Second)
@@ -363,7 +363,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 		fx.mustDo("member", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		castBallot(2) // one is still on its way
 		if s := fx.voteView("head"); s.Voting.State != meeting.Polling {
-			t.Fatalf("%s with a ballot on its way", s.Voting.State)
+			t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
 		}
 		castBallot(3)
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedAllVoted || s.Result.For != 3 {
@@ -431,7 +431,7 @@ func TestSealedStreamCannotBeAskedFor(t *testing.T) {
 			}
 		}
 		if res := fx.do("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}); len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
-			t.Errorf("the client is to wait for %v", res.Positions)
+			t.Errorf("Positions = %v, want one stream that is not sealed", res.Positions)
 		}
 	})
 }

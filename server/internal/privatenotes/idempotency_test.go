@@ -70,7 +70,7 @@ func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 		return err
 	}
 	if err := savePage("k2", "k1", 9); !errors.Is(err, privatenotes.ErrOutOfOrder) {
-		t.Fatalf("it overtook the first: %v", err)
+		t.Fatalf("Submit error = %v, want ErrOutOfOrder", err)
 	}
 	if err := errors.Join(savePage("k1", "", 5), savePage("k2", "k1", 9)); err != nil || lastPage(t, s, "d") != 9 {
 		t.Errorf("%v, last read at %d", err, lastPage(t, s, "d"))

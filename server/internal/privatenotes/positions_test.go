@@ -69,7 +69,7 @@ func TestPositionsAreCompacted(t *testing.T) {
 	subscribe(t, s, r, protocol.Position{})
 	savePosition(t, s, "one more", "d0", 499)
 	if received := r.take(); len(received) != 1 || received[0].Seq != turns+26+1 {
-		t.Errorf("told %+v", received)
+		t.Errorf("messages = %+v, want one event with the next seq", received)
 	}
 }
 

@@ -94,7 +94,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := r.take(); len(got) != 0 {
-		t.Errorf("told: %+v", got)
+		t.Errorf("unexpected messages %+v", got)
 	}
 	store.FailNext(privatenotes.ErrConflict)
 	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, privatenotes.ErrConflict) {
@@ -104,7 +104,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := r.take(); len(got) != 1 || got[0].Seq != 1 {
-		t.Errorf("told: %+v", got)
+		t.Errorf("unexpected messages %+v", got)
 	}
 }
 
@@ -164,7 +164,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	}
 	for from, wantSnapshot := range map[int]bool{1: true, last - 10: false} {
 		m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // small test value
-		if (len(m.Snapshot) > 0) != wantSnapshot || int(m.Seq) != last {                                       //nolint:gosec // as above
+		if (len(m.Snapshot) > 0) != wantSnapshot || int(m.Seq) != last {                                       //nolint:gosec // small test value
 			t.Errorf("from %d: %d events to %d of %d, snapshot of %d bytes", from, len(m.Events), m.Seq, last, len(m.Snapshot))
 		}
 	}
@@ -191,7 +191,7 @@ func TestCommandsAreIdempotent(t *testing.T) {
 			t.Errorf("%s: %+v, %v", name, again, err)
 		}
 		if got, err := s.Notes(t.Context(), "an", "m1"); err != nil || len(got.LayerIDs()) != 0 {
-			t.Errorf("%s: %v is back, %v", name, got.LayerIDs(), err)
+			t.Errorf("%s: erased layers %v reappeared (error %v)", name, got.LayerIDs(), err)
 		}
 	}
 }
@@ -209,7 +209,7 @@ func TestUnsubscribe(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(disconnected.take())+len(unsubscribed.take()) != 0 || len(stays.take()) != 1 {
-		t.Error("told the wrong devices")
+		t.Error("event went to the wrong subscribers")
 	}
 	for _, stream := range []string{"person/none", "meeting/m1", "nonsense"} {
 		r := &fakeSubscriber{person: "an"}
@@ -246,7 +246,7 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 	}
 	all := append(subscribeAll("a"), subscribeAll("a")...)
 	if loads != people {
-		t.Fatalf("%d books were read for %d people who stay", loads, people)
+		t.Fatalf("got %d loads for %d subscribed people, want one each", loads, people)
 	}
 	for _, r := range all {
 		s.UnsubscribeAll(r)
@@ -254,7 +254,7 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 	subscribeAll("b")
 	loads = 0
 	if subscribeAll("a"); loads < people*3/4 {
-		t.Errorf("%d books of those who had left were still held", people-loads)
+		t.Errorf("%d notebooks without subscribers were not evicted", people-loads)
 	}
 }
 

@@ -39,8 +39,8 @@ var contentRoutes = []struct {
 	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/tile", "?width=3200&x=0&y=0", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/tasks/{task}/documents/{hash}/pages/{page}/text", "", "", [5]int{200, 404, 404, 404, 401}},
 	{"GET /v1/meetings/{meeting}/search", "?q=trang&hash={hash}", "", [5]int{200, 404, 404, 404, 401}},
-	{"GET /v1/meetings/{meeting}/search", "?q=trang", "", [5]int{200, 200, 404, 404, 401}}, // of what is his
-	{"GET /read/{meeting}", "", "", [5]int{200, 200, 404, 404, 200}},                       // nobody is asked to sign in
+	{"GET /v1/meetings/{meeting}/search", "?q=trang", "", [5]int{200, 200, 404, 404, 401}}, // only the items that the user may see
+	{"GET /read/{meeting}", "", "", [5]int{200, 200, 404, 404, 200}},                       // anonymous users get the sign-in page
 	{"GET /read/{meeting}/now", "", "", [5]int{200, 200, 404, 404, 200}},
 	{"GET /read/{meeting}/{item}/{hash}", "", "", [5]int{200, 404, 404, 404, 200}},
 	{"GET /v1/meetings/{meeting}", "", "", [5]int{200, 200, 404, 404, 401}},
@@ -93,10 +93,10 @@ func TestDocumentAccess(t *testing.T) {
 				t.Errorf("%s%s by %q: %d, want %d, %v", c.route, c.query, who, resp.StatusCode, c.want[i], err)
 			}
 			if resp.Header.Get("Cache-Control") != "no-store" {
-				t.Errorf("%s by %q: a browser may keep it: %s", c.route, who, resp.Header.Get("Cache-Control"))
+				t.Errorf("%s by %q: Cache-Control = %s, want no-store", c.route, who, resp.Header.Get("Cache-Control"))
 			}
 			if i > 0 && (strings.Contains(string(data), hash) || strings.Contains(string(data), "bao-cao")) {
-				t.Errorf("%s%s tells %q of the document: %.300s", c.route, c.query, who, data)
+				t.Errorf("%s%s reveals the document to %q: %.300s", c.route, c.query, who, data)
 			}
 		}
 	}
@@ -130,7 +130,7 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 		Metrics() http.Handler
 	})
 	if !ok {
-		t.Fatal("the door has no figures")
+		t.Fatal("handler has no Metrics method")
 	}
 	scrape := func(h http.Handler, from string, header http.Header) int {
 		req := httptest.NewRequestWithContext(t.Context(), "GET", "https://[::1]/metrics", nil)
@@ -150,7 +150,7 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 	}
 	for _, header := range []string{"X-Forwarded-For", "Forwarded", "Via", "X-Real-Ip", "X-Forwarded-Proto"} {
 		if got := scrape(handler, "127.0.0.1:4000", http.Header{header: {"192.168.1.20"}}); got != 404 {
-			t.Errorf("passed on with %s: %d", header, got)
+			t.Errorf("proxied with %s: status = %d, want 404", header, got)
 		}
 	}
 	if got := scrape(handler.Metrics(), "192.168.1.20:4000", nil); got != 200 {

@@ -124,7 +124,7 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 		t.Errorf("on the third: %s", got)
 	}
 	if got := where(open); got != "" {
-		t.Errorf("on the first, what came later: %s", got)
+		t.Errorf("strokes on version 1 = %s, want none from later versions", got)
 	}
 
 	var m reanchor.Map

@@ -83,7 +83,7 @@ func TestCertificateUpload(t *testing.T) {
 	socket := d.connect()
 	b := newNoScriptBrowser(t, r)
 	if _, page := b.open("/certificate"); !strings.Contains(page, `name="then" value="/certificate"`) {
-		t.Fatalf("who comes without signing in: %s", page)
+		t.Fatalf("anonymous user did not get the sign-in page: %s", page)
 	}
 	status, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/certificate"}}, b.base)
 	if status != http.StatusOK || !strings.Contains(page, `enctype="multipart/form-data"`) {
@@ -108,7 +108,7 @@ func TestCertificateUpload(t *testing.T) {
 		return err
 	}
 	if trusted() == nil {
-		t.Fatal("trusted before it was given")
+		t.Fatal("certificate is trusted before the upload")
 	}
 	if status, page = b.sendFiles("/certificate", files); status != http.StatusOK || !strings.Contains(page, `role="status"`) || !strings.Contains(page, "https://localhost:") ||
 		!strings.Contains(page, "CA của tỉnh") || strings.Contains(page, `class="wrong"`) {
@@ -118,7 +118,7 @@ func TestCertificateUpload(t *testing.T) {
 		t.Errorf("a browser: %v", err)
 	}
 	if first, _, _ := strings.Cut(page, `action="/certificate/drop"`); strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
-		t.Error("one tap removes it")
+		t.Error("remove button is not inside a details element")
 	}
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{{Stream: protocol.RoomStream}}})
 	socket.readUntil(protocol.TypeStream)
@@ -126,7 +126,7 @@ func TestCertificateUpload(t *testing.T) {
 		t.Errorf("removed: %s", page)
 	}
 
-	// One that ends soon is said to, and a name that nobody finds.
+	// The page warns of a certificate that expires soon, and of a name that does not resolve.
 	_, files = issueCertificate(t, "phonghop.invalid", time.Now().Add(12*time.Hour))
 	if _, page = b.sendFiles("/certificate", files); strings.Count(page, `class="wrong"`) != 2 || !strings.Contains(page, "phonghop.invalid → 127.0.0.1") {
 		t.Errorf("ends soon: %s", page)
@@ -146,10 +146,10 @@ func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 	plain := newNoScriptBrowser(t, r)
 	plain.base = s.URL
 	if _, page := plain.open("/help"); !strings.Contains(page, `class="open"`) || strings.Contains(page, `href="/certificate"`) {
-		t.Error("without encryption people are sent where they are refused")
+		t.Error("plain HTTP help page lacks the warning or links to /certificate")
 	}
 	if _, page := plain.open("/certificate"); !strings.Contains(page, "https://") || strings.Contains(page, `name="pin"`) {
-		t.Errorf("a PIN is asked for in vain: %s", page)
+		t.Errorf("plain HTTP page asks for a PIN: %s", page)
 	}
 	b.signIn(servertest.Delegate)
 	_, files := issueCertificate(t, "localhost", time.Now().AddDate(1, 0, 0))

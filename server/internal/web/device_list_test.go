@@ -37,7 +37,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	chair.expectError("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
 	all := admin.allDevices()
 	if len(all) != 3 || all[0].Person != servertest.Chair {
-		t.Fatalf("who is connected does not come first: %+v", all)
+		t.Fatalf("devices = %+v, want 3 with the connected one first", all)
 	}
 	if c := all[0]; !c.Online || c.Program == "" || c.Documents != 14 || c.Ready != 11 || c.Seen.IsZero() {
 		t.Errorf("%+v", c)
@@ -46,7 +46,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 		t.Errorf("%+v", d)
 	}
 	if !deviceOf(t, all, servertest.Secretary).Current {
-		t.Error("the device in hand is not told from the others")
+		t.Error("caller's device is not marked as current")
 	}
 	delegate.expectError("GET", "/v1/devices", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 

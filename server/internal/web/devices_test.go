@@ -47,13 +47,13 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	}
 	lost.expectWipe(protocol.WipeAll)
 	if other.call("GET", "/v1/me", nil, nil) != http.StatusOK {
-		t.Error("his other device was signed out")
+		t.Error("the person's other device was signed out")
 	}
 	if all = admin.devicesOf(servertest.Chair); len(all) != 2 || all[1].Wipe != protocol.WipeAll {
 		t.Errorf("%+v", all)
 	}
 	if status := lost.call("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
-		t.Errorf("it says that it has wiped: %d", status)
+		t.Errorf("confirming the wipe: status = %d, want 204", status)
 	}
 	lost.expectWipe("")
 	if all = admin.devicesOf(servertest.Chair); len(all) != 1 {
@@ -69,7 +69,7 @@ func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	r := servertest.New(t)
 	admin, chair, delegate := signedIn(t, r, servertest.Secretary), signedIn(t, r, servertest.Chair), signedIn(t, r, servertest.Delegate)
 	if admin.call("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
-		t.Error("PIN by the desk")
+		t.Error("administrator cannot set the PIN")
 	}
 	chair.expectWipe(protocol.WipeSynced)
 	r.AccountStore().FailNext(http.ErrAbortHandler) // the person is removed, but their sessions still exist

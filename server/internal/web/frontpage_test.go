@@ -23,7 +23,7 @@ func TestServerWithoutBrowserClient(t *testing.T) {
 	resp := d.do("GET", "/", nil, nil)
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusFound || resp.Header.Get("Location") != "/join" {
-		t.Errorf("the front: %d to %q", resp.StatusCode, resp.Header.Get("Location"))
+		t.Errorf("GET /: got %d to %q, want 302 to /join", resp.StatusCode, resp.Header.Get("Location"))
 	}
 	for language, want := range map[string]string{"vi": "trình duyệt", "en-GB": "no browser client; build it with: make browser"} {
 		resp = d.do("GET", "/join", nil, map[string]string{"Accept-Language": language})

@@ -95,7 +95,7 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 			return
 		}
 	}
-	t.Error("ten wrong PINs in a row were all looked at")
+	t.Error("ten wrong PINs in a row were not rate limited")
 }
 
 func TestCookie(t *testing.T) {
@@ -169,10 +169,10 @@ func TestPeople(t *testing.T) {
 		t.Error("the session in which the PIN was changed has ended")
 	}
 	if admin.call("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
-		t.Error("PIN by the desk")
+		t.Error("administrator cannot set the PIN")
 	}
 	if code := s.waitForClose(); code != protocol.CloseSignIn {
-		t.Errorf("socket after the PIN was set anew: %d", code)
+		t.Errorf("close code after a PIN reset = %d, want CloseSignIn", code)
 	}
 }
 
@@ -190,7 +190,7 @@ func TestRemovedPersonIsOutAtOnce(t *testing.T) { // [G5]
 	}
 	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
 	if admin.call("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
-		t.Error("the same wish again")
+		t.Error("repeated removal failed")
 	}
 	delegate.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
 }

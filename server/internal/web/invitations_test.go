@@ -58,7 +58,7 @@ func sendNow(t *testing.T, d *device, body protocol.SendInvitations) (out protoc
 			t.Fatal(status)
 		}
 	}
-	t.Fatalf("letters do not leave: %+v", out)
+	t.Fatalf("emails are still queued: %+v", out)
 	return out
 }
 
@@ -88,9 +88,9 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 		t.Errorf("%s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	sendNow(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
-	sendNow(t, d, protocol.SendInvitations{ID: "s2"}) // somebody is impatient
+	sendNow(t, d, protocol.SendInvitations{ID: "s2"}) // a second request sends nothing new
 	if n := len(r.Mail.Messages()); n != 1 {
-		t.Errorf("%d letters came", n)
+		t.Errorf("unexpected number of emails: %d", n)
 	}
 
 	d.call("PUT", "/v1/people/delegate/contact", roster.Contact{Mail: "ngan.luu@hailam.gov.vn"}, nil)
@@ -122,7 +122,7 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 		t.Errorf("withdrawn: %s, %+v", formatDeliveryStates(got), got)
 	}
 	if n := len(r.Mail.Messages()); n != 5 {
-		t.Errorf("%d letters came", n)
+		t.Errorf("unexpected number of emails: %d", n)
 	}
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}}, http.StatusBadRequest, protocol.CodeInvalid)
 }

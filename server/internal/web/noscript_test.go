@@ -98,10 +98,10 @@ func TestReadingWithoutScripts(t *testing.T) {
 
 	status, page := b.open("/read")
 	if status != http.StatusOK || !strings.Contains(page, `action="/read/sign-in"`) || !strings.Contains(page, `value="delegate"`) {
-		t.Fatalf("the door: %d %s", status, page)
+		t.Fatalf("sign-in page: %d %s", status, page)
 	}
 	if strings.Contains(page, `value="`+servertest.Screen+`"`) {
-		t.Error("the big screen is offered as a person")
+		t.Error("sign-in page lists the projector")
 	}
 	if status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.base); status != http.StatusUnauthorized ||
 		!strings.Contains(page, `role="alert"`) || !strings.Contains(page, `value="delegate" selected`) {
@@ -163,7 +163,7 @@ func TestNoScriptPagesRespectAudience(t *testing.T) {
 	b.signIn(servertest.Delegate)
 	for _, path := range []string{base, base + "/closed/" + closed, base + "/open/" + closed} {
 		if status, page := b.open(path); strings.Contains(page, "Nhân sự") || strings.Contains(page, "Tờ trình") || status == http.StatusOK && path != base {
-			t.Errorf("%s: %d shows a delegate what is closed", path, status)
+			t.Errorf("%s: %d shows a restricted item to a delegate", path, status)
 		}
 	}
 }
@@ -235,7 +235,7 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 				t.Errorf("%s: %s", path, page)
 			}
 			if path == "/help" && agent != "" && strings.Index(page, `id="ipad"`) > strings.Index(page, `id="android"`) {
-				t.Error("an iPad reads of others first")
+				t.Error("help page does not list the iPad steps first")
 			}
 		}
 	}

@@ -136,13 +136,13 @@ func TestNotesAreRefused(t *testing.T) {
 		cmd    meeting.Command
 		code   string
 	}{
-		"no such page":       {myNotes, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
-		"another command":    {myNotes, meeting.Publish{}, string(meeting.UnknownKind)},
-		"no such meeting":    {"person/none", noteStroke(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
-		"a restricted item":  {myNotes, noteStroke(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
-		"an unknown item":    {myNotes, noteStroke(t, "none", "d2", "s2", 99), ""},
-		"the shared layer":   {"ink/" + theMeeting + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
-		"no name of an item": {myNotes, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
+		"no such page":      {myNotes, noteStroke(t, "open", "d1", "s1", 21), protocol.CodeInvalid},
+		"another command":   {myNotes, meeting.Publish{}, string(meeting.UnknownKind)},
+		"no such meeting":   {"person/none", noteStroke(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
+		"a restricted item": {myNotes, noteStroke(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
+		"an unknown item":   {myNotes, noteStroke(t, "none", "d2", "s2", 99), ""},
+		"the shared layer":  {"ink/" + theMeeting + "/open/d1", noteStroke(t, "open", "d1", "s1", 1), string(meeting.BadState)},
+		"invalid item ID":   {myNotes, noteStroke(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
 	} {
 		m := s.command(c.stream, strings.ReplaceAll(name, " ", "-"), c.cmd)
 		if m.Code != c.code {
@@ -166,7 +166,7 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	s.command(myNotes, "k1", noteStroke(t, "open", "d1", "s1", 2))
 	secretary.command(theMeeting, meeting.RemoveParticipant{Person: servertest.Delegate})
 	if m := s.command(myNotes, "k2", noteStroke(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeDone {
-		t.Errorf("what was written offline meanwhile: %+v", m)
+		t.Errorf("note after removal from the meeting: got %+v, want done", m)
 	}
 	if s := restoreNotes(t, d.connect(protocol.Position{Stream: myNotes}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")

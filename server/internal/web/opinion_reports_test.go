@@ -57,7 +57,7 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	h.secretary.pdf(of + "?form=forms")
 	answered, silent := h.secretary.pdf(own(0)), h.secretary.pdf(own(2))
 	if !bytes.Equal(answered, h.members[0].pdf(own(0))) || bytes.Equal(answered, silent) {
-		t.Error("the desk's form is not the person's own")
+		t.Error("secretary's copy of the form differs from the voter's")
 	}
 	h.members[1].expectError("GET", of, nil, 409, string(meeting.BadState))
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)

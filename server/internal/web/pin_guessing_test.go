@@ -46,7 +46,7 @@ func TestOwnPINBuysNoGuessesAtAnother(t *testing.T) { // [G4]
 		t.Errorf("the sign-in log has no warning: %+v", got)
 	}
 	if got := admin.rawGet("/v1/meetings"); !bytes.Contains(got, []byte(`"guessed":["chair"]`)) {
-		t.Errorf("the desk is not warned: %s", got)
+		t.Errorf("administrator gets no guessing alert: %s", got)
 	}
 	if got := signedIn(t, r, servertest.Delegate).rawGet("/v1/meetings"); bytes.Contains(got, []byte("guess")) {
 		t.Errorf("a delegate is warned: %s", got)

@@ -16,7 +16,7 @@ func TestPINHandouts(t *testing.T) { // [H26]
 	signedIn(t, r, servertest.Chair).expectError("POST", "/v1/slips", one, http.StatusForbidden, protocol.CodeNotAllowed)
 	d := signedIn(t, r, servertest.Secretary)
 	if got := d.call("POST", "/v1/slips", one, nil); got != http.StatusOK {
-		t.Errorf("a paper of one: %d", got)
+		t.Errorf("one handout: status = %d, want 200", got)
 	}
 	many := one
 	many.Handouts = make([]protocol.PINHandout, protocol.MaxPINHandouts+1)

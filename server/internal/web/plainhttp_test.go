@@ -25,7 +25,7 @@ func servePlainHTTPAs(t *testing.T, r *servertest.Room, person string) (*httptes
 	t.Helper()
 	handler, ok := r.Handler().(interface{ PlainHTTPHandler() http.Handler })
 	if !ok {
-		t.Fatal("the door has no side without encryption")
+		t.Fatal("handler has no PlainHTTPHandler method")
 	}
 	s := httptest.NewServer(handler.PlainHTTPHandler())
 	t.Cleanup(s.Close)
@@ -71,7 +71,7 @@ func TestPlainHTTPCookie(t *testing.T) {
 	r := servertest.New(t)
 	s, c := servePlainHTTP(t, r)
 	if c.Secure || strings.HasPrefix(c.Name, "__Host-") || strings.HasPrefix(c.Name, "__Secure-") {
-		t.Errorf("no browser would keep %v", c)
+		t.Errorf("cookie %v needs TLS, so browsers would drop it", c)
 	}
 	if !c.HttpOnly || c.SameSite != http.SameSiteStrictMode {
 		t.Errorf("%v is open to scripts or other sites", c)
@@ -91,7 +91,7 @@ func TestPlainHTTPCookie(t *testing.T) {
 		t.Errorf("the cookie in the clear at the encrypted port: %d", resp.StatusCode)
 	}
 	if resp := plainHTTPRequest(t, "GET", s.URL+"/join", nil, nil); resp.Header.Get("Strict-Transport-Security") != "" {
-		t.Error("a browser would never come again without encryption")
+		t.Error("plain HTTP response has an HSTS header")
 	}
 }
 
@@ -142,7 +142,7 @@ func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	}
 	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/slips", body, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL, "Content-Type": "application/json"})
 	if resp.StatusCode != http.StatusForbidden {
-		t.Errorf("slips of PINs in the clear: %d", resp.StatusCode)
+		t.Errorf("PIN handouts over plain HTTP: status = %d, want 403", resp.StatusCode)
 	}
 }
 

@@ -39,7 +39,7 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	d.command(theMeeting, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
 	for name, e := range map[string]*editor{"invitation": invitation, "minutes": minutes} {
 		if strings.Contains(e.exportedXML(), "ông Y") {
-			t.Errorf("the %s for all has it", name)
+			t.Errorf("public %s contains the restricted edit", name)
 		}
 	}
 	otherEditor := newEditor(other, "minutes")
@@ -51,7 +51,7 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	otherEditor.mustWrite("kind", "BIÊN BẢN PHIÊN HỌP")
 	d.command(theMeeting, meeting.SetAudience{ID: "a"})
 	if text := minutes.exportedXML(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
-		t.Error("it is lost")
+		t.Error("edits are missing after the item became public again")
 	}
 }
 
@@ -65,11 +65,11 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 	d.command(theMeeting, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
 	e := newEditor(d, "notice")
 	if got := e.passage("item a/text.1").Text + e.passage("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
-		t.Errorf("it says %q", got)
+		t.Errorf("text = %q, want the edit on the moved paragraph", got)
 	}
 	e.mustWrite("item a/text.2", "Giao Sở Xây dựng.")
 	if len(e.current.Orphaned) > 0 {
-		t.Errorf("what was taken back is there: %v", e.current.Orphaned)
+		t.Errorf("Orphaned = %v after the edit was reverted, want none", e.current.Orphaned)
 	}
 }
 
@@ -89,6 +89,6 @@ func TestChairCannotReadEditedNotes(t *testing.T) {
 		t.Fatal("it was not changed")
 	}
 	if otherEditor := newEditor(chair, "minutes"); len(otherEditor.current.Orphaned) > 0 || strings.Contains(otherEditor.exportedXML(), "2027") {
-		t.Errorf("he reads them: %v", otherEditor.current.Orphaned)
+		t.Errorf("chair can read the edited notes: %v", otherEditor.current.Orphaned)
 	}
 }

@@ -86,7 +86,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 		}
 	}
 	if status := second.write(place, "Địa điểm: Hội trường."); status != http.StatusConflict {
-		t.Errorf("over another's words: %d", status)
+		t.Errorf("stale edit: status = %d, want 409", status)
 	}
 	second.load()
 	if p := second.passage(place); p.Text != "Địa điểm: Phòng khánh tiết." || p.By != "Trần Thu Vân" || p.At.IsZero() || p.SourceChanged {
@@ -96,10 +96,10 @@ func TestEditGeneratedDocument(t *testing.T) {
 		t.Errorf("written and added: %d, %d", a, b)
 	}
 	if status := second.write("item a/nothing.0", "x"); status != http.StatusNotFound {
-		t.Errorf("where nothing is: %d", status)
+		t.Errorf("unknown passage: status = %d, want 404", status)
 	}
 	if text := first.exportedXML(); !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
-		t.Error("the file has other words")
+		t.Error("exported file does not match the edits")
 	}
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
 	d.command(theMeeting, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
@@ -114,7 +114,7 @@ func TestEditGeneratedDocument(t *testing.T) {
 	}
 	var next protocol.ReportText
 	if status := d.call("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Undo: true}, &next); status != http.StatusOK {
-		t.Errorf("the meeting's words again: %d", status)
+		t.Errorf("undo: status = %d, want 200", status)
 	}
 	next = protocol.ReportText{}
 	d.call("PUT", first.path, protocol.PassageChange{ID: room, Undo: true}, &next)

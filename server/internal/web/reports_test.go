@@ -43,7 +43,7 @@ func TestMeetingDocuments(t *testing.T) { // [H31]
 	chair.command(theMeeting, meeting.OpenSitting{})
 	for _, name := range protocol.ReportKinds() {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
-			t.Errorf("%s begins with %q, or is another one the second time", name, data[:min(8, len(data))])
+			t.Errorf("%s begins with %q, or differs between two requests", name, data[:min(8, len(data))])
 		}
 	}
 	if bytes.Equal(get("minutes.docx?item=a"), get("minutes.docx")) {
@@ -73,7 +73,7 @@ func checkCustomTemplate(t *testing.T, d *device, path string) {
 	d.expectError("GET", path+"minutes.docx?own", nil, http.StatusNotFound, protocol.CodeNotFound)
 	for _, said := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
 		if status, text := saveTemplate(said); status != http.StatusNoContent {
-			t.Fatalf("the own form: %d, %s", status, text)
+			t.Fatalf("saving the template: status = %d, %s, want 204", status, text)
 		}
 	}
 	if status, text := saveTemplate("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {

@@ -25,7 +25,7 @@ import (
 const (
 	meetingSecretary  = "clerk"  // a secretary of the meeting, not of the room
 	outsideAdmin      = "keeper" // a room administrator who is not in the meeting
-	formerParticipant = "former" // was taken off the meeting
+	formerParticipant = "former" // removed from the meeting
 	removedPerson     = "gone"   // removed from the room
 	outsideProjector  = "wall"   // a projector that is not in the meeting
 	anonymous         = ""       // has not signed in
@@ -213,7 +213,7 @@ var table = []routeCase{
 	{"GET " + documentPath + "/pages/{page}", "H20", allowItemViewers, ""},
 	{"GET " + documentPath + "/pages/{page}/tile", "H21", allowItemViewers, ""},
 	{"GET " + documentPath + "/pages/{page}/text", "H22", allowItemViewers, ""},
-	{"GET " + taskDocumentPath, "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""}, // nobody has given any
+	{"GET " + taskDocumentPath, "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""}, // no task exists
 	{"GET " + taskDocumentPath + "/info", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
 	{"GET " + taskDocumentPath + "/original", "Z7", allowIfBoth(uploaders, notFoundForAll), ""},
 	{"GET " + taskDocumentPath + "/pages/{page}", "Z7", allowIfBoth(anySignedIn, notFoundForAll), ""},
@@ -478,12 +478,12 @@ func TestEveryRouteIsInTheTable(t *testing.T) {
 	}
 	for _, route := range served {
 		if !slices.Contains(listed, route) {
-			t.Errorf("%s: who may use it is not in the table", route)
+			t.Errorf("%s is missing from the access table", route)
 		}
 	}
 	for i, route := range listed {
 		if !slices.Contains(served, route) || slices.Contains(listed[:i], route) {
-			t.Errorf("%s is in the table, and not served, or twice", route)
+			t.Errorf("%s is in the access table twice, or is not served", route)
 		}
 	}
 }

@@ -1,7 +1,7 @@
 package web_test
 
 import (
-	"database/sql" //nolint:depguard // what is measured beside us is the bare store
+	"database/sql" //nolint:depguard // the benchmark compares with a raw query
 	"fmt"
 	"net/url"
 	"path/filepath"
@@ -82,7 +82,7 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	signedIn(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
 	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := formatMeetings(delegate.searchAll("q=report")); got != "" {
-		t.Errorf("found after the item was closed to him: %s", got)
+		t.Errorf("found %s in an item that is now restricted", got)
 	}
 }
 
@@ -99,7 +99,7 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 				t.Errorf("%q in form %d: %q", phrase, form, got)
 			}
 			if got := delegate.searchAll(query); len(got.Meetings) > 0 || got.Next != 0 {
-				t.Errorf("%q: found by who may not know it: %+v", phrase, got)
+				t.Errorf("%q: restricted item found by a user outside its audience: %+v", phrase, got)
 			}
 		}
 	}

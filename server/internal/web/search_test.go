@@ -54,7 +54,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 		t.Errorf("report: %s", got)
 	}
 	if got := delegate.search("personnel", ""); formatHits(got) != "" || len(got.Unsearched) > 0 {
-		t.Errorf("the delegate finds what is not for him: %+v", got)
+		t.Errorf("delegate finds restricted content: %+v", got)
 	}
 	if got := formatHits(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
 		t.Errorf("the chair finds %s", got)
@@ -71,7 +71,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	// An item that becomes restricted is no longer searched for users outside its audience.
 	secretary.command(theMeeting, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := delegate.search("report", ""); len(got.Hits) > 0 {
-		t.Errorf("found after the item was closed to him: %s", formatHits(got))
+		t.Errorf("found %s in an item that is now restricted", formatHits(got))
 	}
 }
 

@@ -57,7 +57,7 @@ func TestLogOfSignIns(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	if got := admin.signIns("to=2020-01-01"); len(got) != 0 {
-		t.Errorf("before the room was there: %+v", got)
+		t.Errorf("records before 2020 = %+v, want none", got)
 	}
 	admin.expectError("GET", "/v1/sign-ins?from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
 	signedIn(t, r, servertest.Delegate).expectError("GET", "/v1/sign-ins", nil, http.StatusForbidden, protocol.CodeNotAllowed)
@@ -80,6 +80,6 @@ func TestLogOfSignIns(t *testing.T) {
 		t.Fatalf("%d rows, %v: %q", len(rows), err, rows)
 	}
 	if !strings.Contains(string(data), "'=Máy 12") {
-		t.Error("a device's name is a formula")
+		t.Error("device name is not escaped against CSV formula injection")
 	}
 }

@@ -71,7 +71,7 @@ func TestSocketFollowsPages(t *testing.T) {
 		t.Errorf("resumed with %+v", m)
 	}
 	if m := again.readUntil(protocol.TypeStream); m.Snapshot == nil {
-		t.Errorf("resumed in another history with %+v", m)
+		t.Errorf("resuming from another epoch: got %+v, want a snapshot", m)
 	}
 }
 

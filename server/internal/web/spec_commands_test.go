@@ -16,10 +16,10 @@ import (
 
 // The people of the examples in SPEC.md.
 const (
-	an    = "p-an"   // presides, and is the Chairman
+	an    = "p-an"   // chairs the meeting and is the committee's Chairman
 	binh  = "p-binh" // a member, as is p-dung
 	chi   = "p-chi"  // may preside
-	vp    = "p-vp"   // keeps the room and the meeting
+	vp    = "p-vp"   // room administrator and meeting secretary
 	khach = "p-khach"
 )
 
@@ -309,7 +309,7 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 	for _, e := range all {
 		f, ok := exampleSetups[e.key]
 		if !ok {
-			t.Errorf("SPEC.md, line %d: no meeting is known that %s fits in", e.line, e.key)
+			t.Errorf("SPEC.md, line %d: exampleSetups has no entry for %s", e.line, e.key)
 			continue
 		}
 		id := fmt.Sprint("m-", e.line)

@@ -20,7 +20,7 @@ import (
 // The server accepts every request body in SPEC.md and responds with the documented status.
 func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	r := servertest.New(t)
-	const anPIN = "402917" // as the examples have it
+	const anPIN = "402917" // the PIN used in the examples
 	for id, code := range map[string]string{an: anPIN, vp: servertest.PIN} {
 		who := roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Người " + id, Admin: id == vp}
 		if err := r.Services().AddPerson(context.Background(), who, code); err != nil {
@@ -43,13 +43,13 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(string(spec), -1) {
 		route, body, want := m[1], m[2], m[3]
 		if body == "CredentialRequest" || body == "SecretBallot" {
-			continue // are sealed for a vote that was; those of a real one are in the tests of votes
+			continue // the examples belong to another vote's key; see votes_test.go
 		}
 		if body == "PassageChange" {
-			continue // names the words that a person saw; the tests of papers change such
+			continue // needs a current ETag; see report_text_test.go
 		}
 		found := examplesOf(t, body)
-		if body == "Person" { // the page has it within others
+		if body == "Person" { // SPEC.md shows it only inside other examples
 			found = []example{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
 		}
 		if len(found) != 1 {
@@ -58,7 +58,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		}
 		method, path, _ := strings.Cut(route, " ")
 		who, person := admin, "p-binh" // added by an earlier example
-		if body == "NewPIN" {          // of one's own
+		if body == "NewPIN" {          // the example changes the caller's own PIN
 			who, person = &device{t: t, room: r, http: admin.http, token: signInToken(t, r, an, anPIN)}, an
 		}
 		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)

@@ -57,7 +57,7 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 	chair.taskCommand(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
 	var at, next protocol.TaskCalendar
 	if d.call("GET", "/v1/task-calendar", nil, &at); at.Path != "" {
-		t.Errorf("there is one that nobody asked for: %+v", at)
+		t.Errorf("calendar = %+v before it was created, want none", at)
 	}
 	d.call("POST", "/v1/task-calendar", nil, &at)
 	if status, text := nobody.read("GET", at.Path, nil); status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
@@ -68,7 +68,7 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 		t.Errorf("the former address: %d", status)
 	}
 	if d.call("GET", "/v1/task-calendar", nil, &at); at != next {
-		t.Errorf("it is told as %+v, not %+v", at, next)
+		t.Errorf("calendar = %+v, want %+v", at, next)
 	}
 	if status := d.call("DELETE", "/v1/task-calendar", nil, nil); status != http.StatusNoContent {
 		t.Errorf("%d", status)

@@ -45,7 +45,7 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 		t.Errorf("in another's name: %+v", m)
 	}
 	if m := second.taskCommand(servertest.Delegate, "k3", task.Confirm{Ref: ref}); m.Code != protocol.CodeNotAllowed {
-		t.Errorf("his own judge: %+v", m)
+		t.Errorf("assignee confirms own task: got %+v, want not_allowed", m)
 	}
 	if m := second.taskCommand(servertest.Delegate, "k4", task.Accept{Ref: ref}); m.Type != protocol.TypeDone {
 		t.Errorf("%+v", m)
@@ -57,7 +57,7 @@ func TestTasksBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	}
 	info := "/v1/tasks/t-1/documents/" + sent + "/info"
 	if status := chair.call("GET", info, nil, &protocol.DocumentInfo{}); status != http.StatusOK {
-		t.Errorf("the giver reads the report: %d", status)
+		t.Errorf("assigner reads the report: status = %d, want 200", status)
 	}
 	other := signedIn(t, r, servertest.Secretary)
 	other.expectError("GET", info, nil, http.StatusNotFound, protocol.CodeNotFound)

@@ -33,7 +33,7 @@ func (d *device) uploadChunk(query string, data []byte) (int, string, protocol.U
 func (d *device) uploadProgress(id string) (part protocol.UploadProgress) {
 	d.t.Helper()
 	if got := d.call("GET", "/v1/uploads/"+id, nil, &part); got != http.StatusOK {
-		d.t.Errorf("asked how much of %s has come: %d", id, got)
+		d.t.Errorf("progress of %s: status = %d, want 200", id, got)
 	}
 	return part
 }
@@ -54,16 +54,16 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 		t.Errorf("half of it: %d %s", status, code)
 	}
 	if part := d.uploadProgress("u1"); part.Bytes != int64(half) || part.Hash != hex.EncodeToString(sum[:]) {
-		t.Errorf("of %d bytes has come: %+v", half, part)
+		t.Errorf("after %d bytes: unexpected progress %+v", half, part)
 	}
 	if part := other.uploadProgress("u1"); part.Bytes != 0 {
-		t.Errorf("somebody else is told of %d bytes", part.Bytes)
+		t.Errorf("another user sees %d uploaded bytes, want 0", part.Bytes)
 	}
 	if status, code, _ := other.uploadChunk(all(half), file[half:]); status != http.StatusConflict || code != protocol.CodeOffset {
-		t.Errorf("somebody else goes on: %d %s", status, code)
+		t.Errorf("another user resumes: got %d %s, want 409", status, code)
 	}
 	if got := other.call("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
-		t.Errorf("somebody else drops his own, which is not there: %d", got)
+		t.Errorf("another user cancels: status = %d, want 204", got)
 	}
 	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict || code != protocol.CodeOffset {
 		t.Errorf("from before its end: %d %s", status, code)
@@ -72,7 +72,7 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 		t.Errorf("the rest: %d %+v", status, created)
 	}
 	if part := d.uploadProgress("u1"); part.Bytes != 0 {
-		t.Errorf("%d bytes are left of what is whole", part.Bytes)
+		t.Errorf("progress = %d bytes after completion, want 0", part.Bytes)
 	}
 
 	_, _, _ = d.uploadChunk(all(0), file[:half])
@@ -93,7 +93,7 @@ func TestUploadsAreBounded(t *testing.T) {
 		}
 	}
 	if status, code, _ := d.uploadChunk("upload=u1&from=0&size=9000000000000000000", []byte("%PDF-")); status != http.StatusRequestEntityTooLarge || code != "upload_too_large" {
-		t.Errorf("beyond what a document may have: %d %s", status, code)
+		t.Errorf("oversized upload: got %d %s, want 413", status, code)
 	}
 	d.expectError("GET", "/v1/uploads/..%2Fu1", nil, http.StatusNotFound, protocol.CodeNotFound)
 	chair := signedIn(t, r, servertest.Chair)

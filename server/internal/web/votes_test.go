@@ -162,7 +162,7 @@ func (h *voteFixture) waitUntilTallied(id meeting.VoteID) {
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
-	h.t.Fatal("it is not counted")
+	h.t.Fatal("vote was not tallied in time")
 }
 
 func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
@@ -222,7 +222,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	}
 	var token ballot.Token
 	if raw, err := hex.DecodeString(mine.Token); err != nil || copy(token[:], raw) != len(token) || !ballot.Contains(list, token, []int{1}) {
-		t.Error("a voter does not find his ballot")
+		t.Error("voter's ballot is missing from the list")
 	}
 }
 
@@ -233,7 +233,7 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	h.open("v1", poll.Secret)
 	key := h.key("v1")
 	away := h.credential(h.members[0], "v1", key, 1)
-	h.credential(h.members[1], "v1", key, 2) // nobody has read it
+	h.credential(h.members[1], "v1", key, 2) // the response is lost
 	h.close("v1")
 	h.cast(marked(away, 0), false)
 	var seen protocol.VoteView
@@ -283,7 +283,7 @@ func TestBallotsRefused(t *testing.T) { // [Q9]
 			d.expectError("POST", "/v1/ballots", c.b, c.status, c.code)
 		})
 	}
-	h.members[1].expectError("POST", "/v1/ballots", marked(two, 0), 400, protocol.CodeInvalid) // with his session
+	h.members[1].expectError("POST", "/v1/ballots", marked(two, 0), 400, protocol.CodeInvalid) // sent with a session
 	h.secretary.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
@@ -341,7 +341,7 @@ func readAllFiles(t *testing.T, dir string) map[string][]byte {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		data, err := os.ReadFile(path) //nolint:gosec // of the test
+		data, err := os.ReadFile(path) //nolint:gosec // the test's own directory
 		out[strings.TrimPrefix(path, dir+"/")] = data
 		return err
 	})
@@ -433,13 +433,13 @@ func checkClosed(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 	all := readAllFiles(t, dir)
 	for name, data := range all {
 		if strings.HasPrefix(name, "ballots.db") && bytes.Contains(data, []byte("voter-")) {
-			t.Errorf("%s knows who voted", name)
+			t.Errorf("%s contains voter IDs", name)
 		}
 		last := -1
 		for _, token := range sorted {
 			at := bytes.Index(data, []byte(token))
 			if at >= 0 && at < last {
-				t.Errorf("%s has the tokens in another order than their own", name)
+				t.Errorf("%s does not store the tokens in sorted order", name)
 			}
 			last = max(last, at)
 		}

@@ -120,7 +120,7 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 		"without condition":  {"bytes=" + itoa(half) + "-", "", http.StatusPartialContent, half, len(all)},
 		"a part":             {"bytes=3-9", etag, http.StatusPartialContent, 3, 10},
 		"more than there is": {"bytes=3-999999999", etag, http.StatusPartialContent, 3, len(all)},
-		"of another form":    {"bytes=3-", `"another"`, http.StatusOK, 0, len(all)},
+		"other ETag":         {"bytes=3-", `"another"`, http.StatusOK, 0, len(all)},
 		"beyond the end":     {"bytes=" + itoa(len(all)) + "-", etag, http.StatusOK, 0, len(all)},
 		"from the end":       {"bytes=-5", etag, http.StatusOK, 0, len(all)},
 		"backwards":          {"bytes=9-3", etag, http.StatusOK, 0, len(all)},
@@ -157,7 +157,7 @@ func TestPageAndManifestURLsResolve(t *testing.T) {
 		}
 	}
 	if bytes.Contains(page, []byte("<b>")) || bytes.Contains(page, []byte("<style")) || regexp.MustCompile(`<script[^>]*>[^<]`).Match(page) {
-		t.Errorf("the page has what is not its own:\n%s", page)
+		t.Errorf("page has unescaped input, or inline style or script:\n%s", page)
 	}
 }
 
@@ -172,7 +172,7 @@ func TestPageSecurityHeaders(t *testing.T) {
 		}
 	}
 	if strings.Contains(policy, "unsafe-inline") || strings.Contains(policy, "'unsafe-eval'") {
-		t.Errorf("the policy lets strange scripts in: %s", policy)
+		t.Errorf("policy allows unsafe scripts: %s", policy)
 	}
 	if h.Get("Cross-Origin-Opener-Policy") != "same-origin" || h.Get("Cache-Control") != "no-cache" {
 		t.Errorf("headers: %v", h)
@@ -199,7 +199,7 @@ func TestUnknownFiles(t *testing.T) {
 		r := httptest.NewRequest("GET", "/client/x", nil)
 		r.SetPathValue("file", name)
 		if c.File(httptest.NewRecorder(), r) {
-			t.Errorf("%q is there", name)
+			t.Errorf("File(%q) = true, want false", name)
 		}
 	}
 }
@@ -213,7 +213,7 @@ func TestIncompleteBuilds(t *testing.T) {
 		f[name] = &fstest.MapFile{Data: []byte("{}")}
 		if name == "built.json" {
 			if _, err := load(f); err == nil {
-				t.Error("a description of nothing was taken")
+				t.Error("empty built.json was accepted")
 			}
 		}
 		delete(f, name)
@@ -234,7 +234,7 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	}
 	for name := range c.files {
 		if !strings.Contains(script, `"`+PathPrefix+name+`"`) {
-			t.Errorf("%s is not kept", name)
+			t.Errorf("service worker does not cache %s", name)
 		}
 	}
 	if strings.Contains(script, "{{") || !strings.Contains(script, `"`+c.version+`"`) {
@@ -242,7 +242,7 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	}
 	page := get(c, "/", nil)
 	if page.Header().Get("X-Phonghop-Client") != c.version || !strings.Contains(page.Body.String(), PathPrefix+serviceWorkerFile) {
-		t.Error("the page does not say which version it is of, or names no worker")
+		t.Error("page lacks the version header or the service worker URL")
 	}
 	if again := get(c, PathPrefix+serviceWorkerFile, map[string]string{"If-None-Match": h.Get("ETag")}); again.Code != http.StatusNotModified {
 		t.Errorf("asked again: %d", again.Code)
@@ -255,7 +255,7 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 			t.Fatal(err)
 		}
 		if other.version == c.version || bytes.Equal(other.worker, c.worker) {
-			t.Errorf("another %s makes no other version", name)
+			t.Errorf("changing %s does not change the version", name)
 		}
 	}
 }

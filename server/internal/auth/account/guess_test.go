@@ -17,7 +17,7 @@ import (
 var stranger = protocol.Device{ID: "stranger-0123456789"}
 
 func TestWrongPINsAreSlowedDown(t *testing.T) {
-	for _, person := range []roster.PersonID{"p1", "nobody"} { // they answer the same
+	for _, person := range []roster.PersonID{"p1", "nobody"} { // known and unknown accounts behave the same
 		fx := newFixture(t, "p1")
 		for i := range 5 {
 			if w := fx.guess(person, stranger, clientAddr); w != 0 {
@@ -106,13 +106,13 @@ func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {
 	for fx.guess("p1", stranger, clientAddr) == 0 {
 	}
 	if fx.guess("p1", tablet, clientAddr) != 0 {
-		t.Error("the person's own tablet waits for a stranger's guesses")
+		t.Error("known device is blocked by a stranger's guesses")
 	}
 	for range 4 {
 		fx.guess("p1", tablet, clientAddr)
 	}
 	if fx.guess("p1", tablet, clientAddr) == 0 {
-		t.Error("the person's own tablet may guess without end")
+		t.Error("known device is never rate limited")
 	}
 }
 
@@ -148,7 +148,7 @@ func TestConcurrentGuessesGetNoExtraAttempts(t *testing.T) {
 	}
 	wg.Wait()
 	if n := tried.Load(); n != 5 {
-		t.Errorf("%d of 100 guesses at once were looked at, want 5", n)
+		t.Errorf("%d of 100 concurrent guesses were checked, want 5", n)
 	}
 }
 
@@ -223,7 +223,7 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 	}()
 	cancel()
 	if err := <-third; !errors.Is(err, context.Canceled) {
-		t.Errorf("the third at once: %v", err)
+		t.Errorf("third concurrent SignIn error = %v, want context.Canceled", err)
 	}
 	close(held.proceed)
 	wg.Wait()
@@ -247,7 +247,7 @@ func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 		<-entered
 	}
 	if now, _ := account.HashSlotsInUse(); now != limit {
-		t.Errorf("%d rooms make a hash each, and %d are counted", limit, now)
+		t.Errorf("%d rooms are hashing, but %d slots are in use", limit, now)
 	}
 	close(proceed)
 	wg.Wait()
@@ -271,7 +271,7 @@ func (s *secretChangingStore) AddSession(ctx context.Context, r account.Record, 
 
 func TestSecretThatChangesDuringSignIn(t *testing.T) {
 	fx := newFixture(t, "p1", "p2", "p3")
-	same, err := fx.store.Secret(t.Context(), "p2") // the same PIN, hashed anew
+	same, err := fx.store.Secret(t.Context(), "p2") // the same PIN with another salt
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -309,7 +309,7 @@ func TestConcurrentSignIns(t *testing.T) {
 					return
 				}
 				if got, err := fx.Authenticate(t.Context(), token); err != nil || got != s {
-					t.Errorf("Check: %v, %v", got, err)
+					t.Errorf("Authenticate() = %v, %v, want the new session", got, err)
 				}
 				if err := fx.SignOut(t.Context(), token); err != nil {
 					t.Errorf("SignOut: %v", err)

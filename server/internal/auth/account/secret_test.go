@@ -67,7 +67,7 @@ func TestHashes(t *testing.T) {
 	}
 	two, err := h.hashSecret(t.Context(), "493817")
 	if err != nil || one == two {
-		t.Errorf("two hashes without salt: %v", err)
+		t.Errorf("two hashes of one PIN are equal, want different salts (error %v)", err)
 	}
 	read, err := parseHash(one)
 	if err != nil || read.String() != one || !read.matches("493817") || read.matches("493818") || read.matches("") {
@@ -86,7 +86,7 @@ func TestHashes(t *testing.T) {
 		}
 	}
 	if h.dummy.String() == (hash{}).String() || h.needsRehash(h.dummy) {
-		t.Error("somebody unknown costs another time than somebody known")
+		t.Error("dummy hash has other parameters than a real one, so timing reveals unknown accounts")
 	}
 }
 
@@ -112,7 +112,7 @@ func TestParseHashRefuses(t *testing.T) {
 		if bad := strings.Replace(good, change[0], change[1], 1); bad == good {
 			t.Errorf("%v changes nothing", change)
 		} else if _, err := parseHash(bad); !errors.Is(err, errInvalidHash) {
-			t.Errorf("%q: %v, want errHash", bad, err)
+			t.Errorf("parseHash(%q) error = %v, want errInvalidHash", bad, err)
 		}
 	}
 }

@@ -115,7 +115,7 @@ func (fx *fixture) wantSignedIn(token string, want account.Session) {
 	fx.t.Helper()
 	for range 2 { // from the store, and from memory
 		if got, err := fx.Authenticate(fx.t.Context(), token); err != nil || got != want {
-			fx.t.Errorf("Check: %v, %v, want %v", got, err, want)
+			fx.t.Errorf("Authenticate() = %v, %v, want %v", got, err, want)
 		}
 	}
 }
@@ -123,7 +123,7 @@ func (fx *fixture) wantSignedIn(token string, want account.Session) {
 func (fx *fixture) wantSignedOut(token string) {
 	fx.t.Helper()
 	if s, err := fx.Authenticate(fx.t.Context(), token); !errors.Is(err, account.ErrNoSession) {
-		fx.t.Errorf("Check: %v, %v, want ErrNoSession", s, err)
+		fx.t.Errorf("Authenticate() = %v, %v, want ErrNoSession", s, err)
 	}
 }
 
@@ -142,7 +142,7 @@ func TestSignIn(t *testing.T) {
 	fx.wantSignedIn(token, s)
 	other, s2 := fx.signIn("p1")
 	if other == token || s2.ID == s.ID {
-		t.Error("two sessions are one")
+		t.Error("two sessions have the same token or ID")
 	}
 	for _, none := range []string{"", "x", token[1:], token + "A", strings.Repeat("A", 43), strings.Repeat("x", 1<<20)} {
 		fx.wantSignedOut(none)
@@ -184,7 +184,7 @@ func TestSignOut(t *testing.T) {
 	fx.wantSignedOut(token)
 	fx.wantSignedIn(other, s2)
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
-		t.Errorf("told of %v", got)
+		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if err := fx.SignOut(t.Context(), token); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("again: %v", err)
@@ -197,7 +197,7 @@ func (fx *fixture) wantWipe(token, want string) {
 	_, err := fx.Authenticate(fx.t.Context(), token)
 	var ended *account.SessionRevokedError
 	if !errors.Is(err, account.ErrNoSession) || errors.As(err, &ended) != (want != "") || ended != nil && ended.Session.Wipe != want {
-		fx.t.Errorf("the device is told %v, want to wipe %q", err, want)
+		fx.t.Errorf("Authenticate() error = %v, want wipe order %q", err, want)
 	}
 }
 
@@ -212,14 +212,14 @@ func TestLostDevice(t *testing.T) {
 	}
 	for _, before := range []string{"", protocol.WipeAll} {
 		if previous, err := fx.RevokeAndWipe(t.Context(), "p1", s1.ID); err != nil || previous.Wipe != before {
-			t.Errorf("%+v, %v; want what it was, %q", previous, err, before)
+			t.Errorf("RevokeAndWipe() = %+v, %v, want previous Wipe %q", previous, err, before)
 		}
 		fx.wantWipe(t1, protocol.WipeAll)
 	}
 	fx.wantSignedIn(t2, s2)
 	fx.wantSignedIn(t3, s3)
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
-		t.Errorf("told of %v", got)
+		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if records, err := fx.Sessions(t.Context(), "p1"); err != nil || len(records) != 2 || records[0] != s2 || records[1].Wipe != protocol.WipeAll {
 		t.Errorf("%+v, %v", records, err)
@@ -235,7 +235,7 @@ func TestLostDevice(t *testing.T) {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", previous, err)
 	}
 	fx.wantWipe(t2, protocol.WipeAll)
-	if err := fx.SignOut(t.Context(), t2); err != nil { // it has wiped
+	if err := fx.SignOut(t.Context(), t2); err != nil { // confirms the wipe
 		t.Error(err)
 	}
 	fx.wantWipe(t2, "")
@@ -256,7 +256,7 @@ func TestSessionLimit(t *testing.T) {
 		t.Error(err)
 	}
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
-		t.Errorf("told of %v, want %v", got, s.ID)
+		t.Errorf("OnRevoked got %v, want %v", got, s.ID)
 	}
 }
 
@@ -272,7 +272,7 @@ func TestSetSecretEndsSessions(t *testing.T) {
 	}
 	fx.wantSignedOut(token)
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
-		t.Errorf("told of %v", got)
+		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if fx.guess("p1", tablet, clientAddr) != 0 {
 		t.Error("slowed down after one wrong PIN")
@@ -295,7 +295,7 @@ func TestRemoveSecret(t *testing.T) {
 	}
 	fx.wantSignedOut(token)
 	if got := fx.takeRevoked(); !slices.Equal(got, []string{s.ID}) {
-		t.Errorf("told of %v", got)
+		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
 	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("without a secret: %v", err)
@@ -330,7 +330,7 @@ func TestChangeSecret(t *testing.T) {
 	}
 	var rateLimited *account.RateLimitError
 	if err := fx.ChangeSecret(t.Context(), "p1", "860214", "970325", t2); !errors.As(err, &rateLimited) {
-		t.Errorf("after wrong ones: %v, want a SlowDownError", err)
+		t.Errorf("error after wrong PINs = %v, want a RateLimitError", err)
 	}
 }
 
@@ -353,7 +353,7 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 		{}, {ID: "a b"}, {ID: strings.Repeat("a", 65)}, {ID: "a", Name: strings.Repeat("ế", 81)}, {ID: "a", Name: "\xff"},
 	} {
 		if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, d, clientAddr); !errors.Is(err, account.ErrInvalidDevice) {
-			t.Errorf("%+.50v: %v, want ErrDevice", d, err)
+			t.Errorf("%+.50v: %v, want ErrInvalidDevice", d, err)
 		}
 	}
 	token, s, err := fx.SignIn(t.Context(), "p1", goodPIN, protocol.Device{ID: strings.Repeat("a", 64), Name: " e\u0302\u0301\u202e \n" + strings.Repeat("ế", 78)}, clientAddr)
@@ -363,10 +363,10 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 	fx.wantSignedIn(token, s)
 	for _, p := range []roster.PersonID{"", "a b", roster.PersonID(strings.Repeat("a", 1<<20))} {
 		if err := fx.SetSecret(t.Context(), p, goodPIN); !errors.Is(err, account.ErrInvalidPersonID) {
-			t.Errorf("SetSecret: %v, want ErrPerson", err)
+			t.Errorf("SetSecret: %v, want ErrInvalidPersonID", err)
 		}
 		if _, _, err := fx.SignIn(t.Context(), p, goodPIN, tablet, clientAddr); !errors.Is(err, account.ErrInvalidCredentials) {
-			t.Errorf("SignIn: %v, want ErrWrong", err)
+			t.Errorf("SignIn: %v, want ErrInvalidCredentials", err)
 		}
 	}
 	for _, pin := range []string{"", "\xff", strings.Repeat("1", 1<<20)} {
@@ -386,7 +386,7 @@ func TestParamsCanBeRaised(t *testing.T) {
 	raised := newFixtureWithStore(t, fx.store, account.HashParams{Memory: 128, Passes: 2, Threads: 1})
 	raised.guess("p1", tablet, clientAddr)
 	if stored, _ := fx.store.Secret(t.Context(), "p1"); stored != old {
-		t.Error("a wrong PIN was hashed")
+		t.Error("secret was rehashed after a wrong PIN")
 	}
 	raised.signIn("p1")
 	now, err := fx.store.Secret(t.Context(), "p1")
@@ -396,7 +396,7 @@ func TestParamsCanBeRaised(t *testing.T) {
 	raised.wantSignedIn(token, s)
 	raised.signIn("p1")
 	if again, _ := fx.store.Secret(t.Context(), "p1"); again != now {
-		t.Error("hashed again for nothing")
+		t.Error("secret was rehashed although the parameters are unchanged")
 	}
 }
 
@@ -457,13 +457,13 @@ func TestStoreThatFails(t *testing.T) {
 		}
 	}
 	if _, err := bad.Authenticate(t.Context(), token); !errors.Is(err, errDisk) {
-		t.Errorf("Check: %v", err)
+		t.Errorf("Authenticate() error = %v, want errDisk", err)
 	}
 	if err := bad.SignOut(t.Context(), token); !errors.Is(err, errDisk) {
 		t.Errorf("SignOut: %v", err)
 	}
 	if len(bad.takeRevoked()) > 0 {
-		t.Error("told of a session that is still there")
+		t.Error("OnRevoked was called for a session that did not end")
 	}
 }
 

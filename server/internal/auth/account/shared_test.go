@@ -38,12 +38,12 @@ func TestSyncRevocations(t *testing.T) {
 	room.OnRevoked(func(id string) { callbacks = append(callbacks, id) })
 	store.endedIDs = []string{gone.ID}
 	if err := room.SyncRevocations(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.endedIDs) {
-		t.Errorf("told of %v, %v", callbacks, err)
+		t.Errorf("OnRevoked got %v (error %v), want the ended session", callbacks, err)
 	}
 	if _, err := room.Authenticate(t.Context(), token); !errors.Is(err, account.ErrNoSession) {
-		t.Errorf("it goes on here: %v", err)
+		t.Errorf("Authenticate() error = %v, want ErrNoSession", err)
 	}
 	if _, err := room.Authenticate(t.Context(), other); err != nil {
-		t.Errorf("another one has ended: %v", err)
+		t.Errorf("Authenticate() of an active session: %v", err)
 	}
 }

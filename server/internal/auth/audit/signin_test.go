@@ -53,10 +53,10 @@ func TestGuessingDoesNotFillTheLog(t *testing.T) {
 		count += l.Times
 	}
 	if len(found) > 51 || count != 24*60*10+2 {
-		t.Errorf("%d lines for %d tries", len(found), count)
+		t.Errorf("got %d entries for %d attempts, want at most 51 that count all attempts", len(found), count)
 	}
 	if found[0].Person != "p2" || found[1].Person != "p2" {
-		t.Errorf("another person or place has no line of its own: %+v", found[:3])
+		t.Errorf("entries = %+v, want one per person and address", found[:3])
 	}
 }
 
@@ -95,6 +95,6 @@ func TestFloodsAreAggregated(t *testing.T) {
 		count += max(l.Times, 1)
 	}
 	if len(found) > 270 || count != 3*n+1 {
-		t.Errorf("%d lines stand for %d events", len(found), count)
+		t.Errorf("got %d entries for %d events, want at most 270 that count all events", len(found), count)
 	}
 }

@@ -43,7 +43,7 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	}
 	first, second := newTestCA(t, nil), newTestCA(t, nil)
 	if browserTrusts(first, "phonghop.hailam.gov.vn") {
-		t.Fatal("trusted before it was there")
+		t.Fatal("certificate is trusted before it is installed")
 	}
 	for _, issuer := range []testCA{first, second} {
 		if err := a.InstallInstitution(bundleOf(t, issuer)); err != nil {
@@ -53,7 +53,7 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 			t.Error("a browser does not trust the room")
 		}
 		if browserTrusts(issuer, "192.168.1.10") || !a.Institution().Equal(issuer.leaf) {
-			t.Error("shown under a name that it is not for, or another is shown")
+			t.Error("wrong certificate is served for the name")
 		}
 		cs, err := handshake(t, server, app)
 		if err != nil || cs.NegotiatedProtocol != "http/1.1" {
@@ -71,19 +71,19 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	a = open(t, dir, today, "192.168.1.10")
 	server = a.TLS(clock(today))
 	if !browserTrusts(second, "phonghop.hailam.gov.vn") {
-		t.Error("a restart has lost it")
+		t.Error("certificate is not served after a restart")
 	}
 	if err := a.RemoveInstitution(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(path); err == nil || browserTrusts(second, "phonghop.hailam.gov.vn") || a.Institution() != nil {
-		t.Error("it is still there")
+		t.Error("certificate remains after RemoveInstitution")
 	}
 	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if a = open(t, dir, today); a.Institution() != nil {
-		t.Error("a damaged file is shown")
+		t.Error("corrupt certificate file was loaded")
 	}
 }
 
@@ -140,10 +140,10 @@ func TestUnsupportedKeyTypeFallsBack(t *testing.T) {
 		SupportedCurves: []tls.CurveID{tls.X25519}, SignatureSchemes: []tls.SignatureScheme{tls.ECDSAWithP256AndSHA256, tls.PSSWithSHA256},
 	}
 	if a.institutionCertFor(hello, today) != nil {
-		t.Error("a browser is shown what it cannot read")
+		t.Error("Ed25519 certificate is served to a client that does not support it")
 	}
 	if hello.SignatureSchemes = append(hello.SignatureSchemes, tls.Ed25519); a.institutionCertFor(hello, today) == nil {
-		t.Error("who speaks it is not shown it")
+		t.Error("Ed25519 certificate is not served to a client that supports it")
 	}
 }
 

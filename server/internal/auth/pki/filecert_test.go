@@ -95,7 +95,7 @@ func TestFileCertificate(t *testing.T) {
 	writeInstitutionFiles(t, certFile, keyFile, ca, key, today.Add(day))
 	now = now.Add(reloadInterval / 2)
 	if !seen().Equal(first) {
-		t.Error("the files are looked at with every connection")
+		t.Error("files were reloaded before reloadInterval")
 	}
 	now = now.Add(reloadInterval)
 	renewed := seen()

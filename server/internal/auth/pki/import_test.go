@@ -118,15 +118,15 @@ func TestParseBundleFormats(t *testing.T) {
 	}{
 		"PEM, two files":             {[][]byte{pemOf(blockCert, leaf, intermediate, root), pemOf(blockKey, key)}, ""},
 		"one file, the root first":   {[][]byte{slices.Concat(pemOf(blockCert, root, intermediate, leaf), pemOf("EC PRIVATE KEY", old))}, ""},
-		"with a mark of Notepad's":   {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(blockKey, key), pemOf(blockCert, leaf, intermediate, root))}, ""},
+		"PEM with a byte order mark": {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(blockKey, key), pemOf(blockCert, leaf, intermediate, root))}, ""},
 		"DER, four files":            {[][]byte{root, key, leaf, intermediate}, ""},
-		"a chain of Windows":         {[][]byte{pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert), key}, ""},
-		"the same as text":           {[][]byte{pemOf("PKCS7", pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert)), old}, ""},
+		"PKCS #7":                    {[][]byte{pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert), key}, ""},
+		"PKCS #7 in PEM":             {[][]byte{pemOf("PKCS7", pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert)), old}, ""},
 		"PFX of an old Windows":      {[][]byte{pfx(pkcs12.LegacyDES)}, ""},
 		"PFX of a new Windows":       {[][]byte{pfx(pkcs12.Modern)}, ""},
 		"PFX, and its parts besides": {[][]byte{pfx(pkcs12.Modern), leaf, intermediate}, ""},
 		"without the root":           {[][]byte{leaf, intermediate, key}, "a public authority"},
-		"without the one between":    {[][]byte{pemOf(blockCert, leaf), key}, "CA cấp tỉnh"},
+		"without the intermediate":   {[][]byte{pemOf(blockCert, leaf), key}, "CA cấp tỉnh"},
 	} {
 		bundle, err := ParseBundle(c.files, "mật khẩu", today)
 		if err != nil {

@@ -30,7 +30,7 @@ func TestParseNames(t *testing.T) {
 		strings.Repeat("a", 64), strings.Repeat("a.", 127) + "a", strings.Repeat("é", 1_000_000),
 	} {
 		if _, err := parseNames([]string{bad}); !errors.Is(err, ErrInvalidName) {
-			t.Errorf("%.40q: %v, want ErrName", bad, err)
+			t.Errorf("%.40q: %v, want ErrInvalidName", bad, err)
 		} else if len(err.Error()) > 1000 {
 			t.Errorf("%.40q: the error is %d bytes long", bad, len(err.Error()))
 		}
@@ -98,7 +98,7 @@ func TestOrderOfAddresses(t *testing.T) {
 		"127.0.0.1": false, "::1": false, "fe80::1": false, "0.0.0.0": false, "224.0.0.1": false, "ff02::1": false,
 	} {
 		if isReachable(netip.MustParseAddr(s)) != want {
-			t.Errorf("isNamed(%s) is not %v", s, want)
+			t.Errorf("isReachable(%s) != %v", s, want)
 		}
 	}
 }
@@ -135,7 +135,7 @@ func TestHasHardware(t *testing.T) {
 		"eth0": true, "vmbr0": true, "bond0.5": true, "docker0": false, "veth1": false, "wg0": false, "loop": false, "none": false,
 	} {
 		if hasHardware(sys, name, 4) != want {
-			t.Errorf("%s: a card is not %v", name, want)
+			t.Errorf("hasHardware(%s) != %v", name, want)
 		}
 	}
 	for name, want := range map[string]bool{
@@ -143,7 +143,7 @@ func TestHasHardware(t *testing.T) {
 		"utun3": true, "Tailscale": true, "bridge100": true, "bridge0": false,
 	} {
 		if virtualNamePattern.MatchString(name) != want {
-			t.Errorf("%s: aside is not %v", name, want)
+			t.Errorf("%s: virtual != %v", name, want)
 		}
 	}
 }

@@ -105,7 +105,7 @@ func TestDevicesRecogniseTheRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.Code() {
-		t.Errorf("a device learns %s, the room says %s (%s)", f, room.Fingerprint(), room.Code())
+		t.Errorf("pinned fingerprint = %s, want %s (%s)", f, room.Fingerprint(), room.Code())
 	}
 	var changed *keypin.KeyChangedError
 	if _, err := handshake(t, other.TLS(clock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
@@ -153,7 +153,7 @@ func TestCertificateLifetimes(t *testing.T) {
 		t.Errorf("the authority is valid for another %v", left)
 	}
 	if chain[0].IsCA || chain[1].SerialNumber.Cmp(chain[0].SerialNumber) == 0 {
-		t.Error("the server's certificate is not one")
+		t.Error("server certificate is a CA or has the CA's serial number")
 	}
 }
 
@@ -165,7 +165,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 		t.Error("the fingerprint has changed")
 	}
 	if !servedChain(t, first, today)[0].Equal(servedChain(t, again, today.Add(day))[0]) {
-		t.Error("the server's certificate was made again for nothing")
+		t.Error("server certificate was reissued needlessly")
 	}
 	if !bytes.Equal(first.CertificatePEM(), again.CertificatePEM()) {
 		t.Error("the authority's certificate has changed")
@@ -174,7 +174,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 
 func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("the folder's own access list decides there")
+		t.Skip("Windows uses access control lists")
 	}
 	dir := filepath.Join(t.TempDir(), "tls")
 	open(t, dir, today)
@@ -200,7 +200,7 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 	open(t, dir, today)
 	check()
 	if _, err := os.Stat(left); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("what an earlier run left is there: %v", err)
+		t.Errorf("temporary file was not removed: %v", err)
 	}
 }
 
@@ -246,10 +246,10 @@ func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 
 func TestWrongClocks(t *testing.T) {
 	for name, clocks := range map[string][]time.Time{
-		"battery is empty": {today, time.Unix(0, 0), today.Add(day)},
-		"first start":      {time.Unix(0, 0), today, time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC), today},
-		"far ahead":        {today.AddDate(40, 0, 0), today, today.AddDate(40, 0, 0), today},
-		"months back":      {today, today.AddDate(0, -8, 0), today},
+		"clock reset to 1970": {today, time.Unix(0, 0), today.Add(day)},
+		"first start":         {time.Unix(0, 0), today, time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC), today},
+		"far ahead":           {today.AddDate(40, 0, 0), today, today.AddDate(40, 0, 0), today},
+		"months back":         {today, today.AddDate(0, -8, 0), today},
 	} {
 		dir := t.TempDir()
 		fingerprint := ""
@@ -273,7 +273,7 @@ func TestWrongClocks(t *testing.T) {
 	dir := t.TempDir()
 	before := servedChain(t, open(t, dir, today), today)
 	if after := servedChain(t, open(t, dir, time.Unix(0, 0)), time.Unix(0, 0)); !after[0].Equal(before[0]) {
-		t.Error("a good certificate was replaced because of an empty battery")
+		t.Error("valid certificate was replaced after the clock was reset")
 	}
 }
 
@@ -292,7 +292,7 @@ func TestNamesThatChange(t *testing.T) {
 		t.Errorf("a bad name: %v", err)
 	}
 	if !servedChain(t, open(t, dir, today, "room.local", "10.0.0.2"), today)[0].Equal(next) {
-		t.Error("made again for the same names")
+		t.Error("certificate was reissued for the same names")
 	}
 }
 
@@ -308,7 +308,7 @@ func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 	}
 	first := get("10.0.0.1")
 	if get("127.0.0.5") != first || get("fe80::1") != first {
-		t.Error("made again for an address that nobody else reaches")
+		t.Error("certificate was reissued for a loopback or link-local address")
 	}
 	if next := get("192.168.7.7"); next.VerifyHostname("192.168.7.7") != nil || next.VerifyHostname("10.0.0.1") != nil {
 		t.Errorf("the certificate is for %v", next.IPAddresses)
@@ -353,16 +353,16 @@ func TestBrokenAuthority(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, b := range map[string][]byte{
-		"empty":                  {},
-		"noise":                  bytes.Repeat([]byte{0, 0xff, '-'}, 100),
-		"cut":                    good[:len(good)-40],
-		"without certificate":    pem.EncodeToMemory(key),
-		"without key":            cert,
-		"another certificate":    append(pem.EncodeToMemory(key), server[bytes.Index(server, []byte("-----BEGIN CERT")):]...),
-		"the server's own":       server,
-		"key that is none":       append(pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: []byte("x")}), cert...),
-		"certificate of nothing": append(pem.EncodeToMemory(key), pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: []byte("x")})...),
-		"far too large":          append(slices.Clone(good), make([]byte, maxFileBytes)...),
+		"empty":               {},
+		"noise":               bytes.Repeat([]byte{0, 0xff, '-'}, 100),
+		"cut":                 good[:len(good)-40],
+		"without certificate": pem.EncodeToMemory(key),
+		"without key":         cert,
+		"another certificate": append(pem.EncodeToMemory(key), server[bytes.Index(server, []byte("-----BEGIN CERT")):]...),
+		"the server's own":    server,
+		"invalid key":         append(pem.EncodeToMemory(&pem.Block{Type: blockKey, Bytes: []byte("x")}), cert...),
+		"invalid certificate": append(pem.EncodeToMemory(key), pem.EncodeToMemory(&pem.Block{Type: blockCert, Bytes: []byte("x")})...),
+		"far too large":       append(slices.Clone(good), make([]byte, maxFileBytes)...),
 	} {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)

@@ -24,7 +24,7 @@ func TestDiskIsFull(t *testing.T) {
 	}
 	s.Close()
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, ballotbox.ErrClosed) {
-		t.Errorf("after the end: %v", err)
+		t.Errorf("Cast() after Close: error = %v, want ErrClosed", err)
 	}
 	castAndCheck(t, fx, b, false, nil) // a retry succeeds
 	fx.close(t)

@@ -170,7 +170,7 @@ func TestNodesShareKeys(t *testing.T) {
 		exchange := newFakeExchange()
 		first, second := start(t, exchange, t.TempDir()), start(t, exchange, t.TempDir())
 		name, k := newKey(t, first)
-		second.wantKey(t, name, k) // already
+		second.wantKey(t, name, k) // as soon as NewKey returns
 		exchange.setInUse(name)
 		time.Sleep(settleTime)
 		first.stop()
@@ -204,7 +204,7 @@ func TestNodesShareKeys(t *testing.T) {
 			s.stop()
 		}
 		if len(exchange.copies) > 0 || bytes.Contains(exchange.written, k[:]) {
-			t.Errorf("%d copies are left, or a key stood on the board", len(exchange.copies))
+			t.Errorf("%d copies are left, or a plaintext key was in the exchange", len(exchange.copies))
 		}
 	})
 }
@@ -310,7 +310,7 @@ func TestExchangeUnavailable(t *testing.T) {
 		exchange.outage = errors.New("away")
 		exchange.mu.Unlock()
 		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrNotReplicated) {
-			t.Errorf("a key that only one has: %v", err)
+			t.Errorf("NewKey() error = %v, want ErrNotReplicated", err)
 		}
 		time.Sleep(time.Hour)
 		s.wantKey(t, name, k)
@@ -350,7 +350,7 @@ func TestEncryptDecrypt(t *testing.T) {
 	one, _ := k.Pseudonym("p1")
 	for _, x := range []func() ([]byte, error){func() ([]byte, error) { return k.Pseudonym("p2") }, func() ([]byte, error) { return other.Pseudonym("p1") }} {
 		if got, err := x(); err != nil || bytes.Equal(got, one) {
-			t.Errorf("the same alias: %x, %v", got, err)
+			t.Errorf("Pseudonym() = %x, %v, want a different value", got, err)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func TestCompressedSuffixIsValidGzip(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.Multistream(false) // browsers read one
+		r.Multistream(false) // browsers read only the first gzip member
 		got, err := io.ReadAll(r)
 		if err != nil || string(got) != head+end {
 			t.Errorf("a head of %d bytes: %d bytes, %v", len(head), len(got), err)

@@ -54,9 +54,9 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 		origin             string
 		maxBytes, minBytes int
 	}{
-		"an app":               {true, "", len(long) / 10, 0},
-		"an app of before":     {false, "", len(long) + 500, len(long)},
-		"a page that would be": {true, s.URL, len(long) + 500, len(long)},
+		"an app":                          {true, "", len(long) / 10, 0},
+		"old app without compression":     {false, "", len(long) + 500, len(long)},
+		"browser that offers compression": {true, s.URL, len(long) + 500, len(long)},
 	} {
 		var n atomic.Int64
 		d := websocket.Dialer{EnableCompression: want.offersCompression, NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {

@@ -131,7 +131,7 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 		}
 		last := all[len(all)-1] // none of the earlier peers reads
 		if last.expectRange(t, 0, 3); time.Since(start) > 0 {
-			t.Errorf("he waited for %s", time.Since(start))
+			t.Errorf("reading connection was delayed by %s", time.Since(start))
 		}
 		last.peer.SetPingHandler(func(string) error { return nil })
 		go func() { _, _, _ = last.peer.ReadMessage() }() // the peer reads its pings
@@ -139,7 +139,7 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 		synctest.Wait()
 		for i, p := range all {
 			if p.isDone() == (p == last) {
-				t.Errorf("socket %d is over: %v", i, p.isDone())
+				t.Errorf("socket %d: isDone() = %v, want the opposite", i, p.isDone())
 			}
 		}
 	})
@@ -165,7 +165,7 @@ func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := NewHub(2)
 		other, voter := pipe(t, h, "other"), pipe(t, h, "voter")
-		h.senders.starting = true // and has not begun
+		h.senders.starting = true // keeps the pool from starting a sender
 		other.deliverRange(0, 1)
 		voter.deliverRange(0, 1)
 		voter.Send(protocol.Message{Type: protocol.TypeDone})
@@ -254,20 +254,20 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 		t.Errorf("a second socket has more: ended %v with %d", two.ended(), two.closeCode)
 	}
 	if n := fill(other, fits); n != fits || other.ended() {
-		t.Errorf("somebody else has no room after %d messages", n)
+		t.Errorf("another person's connection was closed after %d messages", n)
 	}
 	for range protocol.MaxQueuedMessages - fits {
-		session.Deliver(engine.NewFrame(data, "of all")) // is there once for everybody
+		session.Deliver(engine.NewFrame(data, "of all")) // a shared frame does not count towards the quota
 	}
 	if session.ended() {
-		t.Error("ended by messages that are there for all")
+		t.Error("connection was closed because of shared frames")
 	}
 	h.leave(two)
 	for range fits {
 		session.releaseQuota(session.queue.pop())
 	}
 	if fill(session, 1); session.ended() {
-		t.Error("what was sent and what has gone still counts")
+		t.Error("sent frames or closed connections still count towards the quota")
 	}
 }
 

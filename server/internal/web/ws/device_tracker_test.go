@@ -41,7 +41,7 @@ func TestALongProgramIsNotRemembered(t *testing.T) { // [H37]
 	var to DeviceRecord
 	for _, n := range []int{maxProgramRunes + 1, 16 * maxProgramRunes} {
 		if (&conn{}).recordClientInfo(&to, strings.Repeat("x", n)); to.Program != "" {
-			t.Errorf("%d letters of %d are", len(to.Program), n)
+			t.Errorf("stored %d characters of a program name of %d, want none", len(to.Program), n)
 		}
 	}
 }
