@@ -165,10 +165,10 @@
   // explicitly. Otherwise they would start an old server's client.
   function registerWorker(attempt) {
     if (!navigator.serviceWorker) return;
-    navigator.serviceWorker.register(config.worker, { scope: "/", updateViaCache: "none" }).then(function (element) {
-      element.onupdatefound = function () { watchInstall(element.installing, attempt); };
-      if (element.active) return element.update();
-      element.onupdatefound();
+    navigator.serviceWorker.register(config.worker, { scope: "/", updateViaCache: "none" }).then(function (registration) {
+      registration.onupdatefound = function () { watchInstall(registration.installing, attempt); };
+      if (registration.active) return registration.update();
+      registration.onupdatefound();
     }).catch(function (err) {
       console.info("phonghop: this browser does not start the client without the network: " + err.message);
       if (err instanceof TypeError) retryRegisterWorker(attempt); // a network error
@@ -268,7 +268,7 @@
       saveProgramURL();
       running = true;
       go.env = { GOGC: "800" }; // until the first screen is shown: most early allocations stay alive
-      return go.run(result.instance).then(function () { throw new Error("it ended"); });
+      return go.run(result.instance).then(function () { throw new Error("the program exited"); });
     }).catch(function (err) {
       if (running) {
         running = false;
@@ -288,10 +288,10 @@
     if (navigator.clipboard) return;
     Object.defineProperty(navigator, "clipboard", { value: {
       readText: function () { return Promise.resolve(""); },
-      writeText: function (message) {
+      writeText: function (value) {
         var textarea = document.createElement("textarea");
         textarea.className = "copied";
-        textarea.value = message;
+        textarea.value = value;
         document.body.appendChild(textarea);
         textarea.select();
         var done = document.execCommand("copy");
