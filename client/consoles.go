@@ -8,6 +8,14 @@ import (
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/chairscreen"
 	"phonghop/client/internal/ui/deskscreen"
+	"phonghop/client/internal/ui/deskscreen/documents"
+	"phonghop/client/internal/ui/deskscreen/editor"
+	"phonghop/client/internal/ui/deskscreen/invitations"
+	"phonghop/client/internal/ui/deskscreen/meetingform"
+	"phonghop/client/internal/ui/deskscreen/participants"
+	"phonghop/client/internal/ui/deskscreen/roomadmin"
+	"phonghop/client/internal/ui/deskscreen/serverstatus"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/floorscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/votescreen"
@@ -34,16 +42,28 @@ func newConsoles(device *controller.Controller) shell.Consoles {
 				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(device.SpeakerService, id)})
 		},
 		Desk: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
-			desk := deskscreen.New(device, id, deskscreen.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
+			desk := deskscreen.New(deskServices(device), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
 				Votes: votescreen.NewDesk(device.VoteService, newVotePanel("", on), device.Rules), Save: votescreen.NewPrintSaver(on)})
 			target := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
 		Machine: func(on fyne.Window, nav shell.Navigation) shell.Console {
-			return deskscreen.NewStatusScreen(device, deskscreen.Callbacks{OnLeave: nav.Leave, Save: votescreen.NewPrintSaver(on)})
+			return serverstatus.New(device.RoomAdminService, nav.Leave, votescreen.NewPrintSaver(on))
 		},
 	}
+}
+
+// deskServices gives each area of the secretary's screen the services that it uses.
+func deskServices(c *controller.Controller) deskscreen.Services {
+	agenda, meetings, room := c.AgendaService, c.MeetingAdminService, c.RoomAdminService
+	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.AnnotationService, Rules: room,
+		Forms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
+		Room:  roomadmin.Services{Agenda: agenda, RoomAdmin: room},
+		Editor: editor.Services{Agenda: agenda, Chair: c.ChairService, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.TaskService,
+			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.ReaderService, RoomAdmin: room},
+			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
+			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCallService, RoomAdmin: room}}}
 }
 
 func saveFile(on fyne.Window, name string, data []byte, done func(code string)) {
@@ -51,7 +71,7 @@ func saveFile(on fyne.Window, name string, data []byte, done func(code string)) 
 }
 
 func pickFiles(on fyne.Window, chosen func([]admin.File)) {
-	deskscreen.Dialogs{Window: on}.Pick(chosen)
+	filepicker.Dialogs{Window: on}.Pick(chosen)
 }
 
 // dropTarget is a meeting editor that accepts files dropped on its window until it is closed. Close does not

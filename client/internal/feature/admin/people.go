@@ -2,9 +2,11 @@ package admin
 
 import (
 	"context"
+	"slices"
 
 	"github.com/google/uuid"
 
+	"phonghop/assets/lists"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
@@ -100,4 +102,35 @@ func (c *RoomAdminService) request(done func(code string), ask func(context.Cont
 		}
 	}
 	c.device.RunRequest(func(ctx context.Context, s *session.Server) { done(device.ErrorCode(ask(ctx, s))) }, done)
+}
+
+// Person returns the person with the given ID, and whether they are on the roster.
+func (v PeopleView) Person(id meeting.PersonID) (device.PersonRow, bool) {
+	at := slices.IndexFunc(v.People, func(p device.PersonRow) bool { return p.ID == id })
+	if at < 0 {
+		return device.PersonRow{}, false
+	}
+	return v.People[at], true
+}
+
+// Entries returns the entries of a suggestion list: the room's own, or else the built-in ones.
+func (v PeopleView) Entries(list roster.ListName) []string {
+	if own, ok := v.Lists[list]; ok {
+		return own
+	}
+	switch list {
+	case roster.ListMeetings:
+		return lists.Meetings()
+	case roster.ListPlaces:
+		return lists.Places()
+	case roster.ListPositions:
+		return lists.Positions()
+	case roster.ListUnits:
+		return lists.Units()
+	case roster.ListDocuments:
+		return lists.Documents()
+	case roster.ListRecipients:
+		return lists.Recipients()
+	}
+	return lists.Issuers()
 }

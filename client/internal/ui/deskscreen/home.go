@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -25,7 +26,7 @@ func newHomePage(s *Screen) *homePage { return &homePage{screen: s, part: pane.N
 func (h *homePage) object() fyne.CanvasObject { return h.part.Object() }
 
 func (h *homePage) refresh() {
-	v := h.screen.actions.Meetings()
+	v := h.screen.services.Agenda.Meetings()
 	v.Status = agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
 	h.part.Show(v, func() fyne.CanvasObject { return h.build(v) })
 }
@@ -42,11 +43,11 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.CanCreate {
 		objects = append(objects, widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("desk.new_meeting"), widget.Filled, s.openNewMeetingForm).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.new_meeting"), widget.Filled, s.forms.OpenNew).WithIcon(icons.Plus),
 			widget.NewButton(i18n.T("desk.from_earlier"), widget.Outlined, s.openCopySourceList).WithIcon(icons.Copy),
-			widget.NewButton(i18n.T("desk.roster"), widget.Outlined, s.openRoster).WithIcon(icons.Users),
-			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.openLists).WithIcon(icons.List),
-			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.openRules).WithIcon(icons.Vote)))
+			widget.NewButton(i18n.T("desk.roster"), widget.Outlined, s.room.OpenRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.room.OpenLists).WithIcon(icons.List),
+			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.rules.Open).WithIcon(icons.Vote)))
 	}
 	objects = append(objects, maintenanceBanners(v.Upkeep)...)
 	none := true
@@ -61,7 +62,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 		none = false
 		objects = append(objects, widget.NewText(group.title, widget.StyleStrong.Colored(theme.Secondary)))
 		for _, m := range rows {
-			objects = append(objects, s.meetingCard(m, func() { s.openDesk(m.ID) }))
+			objects = append(objects, s.meetingCard(m, func() { s.openEditor(m.ID) }))
 		}
 	}
 	switch {
@@ -70,7 +71,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	case none:
 		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T("desk.none_help"), nil))
 	}
-	return pane.FormLayout(i18n.T("desk.title"), s.leave, pane.Footer(nil, connectionBanners(v.Status)...), objects...)
+	return pane.FormLayout(i18n.T("desk.title"), s.leave, pane.Footer(nil, deskui.ConnectionBanners(v.Status)...), objects...)
 }
 
 func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObject {
@@ -81,24 +82,29 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	case meeting.Open, meeting.Paused:
 		kind = widget.ChipLive
 	}
-	when := formatTimeRange(m.Starts, m.Ends)
+	when := i18n.TimeRange(m.Starts, m.Ends)
 	if when == "" {
 		when = i18n.T("desk.no_time")
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: joinNonEmpty("\n", when, m.Place), Chevron: true,
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: i18n.Join("\n", when, m.Place), Chevron: true,
 		Chips: []*widget.Chip{widget.NewChip(i18n.T(m.PhaseKey), kind)}}, tapped)
 }
 
-// joinNonEmpty joins the non-empty texts with a separator.
-func joinNonEmpty(between string, texts ...string) string {
-	out := ""
-	for _, t := range texts {
-		if t != "" && out != "" {
-			out += between
+// openCopySourceList lists the meetings that can be copied, past ones first.
+func (s *Screen) openCopySourceList() {
+	s.host.Push(func() (any, bool) { v := s.services.Agenda.Meetings(); v.Status = agenda.Status{}; return v, true }, func() fyne.CanvasObject {
+		v := s.services.Agenda.Meetings()
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)}
+		rows := secretaryMeetings(slices.Concat(v.Past, v.Running, v.Coming))
+		for _, m := range rows[:min(len(rows), deskui.MaxListRows)] {
+			objects = append(objects, s.meetingCard(m, func() {
+				s.host.Back()
+				s.forms.OpenCopy(m, false)
+			}))
 		}
-		out += t
-	}
-	return out
+		if len(rows) == 0 {
+			objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil))
+		}
+		return pane.FormLayout(i18n.T("desk.copy_from"), s.host.Back, nil, objects...)
+	})
 }
-
-func joinWithDot(texts ...string) string { return joinNonEmpty(" · ", texts...) }

@@ -66,3 +66,12 @@ func (p *Component) Show(model any, build func() fyne.CanvasObject) bool {
 	}
 	return true
 }
+
+// DisplaySettings is the current language and text scale.
+type DisplaySettings struct {
+	language i18n.Language
+	scale    float32
+}
+
+// CurrentDisplaySettings returns a value for models that must change with the language and the text scale.
+func CurrentDisplaySettings() DisplaySettings { return DisplaySettings{i18n.Current(), theme.Scale()} }

@@ -36,7 +36,7 @@ func SignatureSummary(all []protocol.Signature) string {
 	if who == "" {
 		by = i18n.T("signed.somebody")
 	}
-	return joinNonEmpty(by, formatSigningTime(last.At), i18n.T(verdictKey(all)))
+	return i18n.JoinDots(by, formatSigningTime(last.At), i18n.T(verdictKey(all)))
 }
 
 func formatSigningTime(at time.Time) string {
@@ -45,16 +45,6 @@ func formatSigningTime(at time.Time) string {
 	}
 	at = at.Local()
 	return i18n.ShortDate(at) + " " + i18n.Clock(at)
-}
-
-func joinNonEmpty(parts ...string) string {
-	var out []string
-	for _, p := range parts {
-		if p != "" {
-			out = append(out, p)
-		}
-	}
-	return strings.Join(out, " · ")
 }
 
 // verdictKey returns the translation key of the overall result. The last signature covers everything before it.

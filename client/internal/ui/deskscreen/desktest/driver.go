@@ -1,0 +1,248 @@
+package desktest
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// Driver operates the UI on a test canvas as a user would. Its methods fail the test if a control is missing.
+type Driver struct {
+	T      *testing.T
+	Fake   *Fake
+	Host   *pane.Host
+	Canvas fyne.Canvas
+}
+
+// mainQueue holds the main-thread calls that timers make while the test sleeps. The test runs them in order.
+var mainQueue struct {
+	sync.Mutex
+	sleeping bool
+	queued   []func()
+}
+
+// runOrQueue runs f at once, or queues it while the test sleeps.
+func runOrQueue(f func()) {
+	mainQueue.Lock()
+	if mainQueue.sleeping {
+		mainQueue.queued = append(mainQueue.queued, f)
+		mainQueue.Unlock()
+		return
+	}
+	mainQueue.Unlock()
+	f()
+}
+
+func setSleeping(on bool) (queued []func()) {
+	mainQueue.Lock()
+	defer mainQueue.Unlock()
+	queued = mainQueue.queued
+	mainQueue.sleeping, mainQueue.queued = on, nil
+	return queued
+}
+
+// AdvanceTime advances the fake clock by d and runs the work that becomes due.
+func AdvanceTime(d time.Duration) {
+	const step = 5 * time.Millisecond
+	for ; d > 0; d -= step {
+		setSleeping(true)
+		time.Sleep(min(d, step))
+		synctest.Wait()
+		for _, f := range setSleeping(false) {
+			f()
+		}
+	}
+}
+
+// Press taps the button with the given label after its guard delay.
+func (b Driver) Press(label string) {
+	b.T.Helper()
+	AdvanceTime(2 * widget.PressGuardDelay)
+	for _, x := range FindAll[*widget.Button](b.Canvas) {
+		if x.Label() == label {
+			test.Tap(x)
+			return
+		}
+	}
+	b.T.Fatalf("no button %q among %q", label, ButtonLabels(b.Canvas))
+}
+
+// TapCard taps the card with the given title.
+func (b Driver) TapCard(title string) {
+	b.T.Helper()
+	for _, x := range FindAll[*widget.Card](b.Canvas) {
+		if x.Data().Title == title {
+			test.Tap(x)
+			return
+		}
+	}
+	b.T.Fatalf("no card %q", title)
+}
+
+// TapIconButton taps the icon button with the given label.
+func (b Driver) TapIconButton(label string) {
+	b.T.Helper()
+	for _, x := range FindAll[*widget.IconButton](b.Canvas) {
+		for _, o := range test.WidgetRenderer(x).Objects() {
+			if text, ok := o.(*widget.Text); ok && text.Text() == label {
+				test.Tap(x)
+				return
+			}
+		}
+	}
+	b.T.Fatalf("no icon button %q", label)
+}
+
+// Field returns the visible text field with index n.
+func (b Driver) Field(n int) *input.TextField {
+	b.T.Helper()
+	fields := FindAll[*input.TextField](b.Canvas)
+	if n >= len(fields) {
+		b.T.Fatalf("%d fields", len(fields))
+	}
+	return fields[n]
+}
+
+// FocusedInput returns the focused widget. On a tablet nothing has the focus initially, so it focuses the first field.
+func (b Driver) FocusedInput() fyne.Focusable {
+	if uitest.OnTablet && b.Canvas.Focused() == nil {
+		b.Canvas.Focus(b.Field(0).Focusable())
+	}
+	return b.Canvas.Focused()
+}
+
+// WantCalls checks all calls that the fake has recorded.
+func (b Driver) WantCalls(want ...string) {
+	b.T.Helper()
+	if !slices.Equal(b.Fake.Calls, want) {
+		b.T.Errorf("calls = %q, want %q", b.Fake.Calls, want)
+	}
+}
+
+// ShowsText reports whether a visible text contains text.
+func (b Driver) ShowsText(text string) bool {
+	return slices.ContainsFunc(FindAll[*widget.Text](b.Canvas), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
+}
+
+// Drag drags a grip through the given canvas positions as Fyne's drivers do: events have a position relative to the
+// grip's start and, except on tablets, an absolute position.
+func Drag(g *widget.DragHandle, over ...fyne.Position) {
+	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
+	for _, at := range over {
+		e := &fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.Subtract(from)}}
+		if !uitest.OnTablet {
+			e.AbsolutePosition = at
+		}
+		g.Dragged(e)
+	}
+}
+
+// FindAll returns the visible objects of type T on a canvas, or in its top overlay if there is one.
+func FindAll[T fyne.CanvasObject](c fyne.Canvas) []T {
+	root := c.Content()
+	if top := c.Overlays().Top(); top != nil {
+		root = top
+	}
+	var out []T
+	var walk func(o fyne.CanvasObject)
+	walk = func(o fyne.CanvasObject) {
+		if !o.Visible() {
+			return
+		}
+		if t, ok := o.(T); ok {
+			out = append(out, t)
+		}
+		switch o := o.(type) {
+		case *fyne.Container:
+			for _, child := range o.Objects {
+				walk(child)
+			}
+		case fyne.Widget:
+			for _, child := range test.WidgetRenderer(o).Objects() {
+				walk(child)
+			}
+		}
+	}
+	walk(root)
+	return out
+}
+
+// ButtonLabels returns the labels of the visible buttons.
+func ButtonLabels(c fyne.Canvas) []string {
+	var out []string
+	for _, b := range FindAll[*widget.Button](c) {
+		out = append(out, b.Label())
+	}
+	return out
+}
+
+// WidgetTexts returns the texts that a widget displays.
+func WidgetTexts(w fyne.Widget) []string {
+	var out []string
+	for _, o := range test.WidgetRenderer(w).Objects() {
+		if text, ok := o.(*widget.Text); ok {
+			out = append(out, text.Text())
+		}
+	}
+	return out
+}
+
+// FocusCard focuses the card with the given title.
+func (b Driver) FocusCard(title string) {
+	b.T.Helper()
+	for _, x := range FindAll[*widget.Card](b.Canvas) {
+		if x.Data().Title == title {
+			b.Canvas.Focus(x)
+			return
+		}
+	}
+	b.T.Fatalf("no card %q", title)
+}
+
+// PressEnter sends the Enter key to the focused widget.
+func (b Driver) PressEnter() {
+	b.T.Helper()
+	f := b.Canvas.Focused()
+	if f == nil {
+		b.T.Fatal("nothing has the focus")
+	}
+	f.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+}
+
+// FocusedTitle returns the title of the focused card, or "".
+func (b Driver) FocusedTitle() string {
+	if c, ok := b.Canvas.Focused().(*widget.Card); ok {
+		return c.Data().Title
+	}
+	return ""
+}
+
+// RowCard returns the card of a list's row, or nil if the row is not rendered.
+func RowCard(l *sortable.List, id string) *widget.Card {
+	card, _ := l.Widgets(id)
+	return card
+}
+
+// RowGrip returns the drag handle of a list's row, or nil if the row is not rendered.
+func RowGrip(l *sortable.List, id string) *widget.DragHandle {
+	_, grip := l.Widgets(id)
+	return grip
+}
+
+// RenderedRows returns the number of rows of a list that have widgets.
+func RenderedRows(l *sortable.List) int {
+	_, n := l.Counts()
+	return n
+}

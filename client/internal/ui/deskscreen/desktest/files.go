@@ -1,0 +1,93 @@
+package desktest
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+// Browser is a FileBrowser with a few folders.
+type Browser struct{}
+
+// Roots implements filepicker.FileBrowser.
+func (Browser) Roots() []filepicker.Folder {
+	return []filepicker.Folder{{i18n.T("files.downloads"), "/tai"}, {i18n.T("files.documents"), "/tai/lieu"}, {"USB", "/usb"}}
+}
+
+// List implements filepicker.FileBrowser.
+func (Browser) List(folder string) (filepicker.Listing, error) {
+	l := filepicker.Listing{Path: folder}
+	switch folder {
+	case "/tai":
+		l.Folders = []filepicker.Folder{{"Kỳ họp tháng 11", "/tai/lieu"}}
+		l.Files = []filepicker.FileEntry{{admin.File{Name: "Giấy mời.pdf", Size: 120_000}, MeetingStart}}
+	case "/tai/lieu":
+		l.Parent = "/tai"
+		for n := range 4 {
+			l.Files = append(l.Files, filepicker.FileEntry{admin.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, MeetingStart.Add(time.Duration(n) * time.Hour)})
+		}
+	case "/many":
+		for n := range filepicker.MaxFiles + 3 {
+			l.Files = append(l.Files, filepicker.FileEntry{admin.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, MeetingStart})
+		}
+	default:
+		return l, os.ErrPermission
+	}
+	return l, nil
+}
+
+// FilesWithBrowser is a Files that uses the built-in file chooser.
+type FilesWithBrowser struct{ Files }
+
+// Browser implements filepicker.Files.
+func (FilesWithBrowser) Browser() filepicker.FileBrowser { return Browser{} }
+
+// Files is a file dialog that always returns the same files.
+type Files struct{ Chosen []admin.File }
+
+// Pick implements filepicker.Files.
+func (s Files) Pick(chosen func([]admin.File)) { chosen(s.Chosen) }
+
+// PickFolder implements filepicker.Files.
+func (s Files) PickFolder(chosen func([]admin.File)) { chosen(s.Chosen) }
+
+// CanPickFolder implements filepicker.Files.
+func (Files) CanPickFolder() bool { return true }
+
+// Browser implements filepicker.Files.
+func (Files) Browser() filepicker.FileBrowser { return nil }
+
+// ManyFiles holds four files that match items of DraftView, and one that does not.
+var ManyFiles = []admin.File{
+	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000}, {Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
+	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
+}
+
+// BulkFiles returns 500 realistic files: some match items by number or name, some are duplicates, some match nothing
+// and some have no spaces. It also returns some unsupported names.
+func BulkFiles(items int) (files []admin.File, rejected []string) {
+	for n := range 500 {
+		name := fmt.Sprintf("%d. Tờ trình số %d.pdf", n%items+1, n)
+		switch n % 10 {
+		case 3:
+			name = fmt.Sprintf("scan%04d.pdf", n)
+		case 5:
+			name = fmt.Sprintf("%d_%s%d.PDF", n%items+1, strings.Repeat("Phu_luc_kem_theo_bao_cao_", 6), n)
+		case 7:
+			name = files[n-1].Name
+		}
+		files = append(files, admin.File{Name: name, Size: int64(1000 + n%10)})
+	}
+	for n := range 40 {
+		rejected = append(rejected, fmt.Sprintf("Ảnh %d.jpg", n))
+	}
+	return files, rejected
+}
+
+// TwoFiles is a file dialog that returns two PDF files.
+var TwoFiles = Files{[]admin.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}

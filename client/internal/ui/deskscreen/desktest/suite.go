@@ -1,0 +1,155 @@
+// Package desktest is the test harness for deskscreen and the packages below it. Fake implements all their service
+// interfaces, the View functions return sample meetings, and a Suite shows the UI under test on a canvas that a Driver
+// operates.
+package desktest
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// Window sizes and themes of the tests.
+var (
+	Wide, Upright, Phone = fyne.NewSize(1280, 800), fyne.NewSize(800, 1280), fyne.NewSize(360, 640)
+	Light, Dark, Large   = theme.Options{Mode: theme.Light}, theme.Options{Mode: theme.Dark}, theme.Options{Mode: theme.Light, Scale: 2}
+)
+
+// Suite builds the UI under test, of type U, and returns it with its host.
+type Suite[U any] func(*Fake) (U, *pane.Host)
+
+// Harness is the UI under test with the driver that operates it.
+type Harness[U any] struct {
+	Driver
+	UI U
+}
+
+// NewHost returns a host with an empty base, for testing pages on their own.
+func NewHost(f *Fake) *pane.Host {
+	stack := pane.NewStack(widget.Column(0))
+	host := pane.NewHost(f, stack.Refresh)
+	host.Stack = stack
+	return host
+}
+
+// NewSession opens the fake's meeting on a host with an empty base.
+func NewSession(f *Fake) *meetingedit.Session {
+	m := meetingedit.New(NewHost(f), "m", f.MeetingEditor)
+	m.Host.Refresh = func() { m.Reload(); m.Host.Stack.Refresh() }
+	m.Reload()
+	return m
+}
+
+// Show builds the UI in a window that is closed when the test ends.
+func (s Suite[U]) Show(t *testing.T, f *Fake, o theme.Options, size fyne.Size) Harness[U] {
+	t.Helper()
+	uitest.App(o)
+	ui, host := s(f)
+	host.Now = func() time.Time { return MeetingStart.AddDate(0, 0, 1) }
+	t.Cleanup(host.Close)
+	w := test.NewTempWindow(t, host.Stack.Object())
+	w.SetPadded(false)
+	w.Resize(size)
+	return Harness[U]{Driver{T: t, Fake: f, Host: host, Canvas: w.Canvas()}, ui}
+}
+
+// Run calls run in a synctest bubble, with the given meeting in a wide window.
+func (s Suite[U]) Run(t *testing.T, view admin.EditorView, run func(Harness[U])) {
+	t.Helper()
+	s.RunWith(t, NewFake(view), Wide, run)
+}
+
+// RunWith is like Run, with the given fake and window size.
+func (s Suite[U]) RunWith(t *testing.T, f *Fake, size fyne.Size, run func(Harness[U])) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		t.Cleanup(mainthread.Replace(runOrQueue))
+		run(s.Show(t, f, Light, size))
+	})
+}
+
+// Screenshot calls open, which may be nil, and checks the result with uitest.AssertScreenshot.
+func (s Suite[U]) Screenshot(t *testing.T, name string, fake func() *Fake, size fyne.Size, language i18n.Language, o theme.Options, open func(Harness[U])) {
+	uitest.AssertScreenshot(t, name, language, o, size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+		return s.open(t, fake(), o, size, open)
+	})
+}
+
+// AssertFitsPhone checks that no page is wider than a small phone, in both languages and also at double text size.
+// pages maps a name to the function that opens the page, or to nil for the base of the stack.
+func (s Suite[U]) AssertFitsPhone(t *testing.T, pages map[string]func(Harness[U])) {
+	uitest.SkipUnderRace(t)
+	for _, scale := range []float32{1, 2} {
+		for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
+			for name, open := range pages {
+				t.Run(name, func(t *testing.T) {
+					i18n.SetLanguage(language)
+					defer i18n.SetLanguage(i18n.Vietnamese)
+					c := s.open(t, DraftFake(), theme.Options{Mode: theme.Light, Scale: scale}, Phone, open)
+					for _, overflow := range uitest.HorizontalOverflows(c) {
+						t.Errorf("at %.0f %%, %s: %s", 100*scale, language, overflow)
+					}
+				})
+			}
+		}
+	}
+}
+
+// AssertNotClipped checks the layout of pages on all uitest.Devices, with the longest possible texts. pages is as for
+// AssertFitsPhone.
+func (s Suite[U]) AssertNotClipped(t *testing.T, pages map[string]func(Harness[U])) {
+	uitest.RequireScreenshots(t)
+	for name, open := range pages {
+		for _, d := range uitest.Devices {
+			t.Run(name+" "+d.String(), func(t *testing.T) {
+				i18n.SetLanguage(d.Language)
+				defer i18n.SetLanguage(i18n.Vietnamese)
+				d.CheckLayout(t, s.open(t, extremeFake(), theme.Options{Mode: theme.Light, Scale: d.Scale}, Phone, open), nil)
+			})
+		}
+	}
+}
+
+func (s Suite[U]) open(t *testing.T, f *Fake, o theme.Options, size fyne.Size, open func(Harness[U])) fyne.Canvas {
+	b := s.Show(t, f, o, size)
+	if open != nil {
+		open(b)
+	}
+	return b.Canvas
+}
+
+// UndoCheck returns a function that runs step on a draft meeting, undoes and redoes it, and compares the calls of each
+// stage with done, undone and redone. If redone is nil, it stops after the undo.
+func (s Suite[U]) UndoCheck(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
+	return func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
+		t.Run(name, func(t *testing.T) {
+			s.Run(t, DraftView(), func(b Harness[U]) {
+				step(b)
+				b.WantCalls(done...)
+				b.Fake.Calls = nil
+				undo(b)
+				b.WantCalls(undone...)
+				if redone == nil {
+					return
+				}
+				b.Fake.Calls = nil
+				undo(b) // nothing left to undo
+				b.WantCalls()
+				redo(b)
+				b.WantCalls(redone...)
+			})
+		})
+	}
+}

@@ -1,0 +1,273 @@
+package desktest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	desks "phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+)
+
+// DiscardedView returns a deleted draft.
+func DiscardedView() admin.EditorView {
+	v := DraftView()
+	v.CanEdit, v.CanAttach, v.CanPublish, v.PhaseKey, v.Checks = false, false, false, "meetings.discarded", nil
+	v.Discarded = admin.Discarded{Reason: "Lập trùng với phiên họp tháng 11", By: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
+	return v
+}
+
+// sentAt is the same Vietnamese local time wherever the test runs.
+var sentAt = time.Date(2026, 11, 17, 8, 0, 0, 0, time.UTC)
+
+// SampleInvitations returns invitations in every delivery state.
+func SampleInvitations() protocol.Invitations {
+	return protocol.Invitations{Mail: true, Due: 2, Text: "Trân trọng kính mời", People: []protocol.Invitee{
+		{Person: "minh", Name: "Nguyễn Văn Minh", Mail: "minh.nguyen@hailam.gov.vn"},
+		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.EmailSent, At: sentAt, Outdated: true},
+		{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.vn", State: protocol.EmailRefused, Code: protocol.MailNoMailbox, ServerReply: "550 5.1.1 no such user"},
+		{Person: "lan", Name: "Đỗ Thị Lan", Mail: "lan.do@hailam.gov.vn", State: protocol.EmailSent, At: sentAt},
+		{Person: "bao", Name: "Nguyễn Quốc Bảo", Phone: "0987654321"},
+	}}
+}
+
+// LongTitle is a realistic title that needs several lines.
+const LongTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
+
+// MeetingStart is when the sample meeting starts. The UI's clock is one day later.
+var MeetingStart = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
+
+// Item returns a planned discussion item.
+func Item(id, number, title, unit string, minutes int, docs ...agenda.DocumentRow) agenda.ItemRow {
+	return agenda.ItemRow{ID: meeting.ItemID(id), Number: number, Title: title, Unit: unit, Planned: time.Duration(minutes) * time.Minute, Readable: true,
+		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
+}
+
+func document(id, title, kind string, pages int, size int64) agenda.DocumentRow {
+	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, Name: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
+}
+
+func participant(id, name, position, unit string, member bool, fns ...meeting.Role) admin.ParticipantRow {
+	return admin.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: fns}, InRoster: true}
+}
+
+// DraftView returns a half-prepared meeting: two items without documents, one active upload and one failed upload.
+func DraftView() admin.EditorView {
+	v := admin.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
+		IsSecretary: true, Status: agenda.Status{Link: session.Live}}, CanEdit: true, CanAttach: true}
+	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
+	v.Items = []agenda.ItemRow{
+		Item("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, document("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
+		Item("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
+			document("b", "Tờ trình 12/TTr-STC", "Tờ trình", 27, 1_200_000), document("c", "Phụ lục 1 Thu ngân sách", "Phụ lục", 9, 640_000)),
+		Item("i3", "3", "Quy hoạch khu đô thị ven sông", "Sở Xây dựng", 40, document("d", "Tờ trình quy hoạch", "Tờ trình", 41, 18_400_000)),
+		Item("i4", "4", "Đề án chuyển đổi số", "Sở Khoa học và Công nghệ", 25),
+		Item("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
+		Item("i6", "6", "Kết luận phiên họp", "", 10),
+	}
+	v.Items[1].Reporter, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
+	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
+	v.People = []admin.ParticipantRow{
+		participant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
+		participant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
+		participant("ha", "Lê Thu Hà", "Giám đốc", "Sở Tài chính", true),
+		participant("lan", "Đỗ Thị Lan", "Chuyên viên", "Văn phòng Ủy ban nhân dân", false, meeting.Secretary),
+		participant("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra", "Thanh tra thành phố", false, meeting.Guest),
+		participant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
+	}
+	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
+	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_uploads", N: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", N: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+		{Key: "desk.lacking_audience", N: 1, Items: []meeting.ItemID{"i5"}},
+		{Key: "desk.lacking_reporter", N: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {Key: "desk.late_documents", N: 2, Items: []meeting.ItemID{"i2"}}}
+	v.Due, v.DueDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
+	v.Uploads = []admin.Upload{
+		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", Sent: 25_600_000, Bytes: 41_000_000, Stage: admin.UploadSending},
+		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", Bytes: 900_000, Stage: admin.UploadFailed, Code: "pdf_encrypted"},
+		{ID: "u3", Item: "i4", Name: "Đề án.pdf", Bytes: 900_000, Stage: admin.UploadFailed, Code: "network"},
+	}
+	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes = 3, 1, 1, 4, 175
+	return v
+}
+
+// UploadingView returns a meeting with three uploads.
+func UploadingView() admin.EditorView {
+	v := DraftView()
+	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", Bytes: 700_000, Stage: admin.UploadWaiting})
+	return v
+}
+
+// EmptyView returns a newly created meeting.
+func EmptyView() admin.EditorView {
+	v := DraftView()
+	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
+	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
+	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_chair", Blocks: true}, {Key: "desk.lacking_items", Blocks: true}, {Key: "desk.lacking_time"}, {Key: "desk.lacking_people"}}
+	v.Members, v.Delegates, v.Guests, v.Documents, v.Minutes, v.Due = 0, 1, 0, 0, 0, time.Time{}
+	return v
+}
+
+// CrowdedView returns a meeting with forty items with long titles, and sixty people.
+func CrowdedView() admin.EditorView {
+	v := DraftView()
+	v.Title = LongTitle
+	for n := 7; n <= 40; n++ {
+		v.Items = append(v.Items, Item(fmt.Sprintf("i%d", n), fmt.Sprint(n), LongTitle, "Sở Nông nghiệp và Môi trường thành phố", 15))
+	}
+	for n := range 60 {
+		v.People = append(v.People, participant(fmt.Sprint("p", n), "Nguyễn Hoàng Phương Thảo", "Phó Giám đốc", "Sở Nông nghiệp và Môi trường thành phố", false, meeting.Guest))
+	}
+	return v
+}
+
+// NestedView returns a meeting with sub-items, including some under a restricted item.
+func NestedView() admin.EditorView {
+	v := DraftView()
+	sub := func(id, number, parent, title string) agenda.ItemRow {
+		i := Item(id, number, title, "Sở Tài chính", 10)
+		i.Parent = meeting.ItemID(parent)
+		return i
+	}
+	secret := sub("i5a", "5.1", "i5", "Bổ nhiệm Giám đốc Sở Xây dựng")
+	secret.Restricted, secret.Audience = true, []meeting.PersonID{"lan"}
+	v.Items = slices.Insert(v.Items, 5, secret)
+	v.Items = slices.Insert(v.Items, 2, sub("i2a", "2.1", "i2", "Dự toán thu, chi ngân sách địa phương và phương án phân bổ"), sub("i2b", "2.2", "i2", "Kế hoạch đầu tư công"))
+	v.Items[1].Children, v.Items[6].Children = 2, 1
+	return v
+}
+
+// CompleteView returns a draft that is ready to publish.
+func CompleteView() admin.EditorView {
+	v := DraftView()
+	v.Uploads, v.Checks, v.CanPublish, v.Overdue = nil, nil, true, true
+	return v
+}
+
+// PublishedView returns a published meeting.
+func PublishedView() admin.EditorView {
+	v := CompleteView()
+	v.Phase, v.PhaseKey, v.CanPublish = meeting.Published, "meetings.published", false
+	return v
+}
+
+// RepliedView returns a meeting to which some invitees have replied.
+func RepliedView() admin.EditorView {
+	v := PublishedView()
+	row := func(n int, a meeting.RSVP) admin.AnswerRow {
+		p := v.People[n]
+		return admin.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, Member: p.Member, Answer: a}
+	}
+	v.Answers = admin.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, Reminded: MeetingStart.AddDate(0, 0, -2), Rows: []admin.AnswerRow{
+		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
+		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
+		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
+		row(4, meeting.RSVP{}),
+	}}
+	v.Answers.Rows[2].RecordedBy = "Đỗ Thị Lan"
+	return v
+}
+
+func meetingsView() agenda.MeetingsView {
+	secretary := []meeting.Role{meeting.Secretary}
+	row := func(id, title string, phase meeting.Phase, key string, at time.Time) agenda.MeetingRow {
+		return agenda.MeetingRow{ID: id, Title: title, Phase: phase, PhaseKey: key, Starts: at, Ends: at.Add(3 * time.Hour), Place: "Phòng họp A", Functions: secretary}
+	}
+	return agenda.MeetingsView{Loaded: true, CanCreate: true,
+		Running: []agenda.MeetingRow{row("r", "Giao ban tuần 48", meeting.Open, "meetings.open", MeetingStart)},
+		Coming: []agenda.MeetingRow{row("m", "Phiên họp thường kỳ tháng 11", meeting.Draft, "meetings.draft", MeetingStart.AddDate(0, 0, 3)),
+			row("n", "Phiên họp chuyên đề về đầu tư công", meeting.Published, "meetings.published", MeetingStart.AddDate(0, 0, 5)), {ID: "x", Title: "Không phải thư ký ở đây"}},
+		Past: []agenda.MeetingRow{row("o", "Phiên họp thường kỳ tháng 10", meeting.Closed, "meetings.closed", MeetingStart.AddDate(0, -1, 0))}}
+}
+
+// RosterView returns four people and a projector account.
+func RosterView() admin.PeopleView {
+	return admin.PeopleView{Room: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
+		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Order: 1},
+		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20},
+		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Order: 50, Desk: true},
+		{ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng", Order: 60},
+		{ID: "screen", Name: "Màn hình Phòng họp A", Screen: true, Order: 900}}}
+}
+
+// HugeView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000 pages.
+func HugeView() admin.EditorView {
+	v := DraftView()
+	v.Items = nil
+	for n := range 200 {
+		title := fmt.Sprintf("%d %s", n, strings.Repeat(LongTitle+" ", 4))
+		i := Item(fmt.Sprint("i", n), fmt.Sprint(n+1), string([]rune(title)[:min(len([]rune(title)), meeting.MaxTitle)]), "Sở Nông nghiệp và Môi trường thành phố", 15)
+		if n%10 == 3 {
+			i.Parent = meeting.ItemID(fmt.Sprint("i", n-1))
+		}
+		for d := range 200 {
+			if n < 5 {
+				i.Documents = append(i.Documents, document(fmt.Sprintf("d%d-%d", n, d), LongTitle, "Tờ trình", 5000, 500<<20))
+			}
+		}
+		v.Items = append(v.Items, i)
+	}
+	return v
+}
+
+// SubmissionsView returns a draft with one overdue request and one submission.
+func SubmissionsView() admin.EditorView {
+	v := DraftView()
+	v.Uploads = nil
+	at := MeetingStart.AddDate(0, 0, -4)
+	v.Submissions = []admin.ItemSubmissionsRow{
+		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", From: "tuan", Name: "Trần Anh Tuấn", Due: "2026-11-18", Awaited: true, Late: true, Reminded: at},
+		{Item: "i2", Number: "2", Title: v.Items[1].Title, From: "ha", Name: "Lê Thu Hà", Due: "2026-11-18", Waiting: []admin.SubmissionRow{
+			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, File: "Tờ trình 12.TTr-STC.docx", Name: "Lê Thu Hà", Replaces: "b", ReplacesTitle: "Tờ trình 12/TTr-STC"}}},
+	}
+	return v
+}
+
+// LongName is a person's name of nearly the maximum length.
+var LongName = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
+
+// extremeFake returns a fake whose texts have the maximum length, some of them without spaces.
+func extremeFake() *Fake {
+	word, name := strings.Repeat("ượng", 125), LongName
+	v := HugeView()
+	v.Answers = RepliedView().Answers
+	v.Title, v.Items[1].Title, v.Form.Place = word, word, word
+	for i := range v.People {
+		v.People[i].Name, v.People[i].Position, v.People[i].Unit = name, word, LongTitle
+	}
+	for i := range v.Answers.Rows {
+		v.Answers.Rows[i].Name, v.Answers.Rows[i].Answer.Reason, v.Answers.Rows[i].Answer.Name = name, word, name
+	}
+	for i := range v.Uploads {
+		v.Uploads[i].Name, v.Uploads[i].Item = word+".pdf", "i1"
+	}
+	r := NewFake(v)
+	r.Roster.Room = word
+	for i := range r.Roster.People {
+		r.Roster.People[i].Name, r.Roster.People[i].Position, r.Roster.People[i].Unit = name, word, LongTitle
+	}
+	for _, list := range [][]agenda.MeetingRow{r.MeetingList.Running, r.MeetingList.Coming, r.MeetingList.Past} {
+		for i := range list {
+			list[i].Title, list[i].Place = word, LongTitle
+		}
+	}
+	return r
+}
+
+// QueuedInvitations returns e-mails that are queued because the office's mail server is unreachable.
+func QueuedInvitations() protocol.Invitations {
+	queued := func(id meeting.PersonID, name string) protocol.Invitee {
+		return protocol.Invitee{Person: id, Name: name, Mail: string(id) + "@hailam.gov.vn", State: protocol.EmailQueued, Code: protocol.MailNoServer, ServerReply: "connection refused"}
+	}
+	return protocol.Invitations{Mail: true, People: []protocol.Invitee{queued("minh", "Nguyễn Văn Minh"), queued("ha", "Lê Thu Hà")}}
+}
+
+// DraftFake returns a fake with DraftView.
+func DraftFake() *Fake { return NewFake(DraftView()) }
+
+// With returns a function that creates a fake with the given meeting.
+func With(view func() admin.EditorView) func() *Fake { return func() *Fake { return NewFake(view()) } }

@@ -1,0 +1,39 @@
+package deskui
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/client/internal/core/device"
+)
+
+func TestSearchWithoutAccents(t *testing.T) {
+	people := []device.PersonRow{{Name: "Đỗ Văn Hưng", Unit: "Sở Xây dựng"}, {Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc"}}
+	for query, want := range map[string]int{"": 2, "do van hung": 1, "HƯNG": 1, "anh giam doc": 1, "xay": 1, "khong co": 0, "  ": 2} {
+		if got := len(SearchPeople(people, query)); got != want {
+			t.Errorf("%q: %d", query, got)
+		}
+	}
+}
+
+func TestGeneratePIN(t *testing.T) {
+	seen := map[string]bool{}
+	for range 200 {
+		p := GeneratePIN()
+		if len(p) != 6 || strings.Trim(p, "0123456789") != "" {
+			t.Fatalf("%q", p)
+		}
+		seen[p] = true
+	}
+	if len(seen) < 190 {
+		t.Errorf("only %d of 200 differ", len(seen))
+	}
+}
+
+func TestRankByUsage(t *testing.T) {
+	people := []device.PersonRow{{Unit: "Sở A"}, {Unit: "Sở Y tế"}, {Unit: "Sở Y tế"}, {}}
+	if got := RankByUsage(people, UnitOf, []string{"Sở Nội vụ", "Sở A"}); !slices.Equal(got, []string{"Sở Y tế", "Sở A", "Sở Nội vụ"}) {
+		t.Errorf("%q", got)
+	}
+}

@@ -1,0 +1,141 @@
+package deskui
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// MaxListRows limits the rows that a list shows at a time. Other people are found by searching.
+const MaxListRows = 150
+
+// PersonPicker is a searchable list for selecting one or several people.
+type PersonPicker struct {
+	people   []device.PersonRow
+	Multiple bool
+	// OnPick is called with the tapped person in single-selection mode.
+	OnPick func(meeting.PersonID)
+	// OnChange is called after a multiple selection changes. It may be nil.
+	OnChange func(count int)
+	// Header is shown above the search field. It may be nil.
+	Header fyne.CanvasObject
+
+	Chosen map[meeting.PersonID]bool
+	search *input.TextField
+	list   *pane.Component
+	body   fyne.CanvasObject
+}
+
+// NewPersonPicker creates a picker in which the people in chosen are selected.
+func NewPersonPicker(people []device.PersonRow, chosen []meeting.PersonID) *PersonPicker {
+	p := &PersonPicker{people: people, Chosen: map[meeting.PersonID]bool{}, list: pane.NewComponent()}
+	for _, id := range chosen {
+		p.Chosen[id] = true
+	}
+	return p
+}
+
+// SelectedIDs returns the selected people in list order.
+func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
+	var out []meeting.PersonID
+	for _, r := range p.people {
+		if p.Chosen[r.ID] {
+			out = append(out, r.ID)
+		}
+	}
+	return out
+}
+
+// Page returns the picker as a page, with footer as its button. The text empty is shown if there are no people.
+func (p *PersonPicker) Page(title string, leave func(), footer fyne.CanvasObject, empty string) pane.Page {
+	p.search = input.NewTextField("", i18n.T("desk.find_name"))
+	p.search.OnChanged = func(string) { p.refreshList(empty) }
+	p.search.OnCancelled = leave
+	objects := []fyne.CanvasObject{p.search, p.list.Object()}
+	if p.Header != nil {
+		objects = slices.Insert(objects, 0, p.Header)
+	}
+	p.refreshList(empty)
+	p.body = pane.FormLayout(title, leave, widget.Flow(theme.Gap, footer), objects...)
+	page := pane.Page{Object: p.body}
+	if !fyne.CurrentDevice().IsMobile() {
+		page.Focus = p.search.Focusable()
+	}
+	return page
+}
+
+func (p *PersonPicker) refreshList(empty string) {
+	built := p.list.Show(p.search.Text(), func() fyne.CanvasObject {
+		found := SearchPeople(p.people, p.search.Text())
+		var objects []fyne.CanvasObject
+		for _, r := range found[:min(len(found), MaxListRows)] {
+			objects = append(objects, p.card(r))
+		}
+		switch {
+		case len(p.people) == 0:
+			objects = append(objects, widget.EmptyState(icons.Users, empty, "", nil))
+		case len(found) == 0:
+			objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
+		case len(found) > MaxListRows:
+			objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-MaxListRows)), widget.StyleSecondary))
+		}
+		return widget.Column(8, objects...)
+	})
+	if built && p.body != nil {
+		p.body.Refresh()
+	}
+}
+
+func (p *PersonPicker) cardData(r device.PersonRow) widget.CardData {
+	on := p.Chosen[r.ID]
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: i18n.JoinDots(r.Position, r.Unit), Selected: on, Chevron: !p.Multiple}
+	if p.Multiple {
+		data.Badge = widget.Badge{Icon: icons.Plus}
+	}
+	if on {
+		data.Badge = widget.Badge{Done: true}
+	}
+	return data
+}
+
+func (p *PersonPicker) card(r device.PersonRow) *widget.Card {
+	card := widget.NewCard(p.cardData(r), nil)
+	card.OnTapped = func() {
+		if !p.Multiple {
+			p.OnPick(r.ID)
+			return
+		}
+		p.Chosen[r.ID] = !p.Chosen[r.ID]
+		card.Set(p.cardData(r))
+		if p.OnChange != nil {
+			p.OnChange(len(p.SelectedIDs()))
+		}
+	}
+	return card
+}
+
+// SearchPeople returns the people whose name, position or unit matches the query by word prefixes.
+func SearchPeople(people []device.PersonRow, query string) []device.PersonRow {
+	return text.FilterByName(people, query, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
+}
+
+// ToggleAll selects everybody, or nobody if everybody is selected. empty is as for Page.
+func (p *PersonPicker) ToggleAll(empty string) {
+	on := len(p.SelectedIDs()) < len(p.people)
+	for _, r := range p.people {
+		p.Chosen[r.ID] = on
+	}
+	p.list.Show(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
+	p.refreshList(empty)
+	p.OnChange(len(p.SelectedIDs()))
+}

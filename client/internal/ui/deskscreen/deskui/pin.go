@@ -1,0 +1,55 @@
+package deskui
+
+import (
+	"crypto/rand"
+	"math/big"
+	"slices"
+	"strconv"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// ShowPIN shows a PIN once, in large digits, so that it can be given to its owner.
+func ShowPIN(h *pane.Host, name, pin string) {
+	ShowSecret(h, i18n.T("signin.pin"), i18n.T("signin.pin_of", name), pin, i18n.T("desk.pin_once"))
+}
+
+// ShowSecret opens a page that shows a PIN or an admission code in large digits.
+func ShowSecret(h *pane.Host, title, heading, digits, help string) {
+	h.Stack.Push(pane.Page{Object: pane.FormLayout(title, h.Back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.Filled, h.Back)),
+		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(FormatPIN(digits), widget.StyleFigure.Centered()),
+		widget.NewText(help, widget.StyleSecondary.Centered()))})
+}
+
+// FormatPIN splits a PIN into groups of three digits for reading aloud.
+func FormatPIN(pin string) string {
+	out := ""
+	for i, r := range pin {
+		if i > 0 && i%3 == 0 {
+			out += " "
+		}
+		out += string(r)
+	}
+	return out
+}
+
+// GeneratePIN returns a random PIN of MinPIN digits, at least four of them distinct. It returns "" if no randomness is
+// available.
+func GeneratePIN() string {
+	for range 100 {
+		n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
+		if err != nil {
+			return ""
+		}
+		digits := strconv.Itoa(1_000_000 + int(n.Int64()))[1:]
+		sorted := []byte(digits)
+		slices.Sort(sorted)
+		if len(slices.Compact(sorted)) >= 4 {
+			return digits
+		}
+	}
+	return ""
+}

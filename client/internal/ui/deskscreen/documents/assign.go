@@ -1,0 +1,287 @@
+package documents
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// fileAssignment is a file and the agenda item that it will be uploaded to.
+type fileAssignment struct {
+	file admin.File
+	item meeting.ItemID // "" if the file is not uploaded
+	// replaces is the document of which this file is a new version, or "".
+	replaces meeting.DocumentID
+	// unmatched is set if neither the number nor the name identified an item.
+	unmatched bool
+	// duplicate is set if an earlier file has the same name.
+	duplicate bool
+	// confirmed is set once the user has chosen the item.
+	confirmed bool
+}
+
+// maxFilesWithoutFilter is the number of files that are visible at a glance, so that no filter for uncertain files is
+// needed.
+const maxFilesWithoutFilter = 5
+
+// needsReview reports whether the user should check the assignment before uploading.
+func (p fileAssignment) needsReview() bool { return !p.confirmed && (p.unmatched || p.duplicate) }
+
+// assignPage lists files before upload, each with its item, which the user can change. Only visible rows are rendered.
+type assignPage struct {
+	section   *Section
+	files     []fileAssignment
+	rejected  []string // names of unsupported files
+	overLimit int      // number of files beyond MaxFiles
+
+	list          *sortable.List
+	onlyUncertain bool // list only the files that need review
+	changes       int  // counts manual changes
+	header        *pane.Component
+	footer        *pane.Component
+	shownModel    []any
+	page          fyne.CanvasObject
+	uploadButton  *widget.Button
+	itemsByID     map[meeting.ItemID]agenda.ItemRow
+}
+
+// openAssignPage shows the item of each file before uploading. Unmatched files go to the item other or, if that is "",
+// stay unassigned. rejected holds the names of unsupported files.
+func (d *Section) openAssignPage(files []admin.File, other meeting.ItemID, rejected []string) {
+	x := &assignPage{section: d, rejected: rejected, overLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
+	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], other)
+	x.list = sortable.NewList(d.host.Lifecycle, nil)
+	x.list.OnTap = func(id string) {
+		if n, err := strconv.Atoi(id); err == nil && n < len(x.files) {
+			x.pickItem(n)
+		}
+	}
+	x.refresh()
+	x.page = pane.FormLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.list)
+	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, Focus: x.uploadButton})
+}
+
+// matchFiles finds the item for each file. A file with the same name and size as an earlier one is not uploaded unless
+// the user assigns it.
+func (x *assignPage) matchFiles(files []admin.File, other meeting.ItemID) {
+	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().Entries(roster.ListDocuments))
+	sizes := map[string][]int64{}
+	for _, f := range files {
+		p := fileAssignment{file: f, item: find.itemForFile(f)}
+		if p.item == "" {
+			p.item, p.unmatched = other, true
+		}
+		name := strings.ToLower(f.Name)
+		p.duplicate = len(sizes[name]) > 0
+		if f.Size >= 0 && slices.Contains(sizes[name], f.Size) {
+			p.item, p.unmatched = "", false
+		}
+		sizes[name] = append(sizes[name], f.Size)
+		p.file.Title, p.file.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
+		x.files = append(x.files, p)
+	}
+}
+
+// findItem returns the current state of an agenda item.
+func (x *assignPage) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
+	i, ok := x.itemsByID[id]
+	return i, ok
+}
+
+// counts returns how many files would be uploaded and how many need review.
+func (x *assignPage) counts() (sent, uncertain int) {
+	for _, f := range x.files {
+		if _, ok := x.findItem(f.item); ok {
+			sent++
+		}
+		if f.needsReview() {
+			uncertain++
+		}
+	}
+	return sent, uncertain
+}
+
+// refresh updates the page and reports whether it should stay open.
+func (x *assignPage) refresh() bool {
+	d := x.section
+	model := []any{x.changes, x.onlyUncertain, itemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
+	if reflect.DeepEqual(x.shownModel, model) {
+		return d.meeting.View.CanEdit
+	}
+	x.shownModel = model
+	x.itemsByID = make(map[meeting.ItemID]agenda.ItemRow, len(d.meeting.View.Items))
+	for _, i := range d.meeting.View.Items {
+		x.itemsByID[i.ID] = i
+	}
+	sent, uncertain := x.counts()
+	x.onlyUncertain = x.onlyUncertain && uncertain > 0
+	built := x.header.Show([]any{uncertain, x.onlyUncertain}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
+	built = x.footer.Show(sent, func() fyne.CanvasObject { return x.buildFooter(sent) }) || built
+	var rows []sortable.Row
+	for n, f := range x.files {
+		if !x.onlyUncertain || f.needsReview() {
+			rows = append(rows, sortable.Row{ID: strconv.Itoa(n), Card: x.card(f)})
+		}
+	}
+	x.list.SetRows(rows, false, false)
+	if x.page != nil && built {
+		x.page.Refresh()
+	}
+	return d.meeting.View.CanEdit
+}
+
+func (x *assignPage) buildHeader(uncertain int) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.files_help"), widget.StyleSecondary)}
+	if len(x.rejected) > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejected), "", nil))
+	}
+	if x.overLimit > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), i18n.Number(x.overLimit)), "", nil))
+	}
+	if uncertain > 0 && uncertain < len(x.files) && len(x.files) > maxFilesWithoutFilter {
+		at := map[bool]int{true: 1}[x.onlyUncertain]
+		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(uncertain))}, at, func(n int) {
+			x.onlyUncertain = n == 1
+			x.section.host.Refresh()
+		}))
+	}
+	return widget.Column(theme.Gap, objects...)
+}
+
+func (x *assignPage) buildFooter(sent int) fyne.CanvasObject {
+	x.uploadButton = widget.NewButton("", widget.Filled, x.upload).WithIcon(icons.Upload).WithPressGuard() // the key press that opened the page must not start the upload
+	x.uploadButton.SetLabel(i18n.N("desk.files_send", sent))
+	x.uploadButton.SetEnabled(sent > 0)
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, x.section.host.Back), x.uploadButton)
+}
+
+func (x *assignPage) card(f fileAssignment) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: i18n.T("desk.file_none"), Chevron: true}
+	if f.unmatched {
+		data.Badge.Icon, data.Subtitle = icons.Info, i18n.T("desk.file_unknown")
+	}
+	size := ""
+	if f.file.Size >= 0 {
+		size = i18n.Bytes(f.file.Size)
+	}
+	chip := func(key string, kind widget.ChipKind) {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T(key), kind))
+	}
+	if i, ok := x.findItem(f.item); ok {
+		data.Badge = widget.Badge{Text: i.Number}
+		data.Subtitle = i18n.Join("\n", i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))), i18n.JoinDots(f.file.Kind, size))
+		if f.unmatched {
+			chip("desk.file_unknown", widget.ChipNotice)
+		}
+		if documentWithFileName(i, f.file.Name) != "" {
+			chip("desk.file_new_version", widget.ChipAccent)
+		}
+	}
+	if f.duplicate {
+		chip("desk.file_twice", widget.ChipNotice)
+	}
+	return data
+}
+
+// truncateTitle shortens a long title, so that hundreds of files are easy to scan. The item picker shows the full
+// title.
+func truncateTitle(title string) string {
+	const limit = 120
+	letters := []rune(title)
+	if len(letters) <= limit {
+		return title
+	}
+	cut := limit
+	for cut > limit/2 && letters[cut] != ' ' {
+		cut--
+	}
+	return string(letters[:cut]) + "…"
+}
+
+// documentWithFileName returns the item's document that was uploaded under the given file name, or "". A file of that
+// name becomes its new version.
+func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
+	at := slices.IndexFunc(i.Documents, func(d agenda.DocumentRow) bool { return strings.EqualFold(d.Name, name) })
+	if at < 0 {
+		return ""
+	}
+	return i.Documents[at].ID
+}
+
+// pickItem lets the user select the item for file n.
+func (x *assignPage) pickItem(n int) {
+	d, h := x.section, x.section.host
+	take := func(item meeting.ItemID) {
+		x.files[n].item, x.files[n].unmatched, x.files[n].confirmed = item, false, true
+		x.changes++
+		h.Back()
+		h.Refresh()
+	}
+	list := sortable.NewList(h.Lifecycle, nil)
+	list.OnTap = func(id string) { take(meeting.ItemID(strings.TrimPrefix(id, "-"))) }
+	show := func() {
+		rows := []sortable.Row{{ID: "-", Card: widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: i18n.T("desk.file_none"), Selected: x.files[n].item == "", Compact: true}}}
+		for _, i := range d.meeting.View.Items {
+			if i.Readable {
+				rows = append(rows, sortable.Row{ID: string(i.ID), Card: widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Selected: i.ID == x.files[n].item, Compact: true}})
+			}
+		}
+		list.SetRows(rows, false, false)
+	}
+	shown := itemSummaries(d.meeting.View)
+	show()
+	page := pane.FormLayout(i18n.T("desk.files_to"), h.Back, nil, widget.NewText(x.files[n].file.Name, widget.StyleHeading), list)
+	h.Stack.Push(pane.Page{Object: page, Refresh: func() bool {
+		if now := itemSummaries(d.meeting.View); !slices.Equal(now, shown) {
+			shown = now
+			show()
+		}
+		return d.meeting.View.CanEdit
+	}})
+}
+
+// itemSummary holds the fields of an item that the assignment page depends on.
+type itemSummary struct {
+	id            meeting.ItemID
+	number, title string
+	readable      bool
+	documents     int
+}
+
+func itemSummaries(v admin.EditorView) []itemSummary {
+	out := make([]itemSummary, len(v.Items))
+	for n, i := range v.Items {
+		out[n] = itemSummary{i.ID, i.Number, meetingedit.ItemTitle(i), i.Readable, len(i.Documents)}
+	}
+	return out
+}
+
+// upload closes the page and uploads the files as assigned.
+func (x *assignPage) upload() {
+	d := x.section
+	files := slices.Clone(x.files)
+	for n, f := range files {
+		if i, ok := x.findItem(f.item); ok {
+			files[n].replaces = documentWithFileName(i, f.file.Name)
+		}
+	}
+	d.host.Back()
+	d.uploadFiles(files)
+}

@@ -1,0 +1,152 @@
+package documents
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/uitest"
+)
+
+func TestAssignFilesByKeyboard(t *testing.T) {
+	uitest.RequireDesktop(t)
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.openAssignPage(append(desktest.ManyFiles[:5:5], admin.File{Name: "scan0002.pdf", Size: -1}), "", nil)
+		b.FocusCard("scan0001.pdf")
+		b.PressEnter()
+		b.FocusCard("Công tác nhân sự")
+		b.PressEnter()
+		if b.FocusedTitle() != "scan0001.pdf" {
+			t.Errorf("the focus is on %q", b.FocusedTitle())
+		}
+		b.Press(i18n.N("desk.files_send", 5))
+		if n := len(b.Fake.Calls); n != 5 {
+			t.Errorf("%d files were sent", n)
+		}
+	})
+}
+
+// BenchmarkManyFiles measures opening and scrolling the assignment page with 500 files.
+func BenchmarkManyFiles(b *testing.B) {
+	defer mainthread.Replace(func(f func()) { f() })()
+	uitest.App(theme.Options{Mode: theme.Light})
+	ui, host := suite(desktest.NewFake(desktest.HugeView()))
+	defer host.Close()
+	w := test.NewWindow(nil)
+	defer w.Close()
+	w.Resize(fyne.NewSize(1280, 800))
+	w.SetContent(host.Stack.Object())
+	files, rejected := desktest.BulkFiles(200)
+	desktest.BenchmarkStall(b, "open", 2*desktest.MaxStall, func(int) {
+		ui.openAssignPage(files, "", rejected)
+		host.Back()
+	})
+	ui.openAssignPage(files, "", rejected)
+	list := desktest.FindAll[*sortable.List](w.Canvas())[0]
+	desktest.BenchmarkStall(b, "scroll a screen", desktest.MaxStall, func(n int) {
+		step := float32(-700)
+		if n%100 >= 50 {
+			step = 700
+		}
+		list.Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step)})
+	})
+	desktest.BenchmarkStall(b, "open the item picker", desktest.MaxStall, func(int) {
+		list.OnTap("3")
+		host.Back()
+	})
+}
+
+// Each file can be reassigned or skipped. A file with the name of an existing document becomes its new version.
+func TestAssignFiles(t *testing.T) {
+	view := desktest.DraftView()
+	view.Items[2].Documents[0].Name = "Mục 3 - Tờ trình quy hoạch.pdf"
+	suite.Run(t, view, func(b harness) {
+		b.UI.openAssignPage(desktest.ManyFiles, "i6", nil)
+		b.WantCalls()
+		b.TapCard("scan0001.pdf")
+		b.TapCard("Công tác nhân sự")
+		b.TapCard("De an chuyen doi so.pdf")
+		b.TapCard(i18n.T("desk.file_none"))
+		b.Press(i18n.N("desk.files_send", 4))
+		b.WantCalls("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
+			"replace d of i3 by Mục 3 - Tờ trình quy hoạch.pdf", "attach scan0001.pdf to i5")
+		if b.Host.Stack.Depth() != 0 {
+			t.Error("the assignment page is still open")
+		}
+	})
+	suite.Run(t, view, func(b harness) { // cancelled, so nothing is uploaded
+		b.UI.openAssignPage(desktest.ManyFiles, "i6", nil)
+		b.Press(i18n.T("common.cancel"))
+		b.WantCalls()
+	})
+}
+
+// Only visible rows are rendered, uncertain files can be filtered, duplicates are skipped by default, and unsupported
+// files are named.
+func TestManyFilesAtOnce(t *testing.T) {
+	for _, size := range []fyne.Size{fyne.NewSize(1280, 800), fyne.NewSize(320, 640)} {
+		suite.RunWith(t, desktest.NewFake(desktest.HugeView()), size, func(b harness) {
+			files, rejected := desktest.BulkFiles(200)
+			files[17] = files[16] // a duplicate: same name and size
+			b.UI.openAssignPage(files, "", rejected)
+			list := desktest.FindAll[*sortable.List](b.Canvas)[0]
+			if len(list.Rows()) != 500 || desktest.RenderedRows(list) > 60 {
+				t.Errorf("%v: %d of %d rows are rendered", size, desktest.RenderedRows(list), len(list.Rows()))
+			}
+			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
+				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
+			}
+			if !b.ShowsText(i18n.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + i18n.T("desk.files_others", "35")) {
+				t.Error("the rejected files are not named")
+			}
+			// 50 files are unmatched and 50 have duplicate names; one of those is an identical file.
+			desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
+			if len(list.Rows()) != 100 {
+				t.Errorf("%d files need review", len(list.Rows()))
+			}
+			b.Press(i18n.N("desk.files_send", 449))
+			if n := len(b.Fake.Calls); n != 449 {
+				t.Errorf("%d files were sent", n)
+			}
+		})
+	}
+}
+
+// Once no file is uncertain, all files are listed again.
+func TestManualAssignmentClearsUncertainty(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.openAssignPage(append(desktest.ManyFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
+		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
+		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
+		for _, left := range []int{1, 6} {
+			list.OnTap(list.Rows()[0].ID)
+			b.TapCard("Công tác nhân sự")
+			if len(list.Rows()) != left {
+				t.Errorf("%d rows, want %d", len(list.Rows()), left)
+			}
+		}
+		b.Press(i18n.N("desk.files_send", 6))
+		if got := b.Fake.Calls[len(b.Fake.Calls)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
+			t.Errorf("sent: %q", got)
+		}
+	})
+}
+
+// The page reports the files beyond the limit.
+func TestTooManyFiles(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.openAssignPage(make([]admin.File, filepicker.MaxFiles+3), "", nil)
+		if !b.ShowsText(i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), "3")) {
+			t.Error("no notice about the files over the limit")
+		}
+	})
+}

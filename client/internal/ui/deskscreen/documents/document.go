@@ -1,0 +1,185 @@
+package documents
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+func documentDetails(doc agenda.DocumentRow) string {
+	version := ""
+	if doc.Version > 1 {
+		version = i18n.T("desk.version", doc.Version)
+	}
+	after := ""
+	if doc.AddedAfterClose {
+		after = i18n.T("agenda.afterwards")
+	}
+	return i18n.JoinDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.Number(doc.Pages), i18n.Bytes(doc.Bytes)), version)
+}
+
+func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
+	i, _ := d.meeting.FindItem(item)
+	at := slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })
+	if at < 0 {
+		return i, agenda.DocumentRow{}, false
+	}
+	return i, i.Documents[at], true
+}
+
+// openDocument opens the page with a document's details and actions.
+func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
+	h := d.host
+	var signed []protocol.Signature
+	missed := map[string]bool{} // hashes whose signature lookup failed; they are not requested again
+	h.Push(func() (any, bool) {
+		i, doc, ok := d.findDocument(item, id)
+		doc.Progress.Ready = 0
+		if ok && !missed[doc.Hash] {
+			all, code := d.services.Reader.Signatures(d.meeting.ID, i.ID, doc.Hash)
+			signed, missed[doc.Hash] = all, code != ""
+		}
+		return []any{doc, signed, len(i.Documents), d.meeting.View.CanEdit, slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })}, ok
+	}, func() fyne.CanvasObject {
+		i, doc, _ := d.findDocument(item, id)
+		objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleHeading), widget.NewText(documentDetails(doc), widget.StyleSecondary)}
+		if doc.Name != "" && doc.Name != doc.Title {
+			objects = append(objects, deskui.IconLine(icons.FileText, doc.Name))
+		}
+		if len(signed) > 0 {
+			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.Plain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
+		}
+		objects = append(objects, d.documentButtons(i, doc)...)
+		return pane.FormLayout(i18n.JoinDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
+	})
+}
+
+// openSignatures shows the signatures of a document.
+func (d *Section) openSignatures(title string, all []protocol.Signature) {
+	h := d.host
+	h.Push(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
+		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(all)...)...)
+	})
+}
+
+func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fyne.CanvasObject {
+	h := d.host
+	var out []fyne.CanvasObject
+	add := func(label string, kind widget.ButtonKind, icon icons.Name, on bool, do func()) {
+		b := widget.NewButton(label, kind, do).WithIcon(icon)
+		b.SetEnabled(on)
+		out = append(out, b)
+	}
+	if d.options.OnRead != nil {
+		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { d.options.OnRead(d.meeting.ID, i.ID, doc.ID) })
+	}
+	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttach && doc.AddedAfterClose) {
+		return out
+	}
+	add(i18n.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
+	if d.meeting.View.CanEdit {
+		d.contentButtons(i, doc, add)
+	}
+	add(i18n.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
+		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+			func() {
+				h.Back()
+				d.removeDocument(i.ID, doc)
+			})
+	})
+	return out
+}
+
+// contentButtons adds the buttons that change a document's content or position.
+func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, on bool, do func())) {
+	h := d.host
+	add(i18n.T("desk.replace"), widget.Outlined, icons.Upload, true, func() {
+		d.options.Files.PickFiles(false, func(files []admin.File) {
+			if len(files) > 0 {
+				h.Back()
+				d.replaceDocument(i.ID, doc, files[0])
+			}
+		})
+	})
+	if admin.IsConvertible(doc.Name) && h.Save != nil {
+		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.Name), "."))
+		add(i18n.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.saveOriginal(i.ID, doc) })
+	}
+	add(i18n.T("desk.turn"), widget.Outlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
+	for _, m := range []struct {
+		n    sortable.Direction
+		word string
+		icon icons.Name
+	}{{sortable.Up, i18n.T("common.up"), icons.ArrowUp}, {sortable.Down, i18n.T("common.down"), icons.ArrowDown}} {
+		to, ok := sortable.StepTarget(documentNodes(i.Documents), string(doc.ID), m.n, true)
+		if len(i.Documents) > 1 {
+			add(m.word, widget.Outlined, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
+		}
+	}
+}
+
+// saveOriginal downloads the file from which a document was converted.
+func (d *Section) saveOriginal(item meeting.ItemID, doc agenda.DocumentRow) {
+	h := d.host
+	onResult := h.Lifecycle.Callback(func(code string) { d.meeting.ShowResult(code) })
+	d.services.MeetingAdmin.OriginalFile(d.meeting.ID, item, doc.ID, func(data []byte, code string) {
+		if code != "" {
+			onResult(code)
+			return
+		}
+		h.Lifecycle.Post(func() { h.Save(doc.Name, data, onResult) })
+	})
+}
+
+// renameDocument opens an autosaving form for a document's title and kind.
+func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
+	f := form.New(d.host, "document", d.meeting.ID, string(item), string(doc.ID))
+	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
+	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
+	f.Suggest(kind, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
+	e := &meetingedit.FormEdit[documentName]{Session: d.meeting, Base: documentName{doc.Title, doc.Kind}, Merge: mergeDocumentName, Equal: sameDocumentName,
+		Current: func() (documentName, bool) {
+			_, now, ok := d.findDocument(item, doc.ID)
+			return documentName{now.Title, now.Kind}, ok
+		},
+		Set: func(_, want documentName) string {
+			return d.services.MeetingAdmin.RenameDocument(d.meeting.ID, item, doc.ID, want.title, want.kind)
+		},
+		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
+	f.Autosave = func() string { return e.Save(documentName{title.ValueOr(e.Base.title), kind.ValueOr(e.Base.kind)}) }
+	f.OnModelChange = func() {
+		if now, ok := e.Current(); ok {
+			title.ApplyRemote(e.Base.title, now.title)
+			kind.ApplyRemote(e.Base.kind, now.kind)
+			e.Base = now
+		}
+	}
+	f.Open(i18n.T("desk.rename"), i18n.T("common.done"), title.Field, kind.Object())
+}
+
+// documentName is the title and kind of a document.
+type documentName struct{ title, kind string }
+
+func sameDocumentName(a, b documentName) bool { return a == b }
+
+func mergeDocumentName(now, from, to documentName, ifUnchanged bool) documentName {
+	form.MergeField(&now.title, from.title, to.title, ifUnchanged)
+	form.MergeField(&now.kind, from.kind, to.kind, ifUnchanged)
+	return now
+}

@@ -1,0 +1,91 @@
+package documents
+
+import (
+	"reflect"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// documentListModel holds everything that the selected item's document rows depend on.
+type documentListModel struct {
+	item     meeting.ItemID
+	rows     []documentRow
+	sortable bool
+	display  pane.DisplaySettings
+}
+
+type documentRow struct {
+	id              meeting.DocumentID
+	title, subtitle string
+}
+
+// RefreshList updates the selected item's document rows and reports whether they changed.
+func (d *Section) RefreshList() bool {
+	i, _ := d.meeting.FindItem(d.meeting.Selected)
+	now := documentListModel{item: i.ID, sortable: d.meeting.View.CanEdit && len(i.Documents) > 1, display: pane.CurrentDisplaySettings()}
+	for _, doc := range i.Documents {
+		now.rows = append(now.rows, documentRow{doc.ID, doc.Title, documentDetails(doc)})
+	}
+	if reflect.DeepEqual(now, d.shownDocuments) {
+		return false
+	}
+	d.shownDocuments = now
+	rows := make([]sortable.Row, len(now.rows))
+	for n, r := range now.rows {
+		rows[n] = sortable.Row{ID: string(r.id), Card: widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: r.title, Subtitle: r.subtitle, Chevron: true}}
+	}
+	d.List.SetRows(rows, now.sortable, true)
+	return true
+}
+
+func documentNodes(docs []agenda.DocumentRow) []sortable.Node {
+	out := make([]sortable.Node, len(docs))
+	for n, doc := range docs {
+		out[n].ID = string(doc.ID)
+	}
+	return out
+}
+
+// moveDocument moves a document within its item and records an undo step.
+func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, to sortable.Target) {
+	i, doc, ok := d.findDocument(item, id)
+	if !ok {
+		return
+	}
+	from := sortable.PositionOf(documentNodes(i.Documents), string(id))
+	move := func(target sortable.Target) func() string {
+		return func() string {
+			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.Before))
+		}
+	}
+	code := move(to)()
+	if code == "" {
+		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(to)})
+	}
+	d.meeting.ShowResult(code)
+}
+
+// removeDocument removes a document from its item. Undo restores it with all its versions.
+func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
+	svc := d.services.MeetingAdmin
+	i, _ := d.meeting.FindItem(item)
+	before := meeting.DocumentID(sortable.PositionOf(documentNodes(i.Documents), string(doc.ID)).Before)
+	whole, known := svc.DocumentOf(d.meeting.ID, item, doc.ID)
+	remove := func() string { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
+	code := remove()
+	if code == "" {
+		s := meetingedit.Step{Description: i18n.T("desk.did_document_remove", doc.Title), Redo: remove}
+		if known {
+			s.Undo = func() string { return svc.RestoreDocument(d.meeting.ID, item, whole, before) }
+		}
+		d.meeting.RecordStep(s)
+	}
+	d.meeting.ShowResult(code)
+}

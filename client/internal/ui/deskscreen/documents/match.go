@@ -1,0 +1,205 @@
+package documents
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// Patterns for file names. They apply to the output of text.Fold.
+var (
+	// itemNumberPattern matches an item number at the start of a name: "3. bao cao", "03_bao cao", "7a - to trinh",
+	// "muc 3 -", "noi dung 3:", "3.1 to trinh".
+	itemNumberPattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^(?:(?:muc|noi dung|nd|stt)[\s._-]*)?0*(\d{1,3}[a-z]?(?:\.\d{1,2}[a-z]?)?)(?:[\s._)\-:]+|$)`)
+	})
+	// documentNumberPattern matches a document's own reference number: "12-ttr-stc", "45 bc ubnd".
+	documentNumberPattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^\d{1,4}[\s_.\-]*(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
+	})
+	// kindAbbreviations maps abbreviations to document kinds.
+	kindAbbreviations = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",
+		"cv": "Công văn", "tb": "Thông báo", "bb": "Biên bản", "gm": "Giấy mời"}
+	separatorPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\s_]+`) })
+)
+
+// baseName returns a file name without its extension, with underscores and runs of white space replaced by one space.
+func baseName(name string) string {
+	return strings.TrimSpace(separatorPattern().ReplaceAllString(norm.NFC.String(strings.TrimSuffix(name, filepath.Ext(name))), " "))
+}
+
+// splitItemNumber splits a file name into the leading item number ("" if none) and the rest.
+func splitItemNumber(name string) (number, rest string) {
+	all := baseName(name)
+	p := text.Fold(all)
+	if documentNumberPattern().MatchString(p) {
+		return "", all
+	}
+	m := itemNumberPattern().FindStringSubmatch(p)
+	if m == nil {
+		return "", all
+	}
+	rest = string([]rune(all)[min(len([]rune(m[0])), len([]rune(all))):])
+	return m[1], strings.TrimLeft(rest, " .-–:)")
+}
+
+// fileMatcher matches files to agenda items. It indexes the titles once, because many files are compared with many
+// long titles.
+type fileMatcher struct {
+	items []agenda.ItemRow
+	// bigramCounts is the number of syllable bigrams in each title. bigrams is the inverted index: the titles that
+	// contain each bigram, and how often.
+	bigramCounts []int
+	bigrams      map[string][]bigramPosting
+	kinds        []documentKind
+}
+
+type bigramPosting struct{ item, count int }
+
+// documentKind is a document kind as the room names it and as it would appear in a folded file name.
+type documentKind struct{ name, folded string }
+
+func newFileMatcher(items []agenda.ItemRow, kinds []string) *fileMatcher {
+	f := &fileMatcher{items: items, bigramCounts: make([]int, len(items)), bigrams: map[string][]bigramPosting{}}
+	for n, i := range items {
+		if !i.Readable {
+			continue
+		}
+		own, size := countBigrams(i.Title)
+		f.bigramCounts[n] = size
+		for p, count := range own {
+			f.bigrams[p] = append(f.bigrams[p], bigramPosting{n, count})
+		}
+	}
+	for _, k := range kinds {
+		if p := strings.Join(syllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // a longer kind could not be saved
+			f.kinds = append(f.kinds, documentKind{k, " " + p + " "})
+		}
+	}
+	return f
+}
+
+// itemForName returns the item that a file name refers to, by its leading number or else by similarity to a title. It
+// returns "" if neither matches.
+func (f *fileMatcher) itemForName(name string) meeting.ItemID {
+	number, rest := splitItemNumber(name)
+	if number != "" {
+		at := slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == number })
+		if whole, _, sub := strings.Cut(number, "."); at < 0 && sub { // the part after the dot may be the document's number within the item
+			at = slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == whole })
+		}
+		switch {
+		case at >= 0 && f.items[at].Readable:
+			return f.items[at].ID
+		case at >= 0:
+			return ""
+		}
+	}
+	return f.mostSimilarItem(rest)
+}
+
+// itemForFile returns the item for a file. In an archive, the number of a folder takes precedence over the file name,
+// and the file name over the names of folders.
+func (f *fileMatcher) itemForFile(file admin.File) meeting.ItemID {
+	folders := strings.Split(file.Folder, "/")
+	slices.Reverse(folders)
+	for _, folder := range folders {
+		if number, _ := splitItemNumber(folder + "."); number != "" {
+			if item := f.itemForName(folder + "."); item != "" {
+				return item
+			}
+		}
+	}
+	item := f.itemForName(file.Name)
+	for i := 0; item == "" && i < len(folders); i++ {
+		item = f.itemForName(folders[i] + ".")
+	}
+	return item
+}
+
+// mostSimilarItem returns the item whose title is clearly the most similar to name, or "". Similarity (0 to 1) is the
+// mean of the Dice and overlap coefficients over unaccented syllable bigrams. Bigrams are used because Vietnamese
+// words often have two syllables.
+func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
+	own, size := countBigrams(name)
+	common := map[int]int{}
+	for p, count := range own {
+		for _, t := range f.bigrams[p] {
+			common[t.item] += min(count, t.count)
+		}
+	}
+	best, second := 0.0, 0.0
+	var found meeting.ItemID
+	for n, i := range f.items {
+		if common[n] == 0 {
+			continue
+		}
+		shared, x, y := float64(common[n]), float64(size), float64(f.bigramCounts[n])
+		switch like := shared/(x+y) + shared/(2*max(min(x, y), 2)); { // a single bigram is weak evidence
+		case like > best:
+			best, second, found = like, best, i.ID
+		case like > second:
+			second = like
+		}
+	}
+	if best < 0.45 || best-second < 0.1 {
+		return ""
+	}
+	return found
+}
+
+// countBigrams returns the frequency of each syllable bigram in s, and their total.
+func countBigrams(s string) (pairs map[string]int, size int) {
+	all := syllables(s)
+	pairs = make(map[string]int, len(all))
+	for i := range max(len(all)-1, 0) {
+		pairs[all[i]+" "+all[i+1]]++
+	}
+	return pairs, max(len(all)-1, 0)
+}
+
+func syllables(s string) []string {
+	return strings.FieldsFunc(text.Fold(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
+}
+
+// guessKind guesses the document kind from a file name, or returns "". The kind that appears first in the name wins.
+func (f *fileMatcher) guessKind(name string) string {
+	_, rest := splitItemNumber(name)
+	words := syllables(rest)
+	all := " " + strings.Join(words, " ") + " "
+	kind, at := "", len(all)
+	for _, k := range f.kinds {
+		i := strings.Index(all, k.folded)
+		if i >= 0 && (i < at || i == at && len(k.name) > len(kind)) {
+			kind, at = k.name, i
+		}
+	}
+	if kind != "" {
+		return kind
+	}
+	for _, w := range words {
+		if k := kindAbbreviations[w]; k != "" {
+			return k
+		}
+	}
+	return ""
+}
+
+// titleFromFileName returns a file name without the item number and extension, for use as a document title.
+func titleFromFileName(name string) string {
+	_, rest := splitItemNumber(name)
+	if rest == "" {
+		rest = baseName(name)
+	}
+	return string([]rune(rest)[:min(len([]rune(rest)), meeting.MaxTitle)])
+}

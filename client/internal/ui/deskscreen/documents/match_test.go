@@ -1,0 +1,100 @@
+package documents
+
+import (
+	"testing"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"phonghop/assets/lists"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/shared/domain/meeting"
+)
+
+// Realistic file names are matched against the agenda of DraftView.
+func TestMatchFileNamesToItems(t *testing.T) {
+	items := desktest.DraftView().Items
+	for name, want := range map[string]meeting.ItemID{
+		"3. Báo cáo quy hoạch.pdf":                   "i3",
+		"03_bao cao.PDF":                             "i3",
+		"Mục 3 - Tờ trình.pdf":                       "i3",
+		norm.NFD.String("Mục 3 - Tờ trình.pdf"):      "i3",
+		"Nội dung 4.pdf":                             "i4",
+		"ND2.Tờ trình dự toán.pdf":                   "i2",
+		"5.pdf":                                      "i5",
+		"De an chuyen doi so.pdf":                    "i4",
+		"DE_AN_CHUYEN_DOI_SO.pdf":                    "i4",
+		"Tờ trình quy hoạch khu đô thị ven sông.pdf": "i3",
+		"Báo cáo tình hình kinh tế xã hội.pdf":       "i1",
+		"Dự toán ngân sách năm 2027.pdf":             "i2",
+		"scan0001.pdf":                               "",
+		"2026-11-23.pdf":                             "",
+		"12-TTr-STC.pdf":                             "",
+		"3 TTr UBND Quy định khác.pdf":               "", // the document's own number
+		"9. Nội dung không có.pdf":                   "",
+		".pdf":                                       "",
+		"":                                           "",
+	} {
+		if got := newFileMatcher(items, nil).itemForName(name); got != want {
+			t.Errorf("%q matches %q, want %q", name, got, want)
+		}
+	}
+	items[2].Readable = false
+	if got := newFileMatcher(items, nil).itemForName("3. Báo cáo.pdf"); got != "" {
+		t.Errorf("a file matches an unreadable item: %q", got)
+	}
+}
+
+func TestKindAndTitle(t *testing.T) {
+	for name, want := range map[string][2]string{
+		"3. Báo cáo quy hoạch.pdf":              {"Báo cáo", "Báo cáo quy hoạch"},
+		"02_to trinh cua So Tai chinh.pdf":      {"Tờ trình", "to trinh cua So Tai chinh"},
+		"Mục 2 - Dự thảo Nghị quyết về phí.pdf": {"Dự thảo Nghị quyết", "Dự thảo Nghị quyết về phí"},
+		"Phụ lục 1 kèm Tờ trình.pdf":            {"Phụ lục", "Phụ lục 1 kèm Tờ trình"},
+		"Báo cáo thẩm tra của Ban Kinh tế.pdf":  {"Báo cáo thẩm tra", "Báo cáo thẩm tra của Ban Kinh tế"},
+		"12-TTr-STC.pdf":                        {"Tờ trình", "12-TTr-STC"},
+		"Nội dung 4.pdf":                        {"", "Nội dung 4"},
+		"Danh sách.pdf":                         {"", "Danh sách"},
+	} {
+		if kind, title := newFileMatcher(nil, lists.Documents()).guessKind(name), titleFromFileName(name); kind != want[0] || title != want[1] {
+			t.Errorf("%q: kind %q, title %q, want %q", name, kind, title, want)
+		}
+	}
+}
+
+// Any file name maps to an existing item or to none, and gives a valid title.
+func FuzzFileNames(f *testing.F) {
+	for _, file := range desktest.ManyFiles {
+		f.Add(file.Name)
+	}
+	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
+	items := desktest.DraftView().Items
+	f.Fuzz(func(t *testing.T, name string) {
+		if id := newFileMatcher(items, nil).itemForName(name); id != "" && !func() bool {
+			for _, i := range items {
+				if i.ID == id {
+					return true
+				}
+			}
+			return false
+		}() {
+			t.Errorf("%q matches %q", name, id)
+		}
+		if title := titleFromFileName(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
+			t.Errorf("the title has %d characters", utf8.RuneCountInString(title))
+		}
+		newFileMatcher(nil, lists.Documents()).guessKind(name)
+	})
+}
+
+func TestLeadingNumbers(t *testing.T) {
+	for name, want := range map[string]string{"3. bao cao.pdf": "3", "03_x.pdf": "3", "7a - y.pdf": "7a", "12.pdf": "12", "ttr-12.pdf": "", "2026 kế hoạch.pdf": "", "3bao.pdf": ""} {
+		got := ""
+		if m := itemNumberPattern().FindStringSubmatch(name); m != nil {
+			got = m[1]
+		}
+		if got != want {
+			t.Errorf("%q: %q", name, got)
+		}
+	}
+}

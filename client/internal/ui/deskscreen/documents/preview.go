@@ -1,0 +1,96 @@
+package documents
+
+import (
+	"bytes"
+	"image"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// previewState is the state of the page-by-page preview of a submission.
+type previewState struct {
+	page int // 1-based
+	code string
+	// image is nil while the page is loading.
+	image image.Image
+}
+
+// previewSubmission shows a submission, with buttons to accept or return it.
+func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) {
+	h, x := d.host, &previewState{}
+	turn := func(page int) {
+		*x = previewState{page: page}
+		d.services.MeetingAdmin.SubmissionPageImage(d.meeting.ID, item, p.Hash, page, func(data []byte, code string) {
+			picture, _, err := image.Decode(bytes.NewReader(data))
+			if err != nil && code == "" {
+				code = "other"
+			}
+			h.Lifecycle.Post(func() {
+				if x.page == page { // the user is still on this page
+					x.image, x.code = picture, code
+					h.Refresh()
+				}
+			})
+		})
+		h.Refresh()
+	}
+	h.Push(func() (any, bool) {
+		waits := false
+		for _, now := range d.submissionsOf(item).Waiting {
+			waits = waits || now.ID == p.ID
+		}
+		return []any{x.page, x.code, x.image != nil, pane.CurrentDisplaySettings()}, waits // another secretary may have handled it already
+	}, func() fyne.CanvasObject {
+		to := func(icon icons.Name, key string, page int) fyne.CanvasObject {
+			b := widget.NewIconButton(icon, i18n.T(key), func() { turn(page) })
+			b.SetEnabled(page >= 1 && page <= p.Pages)
+			return b
+		}
+		objects := []fyne.CanvasObject{widget.Row(theme.Gap, 1, to(icons.ChevronLeft, "reader.previous", x.page-1),
+			widget.NewText(i18n.T("approving.page", x.page, p.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
+		switch {
+		case x.code != "":
+			objects = append(objects, widget.NewText(i18n.Refusal(x.code), widget.StyleBody))
+		case x.image == nil:
+			objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+		default:
+			objects = append(objects, newPageImage(x.image))
+		}
+		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2),
+			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { h.Back(); d.acceptSubmission(item, p) }).WithIcon(icons.Check))
+		return pane.FormLayout(p.File, h.Back, footer, objects...)
+	})
+	turn(1)
+}
+
+// pageImage shows a page image scaled to the available width.
+type pageImage struct {
+	fynewidget.BaseWidget
+	image *canvas.Image
+	ratio float32 // height / width
+}
+
+func newPageImage(img image.Image) *pageImage {
+	p := &pageImage{image: canvas.NewImageFromImage(img), ratio: float32(img.Bounds().Dy()) / float32(max(img.Bounds().Dx(), 1))}
+	p.image.FillMode = canvas.ImageFillContain
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *pageImage) CreateRenderer() fyne.WidgetRenderer {
+	return fynewidget.NewSimpleRenderer(p.image)
+}
+
+// HeightFor implements widget.Wrapping.
+func (p *pageImage) HeightFor(width float32) float32 { return width * p.ratio }

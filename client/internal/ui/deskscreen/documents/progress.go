@@ -1,0 +1,227 @@
+package documents
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// uploadTracker keeps a progress row for each visible upload. Rows are updated in place rather than rebuilt, so that a
+// press on a row's button is not lost.
+type uploadTracker struct {
+	host     *pane.Host
+	service  MeetingAdmin
+	list     []admin.Upload
+	rowsByID map[string]*widget.ProgressRow
+	// batch holds the known sizes, in bytes, of all files queued since the list was last empty. totalRow shows their
+	// combined progress.
+	batch    map[string]int64
+	totalRow *widget.ProgressRow
+}
+
+// uploadModel holds the fields of an upload that require the item's rows to be rebuilt.
+type uploadModel struct {
+	ID       string
+	Finished bool
+	Code     string
+}
+
+// update applies the current upload states. Completed uploads appear as documents instead, so they are dropped unless
+// they have a warning.
+func (u *uploadTracker) update(list []admin.Upload) {
+	u.list = slices.DeleteFunc(slices.Clone(list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone && !x.HasWarnings() })
+	under := make(map[string]bool, len(u.list))
+	for _, x := range u.list {
+		under[x.ID] = true
+	}
+	maps.DeleteFunc(u.rowsByID, func(id string, _ *widget.ProgressRow) bool { return !under[id] })
+	for _, x := range u.list {
+		if row, ok := u.rowsByID[x.ID]; ok {
+			u.updateRow(row, x)
+		}
+	}
+	u.updateTotal()
+}
+
+func (u *uploadTracker) updateRow(row *widget.ProgressRow, x admin.Upload) {
+	svc := u.service
+	row.OnCancel = func() { u.cancel(x.ID) }
+	row.OnRetry = nil
+	fraction := float32(0)
+	if x.Bytes > 0 {
+		fraction = float32(x.Sent) / float32(x.Bytes)
+	}
+	switch x.Stage {
+	case admin.UploadFailed:
+		if isRetryable(x.Code) {
+			row.OnRetry = func() { svc.RetryUpload(x.ID); u.host.Refresh() }
+		}
+		row.Set(widget.Failed, fraction, i18n.Refusal(x.Code))
+	case admin.UploadDone:
+		text := i18n.T("desk.lacks_letters")
+		if !x.LacksLetters {
+			text = i18n.T("desk.fonts_replaced", i18n.Number(x.Pages), strings.Join(x.Replaced, ", "))
+		}
+		row.Set(widget.Done, 1, text)
+	case admin.UploadSending:
+		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.Bytes(x.Sent), i18n.Bytes(max(x.Bytes, x.Sent))))
+	case admin.UploadProcessing:
+		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
+	default:
+		row.Set(widget.Running, 0, i18n.T("desk.upload_waits"))
+	}
+}
+
+// cancel cancels an upload and removes it from the list.
+func (u *uploadTracker) cancel(id string) {
+	delete(u.batch, id)
+	u.service.CancelUpload(id)
+	u.host.Refresh()
+}
+
+// updateTotal updates the combined progress row. A batch ends when no uploads remain.
+func (u *uploadTracker) updateTotal() {
+	left := u.remaining()
+	if len(left) == 0 {
+		clear(u.batch)
+		return
+	}
+	failed, missing, whole := 0, int64(0), int64(0)
+	for _, x := range left {
+		u.batch[x.ID] = max(x.Bytes, x.Sent, 1)
+		missing += u.batch[x.ID]
+		if x.Stage == admin.UploadFailed {
+			failed++
+		} else {
+			missing -= x.Sent
+		}
+	}
+	for _, size := range u.batch {
+		whole += size
+	}
+	fraction := float32(whole-missing) / float32(whole)
+	u.totalRow.OnCancel, u.totalRow.OnRetry = nil, nil
+	done := len(u.batch) - len(left)
+	if failed < len(left) {
+		u.totalRow.OnCancel = u.cancelAll
+		u.totalRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.batch)))
+		return
+	}
+	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.Code) }) {
+		u.totalRow.OnRetry = u.retryAll
+	}
+	u.totalRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.batch), failed))
+}
+
+// remaining returns the uploads that have not succeeded yet.
+func (u *uploadTracker) remaining() []admin.Upload {
+	return slices.DeleteFunc(slices.Clone(u.list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
+}
+
+// showsTotal reports whether the batch is large enough to show the combined progress row.
+func (u *uploadTracker) showsTotal() bool { return len(u.batch) > 3 && len(u.remaining()) > 0 }
+
+func (u *uploadTracker) cancelAll() {
+	u.host.Confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), Yes: i18n.T("desk.cancel_all"), No: i18n.T("common.no"), Destructive: true}, func() {
+		for _, x := range u.remaining() {
+			if x.Stage != admin.UploadFailed {
+				u.cancel(x.ID)
+			}
+		}
+	})
+}
+
+func (u *uploadTracker) retryAll() {
+	for _, x := range u.list {
+		if x.Stage == admin.UploadFailed && isRetryable(x.Code) {
+			u.service.RetryUpload(x.ID)
+		}
+	}
+	u.host.Refresh()
+}
+
+// isRetryable reports whether a failed upload may succeed on retry. Errors in the file itself are permanent.
+func isRetryable(code string) bool { return !strings.HasPrefix(code, "pdf_") || code == "pdf_timeout" }
+
+// maxUploadRows limits the uploads listed individually for an item. Failed ones are listed first.
+const maxUploadRows = 20
+
+// visibleUploads returns the uploads to list for an item and the number of omitted ones.
+func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload, more int) {
+	for _, x := range u.list {
+		if x.Item == item {
+			out = append(out, x)
+		}
+	}
+	if len(out) <= maxUploadRows {
+		return out, 0
+	}
+	slices.SortStableFunc(out, func(a, b admin.Upload) int { return displayRank(a) - displayRank(b) })
+	return out[:maxUploadRows], len(out) - maxUploadRows
+}
+
+// displayRank orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
+func displayRank(x admin.Upload) int {
+	switch x.Stage {
+	case admin.UploadFailed, admin.UploadDone:
+		return 0
+	case admin.UploadSending, admin.UploadProcessing:
+		return 1
+	}
+	return 2
+}
+
+// model returns the state of an item's uploads that affects the layout.
+func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
+	var out []uploadModel
+	list, more := u.visibleUploads(item)
+	for _, x := range list {
+		out = append(out, uploadModel{x.ID, isFinished(x), x.Code})
+	}
+	if more > 0 {
+		out = append(out, uploadModel{ID: i18n.Number(more)})
+	}
+	return out
+}
+
+// isFinished reports whether an upload has failed or completed. Its row stays until it is dismissed.
+func isFinished(x admin.Upload) bool {
+	return x.Stage == admin.UploadFailed || x.Stage == admin.UploadDone
+}
+
+// rows returns the progress rows of an item, with a dismiss button below each finished one.
+func (u *uploadTracker) rows(item meeting.ItemID) []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	list, more := u.visibleUploads(item)
+	for _, x := range list {
+		row, ok := u.rowsByID[x.ID]
+		if !ok {
+			row = widget.NewProgressRow(icons.FileText, x.Name)
+			u.rowsByID[x.ID] = row
+			u.updateRow(row, x)
+		}
+		out = append(out, row)
+		if isFinished(x) {
+			label := i18n.T("desk.dismiss_file")
+			if x.Stage == admin.UploadDone {
+				label = i18n.T("common.close") // the document itself is kept
+			}
+			out = append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, func() {
+				u.cancel(x.ID)
+			}).WithIcon(icons.X)))
+		}
+	}
+	if more > 0 {
+		out = append(out, widget.NewText(i18n.T("desk.more_files", i18n.Number(more)), widget.StyleSecondary))
+	}
+	return out
+}

@@ -1,0 +1,93 @@
+package documents
+
+import (
+	"fmt"
+	"testing"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// One row counts all files of a batch, until no uploads remain.
+func TestCombinedUploadProgress(t *testing.T) {
+	v := desktest.EmptyView()
+	suite.Run(t, v, func(b harness) {
+		show := func(uploads ...admin.Upload) {
+			b.Fake.View.Uploads = uploads
+			b.Host.Refresh()
+		}
+		up := func(n int, stage admin.UploadStage, code string) admin.Upload {
+			return admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", Bytes: 100, Stage: stage, Code: code}
+		}
+		wait, fail := admin.UploadWaiting, admin.UploadFailed
+		show(up(1, wait, ""), up(2, wait, ""))
+		if b.ShowsText(i18n.T("desk.all_files", 0, 2)) {
+			t.Error("the total row is shown for two files")
+		}
+		show(up(1, wait, ""), up(2, wait, ""), up(3, wait, ""), up(4, wait, ""))
+		show(up(2, wait, ""), up(3, fail, "network"), up(4, wait, ""))
+		if !b.ShowsText(i18n.T("desk.all_files", 1, 4)) {
+			t.Error("the total row does not show 1 of 4")
+		}
+		b.UI.uploads.totalRow.OnCancel()
+		b.Press(i18n.T("desk.cancel_all"))
+		b.WantCalls("cancel 2", "cancel 4")
+		show(up(3, fail, "network"))
+		if b.ShowsText(i18n.T("desk.all_files_failed", 1, 2, 1)) {
+			t.Error("the total row is shown for a batch of two")
+		}
+		show()
+		show(up(5, fail, "network"), up(6, fail, "pdf_encrypted"), up(7, fail, "network"), up(8, fail, "network"))
+		if !b.ShowsText(i18n.T("desk.all_files_failed", 0, 4, 4)) {
+			t.Error("the total row does not count the failures")
+		}
+		b.Fake.Calls = nil
+		b.UI.uploads.totalRow.OnRetry()
+		b.WantCalls("retry 5", "retry 7", "retry 8") // errors in the file itself are not retried
+	})
+}
+
+// The warning stays until it is dismissed, and the upload does not count as active.
+func TestMissingGlyphsWarning(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.options.OnSelect("i2")
+		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: admin.UploadDone, LacksLetters: true}}
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
+			t.Error("the warning is not shown")
+		}
+		if b.UI.uploads.showsTotal() || len(b.UI.uploads.batch) != 0 {
+			t.Error("the finished upload counts as active")
+		}
+		b.Fake.View.Uploads[0].LacksLetters, b.Fake.View.Uploads[0].Pages, b.Fake.View.Uploads[0].Replaced = false, 12, []string{"Tahoma", ".VnAristote"}
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
+			t.Error("the warning about replaced fonts is not shown")
+		}
+		b.Press(i18n.T("common.close"))
+		b.WantCalls("cancel 1")
+	})
+}
+
+// Only the first uploads of an item are listed, failed ones first.
+func TestManyUploads(t *testing.T) {
+	v := desktest.DraftView()
+	v.Uploads = nil
+	for n := range 500 {
+		v.Uploads = append(v.Uploads, admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), Bytes: 100})
+	}
+	v.Uploads[400].Stage, v.Uploads[400].Code = admin.UploadFailed, "network"
+	suite.Run(t, v, func(b harness) {
+		if n := len(desktest.FindAll[*widget.ProgressRow](b.Canvas)); n != maxUploadRows+1 {
+			t.Errorf("%d rows are rendered", n)
+		}
+		if _, ok := b.UI.uploads.rowsByID["400"]; !ok {
+			t.Error("the failed upload is not shown")
+		}
+		if !b.ShowsText(i18n.T("desk.more_files", "480")) {
+			t.Error("the number of omitted uploads is not shown")
+		}
+	})
+}

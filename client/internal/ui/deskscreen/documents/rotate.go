@@ -1,0 +1,80 @@
+package documents
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// openRotateForm opens the form that rotates all pages of a scanned document, or the listed ones.
+func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
+	f := form.New(d.host, "turn", d.meeting.ID, string(item), string(doc.ID))
+	pages := f.AddInput(i18n.T("desk.turn_pages"), i18n.T("desk.turn_pages_hint"), "", false, 200)
+	pages.Validate = func(s string) string {
+		if _, ok := parsePageList(s, doc.Pages); !ok {
+			return i18n.T("desk.turn_pages_bad", doc.Pages)
+		}
+		return ""
+	}
+	ways := []int{270, 90, 180}
+	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
+	f.ExtraState = func() any { return way.Index() }
+	f.Save = func() string {
+		list, _ := parsePageList(pages.Value(), doc.Pages)
+		d.rotatePages(f, item, doc, list, ways[max(way.Index(), 0)])
+		return ""
+	}
+	f.Open(i18n.T("desk.turn"), i18n.T("desk.turn_do"), widget.NewText(doc.Title, widget.StyleHeading), way.Object(i18n.T("desk.turn_way")), pages.Field,
+		widget.NewText(i18n.T("desk.turn_help"), widget.StyleSecondary))
+}
+
+// rotatePages asks the server to rotate pages and records an undo step once the new version exists.
+func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.DocumentRow, pages []int, degrees int) {
+	svc := d.services.MeetingAdmin
+	before, _ := svc.DocumentOf(d.meeting.ID, item, doc.ID)
+	f.SetBusy(true)
+	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.Callback(func(code string) {
+		f.SetBusy(false)
+		if code != "" {
+			f.ShowRefusal(code)
+			return
+		}
+		now, _ := svc.DocumentOf(d.meeting.ID, item, doc.ID)
+		use := func(v meeting.Version) func() string {
+			return func() string { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
+		}
+		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.Latest()), Redo: use(now.Latest())})
+		if !f.Closed {
+			f.Close()
+		}
+		d.meeting.ShowResult("")
+	}))
+}
+
+// parsePageList parses a list such as "1, 3-5" into sorted, distinct page numbers from 1 to last. An empty text
+// returns no pages, which means all. ok is false for invalid input.
+func parsePageList(s string, last int) (pages []int, ok bool) {
+	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == ',' || r == ';' || r == ' ' }) {
+		from, to, isSpan := strings.Cut(strings.ReplaceAll(part, "–", "-"), "-")
+		a, err := strconv.Atoi(from)
+		b := a
+		if err == nil && isSpan {
+			b, err = strconv.Atoi(to)
+		}
+		if err != nil || a < 1 || b < a || b > last {
+			return nil, false
+		}
+		for n := a; n <= b; n++ {
+			pages = append(pages, n)
+		}
+	}
+	slices.Sort(pages)
+	return slices.Compact(pages), true
+}

@@ -1,0 +1,169 @@
+// Package documents is the part of the meeting editor that handles files: the documents of an agenda item, uploads and
+// their progress, matching file names to items, and the submissions of other units. Section is the main type.
+package documents
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	desks "phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
+)
+
+// Services holds the feature services that the package uses.
+type Services struct {
+	MeetingAdmin MeetingAdmin
+	Reader       Reader
+	RoomAdmin    RoomAdmin
+}
+
+// MeetingAdmin is implemented by admin.MeetingAdminService.
+type MeetingAdmin interface {
+	AttachFile(meeting string, item meeting.ItemID, f admin.File) (upload string)
+	ReplaceFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (upload string)
+	CancelUpload(upload string)
+	RetryUpload(upload string)
+	RequestSubmission(meeting string, item meeting.ItemID, from meeting.PersonID, due string) string
+	RemindSubmitter(meeting string, item meeting.ItemID) string
+	AcceptSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) string
+	ReturnSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, comment string) string
+	SubmissionPageImage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, code string))
+	RemoveDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID) string
+	DocumentOf(meeting string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
+	RestoreDocument(meeting string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) string
+	OriginalFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, code string))
+	RotatePages(meeting string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(code string))
+	UseVersion(meeting string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) string
+	RenameDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) string
+	MoveDocument(meeting string, item meeting.ItemID, doc, before meeting.DocumentID) string
+}
+
+// Reader is implemented by reader.ReaderService.
+type Reader interface {
+	Signatures(meeting string, item meeting.ItemID, hash string) (all []protocol.Signature, code string)
+}
+
+// RoomAdmin is implemented by admin.RoomAdminService.
+type RoomAdmin interface{ People() admin.PeopleView }
+
+// Options connects a Section to the editor around it.
+type Options struct {
+	Files *filepicker.Picker
+	// Scroll returns the scroll container around the selected item, or nil if the item has its own page.
+	Scroll func() *widget.Scroll
+	// OnSelect is called to show an item.
+	OnSelect func(meeting.ItemID)
+	// OnRead opens a document in the reader. It may be nil.
+	OnRead func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
+}
+
+// Section shows the documents of a meeting's selected item. Use it only on the main goroutine.
+type Section struct {
+	// List holds the documents of the selected item.
+	List *sortable.List
+	// AddFilesButton adds files to the selected item. It is nil until an item that accepts files has been shown.
+	AddFilesButton *widget.Button
+
+	host           *pane.Host
+	meeting        *meetingedit.Session
+	services       Services
+	options        Options
+	uploads        *uploadTracker
+	shownDocuments documentListModel // what List currently displays
+}
+
+// New creates the section for a meeting.
+func New(m *meetingedit.Session, services Services, options Options) *Section {
+	d := &Section{host: m.Host, meeting: m, services: services, options: options}
+	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, batch: map[string]int64{},
+		totalRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
+	d.List = sortable.NewList(m.Host.Lifecycle, options.Scroll)
+	d.List.OnTap = func(id string) { d.openDocument(m.Selected, meeting.DocumentID(id)) }
+	d.List.OnMove = func(id string, to sortable.Target) { d.moveDocument(m.Selected, meeting.DocumentID(id), to) }
+	return d
+}
+
+// UpdateUploads updates the progress rows in place. Call it after the meeting's view was reloaded.
+func (d *Section) UpdateUploads() { d.uploads.update(d.meeting.View.Uploads) }
+
+// TotalProgress returns the row with the combined progress of all uploads, or nil if there are too few to need one.
+func (d *Section) TotalProgress() fyne.CanvasObject {
+	if !d.uploads.showsTotal() {
+		return nil
+	}
+	return d.uploads.totalRow
+}
+
+// Model returns the uploads and submissions of an item, as far as they affect Objects.
+func (d *Section) Model(item meeting.ItemID) any {
+	return []any{d.uploads.model(item), d.submissionsOf(item)}
+}
+
+// Objects builds the submissions, documents and uploads of the selected item i, and the controls that add files.
+func (d *Section) Objects(i agenda.ItemRow) (objects []fyne.CanvasObject) {
+	for _, p := range d.submissionsOf(i.ID).Waiting { // submissions come first, because someone is waiting for a decision
+		objects = append(objects, d.submissionPanel(i.ID, p))
+	}
+	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinDots(i18n.T("desk.documents"), i18n.Number(len(i.Documents))), widget.StyleLead))
+	if len(i.Documents) > 0 {
+		objects = append(objects, d.List)
+	}
+	objects = append(objects, d.assigneeLines(i.ID)...)
+	rows := d.uploads.rows(i.ID)
+	objects = append(objects, rows...)
+	if len(i.Documents) == 0 && len(rows) == 0 {
+		objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
+	}
+	if d.meeting.View.CanAttach {
+		objects = append(objects, d.buildAttachControls(i))
+	}
+	return objects
+}
+
+// buildAttachControls builds the controls that add files to an item.
+func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
+	item := i.ID
+	attach := func(files []admin.File) {
+		if slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
+			d.acceptFiles(files, nil, item)
+			return
+		}
+		d.attach(item, files)
+	}
+	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Outlined, func() { d.options.Files.PickFiles(true, attach) }).WithIcon(icons.Upload)
+	buttons := []fyne.CanvasObject{d.AddFilesButton}
+	if d.options.Files.Files.CanPickFolder() && d.meeting.View.CanEdit {
+		buttons = append(buttons, widget.NewButton(i18n.T("desk.add_folder"), widget.Outlined, func() {
+			d.options.Files.PickFolder(func(files []admin.File) {
+				d.options.Files.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
+					if d.meeting.Notice = problem; len(files) > 0 {
+						d.openAssignPage(files, item, rejected)
+					}
+				})
+			})
+		}).WithIcon(icons.FolderOpen))
+	}
+	if d.meeting.View.CanEdit {
+		buttons = append(buttons, widget.NewButton(i18n.T("approving.ask"), widget.Outlined, func() { d.openDocumentRequestForm(i) }).WithIcon(icons.UserCheck))
+	}
+	objects := []fyne.CanvasObject{widget.Flow(8, buttons...)}
+	if !d.meeting.View.CanEdit {
+		objects = append(objects, widget.NewText(i18n.T("desk.add_afterwards"), widget.StyleSecondary))
+	}
+	if filepicker.CanDrop() {
+		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).Colored(theme.Background, theme.Border))
+	}
+	return widget.Column(10, objects...)
+}

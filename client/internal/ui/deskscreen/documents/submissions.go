@@ -1,0 +1,173 @@
+package documents
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	desks "phonghop/shared/domain/secretariat"
+)
+
+// submissionsOf returns the document request and the submissions of an item.
+func (d *Section) submissionsOf(item meeting.ItemID) admin.ItemSubmissionsRow {
+	at := slices.IndexFunc(d.meeting.View.Submissions, func(r admin.ItemSubmissionsRow) bool { return r.Item == item })
+	if at < 0 {
+		return admin.ItemSubmissionsRow{Item: item}
+	}
+	return d.meeting.View.Submissions[at]
+}
+
+// UrgentSubmissions returns the items whose documents are overdue or await approval.
+func UrgentSubmissions(v admin.EditorView) (out []admin.ItemSubmissionsRow) {
+	if !v.CanEdit {
+		return nil
+	}
+	for _, r := range v.Submissions {
+		if r.Late || len(r.Waiting) > 0 {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+// UrgentCards returns the cards above the agenda that remind a late submitter or open a submission that awaits
+// approval.
+func (d *Section) UrgentCards() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, r := range UrgentSubmissions(d.meeting.View) {
+		title := i18n.Join(". ", r.Number, r.Title)
+		if n := len(r.Waiting); n > 0 {
+			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), Chevron: true},
+				func() { d.options.OnSelect(r.Item) }))
+			continue
+		}
+		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.IconLine(icons.TriangleAlert, i18n.T("approving.late", r.Name, dueDayText(r.Due))),
+			d.remindButton(r))).Colored(theme.Surface, theme.No))
+	}
+	return out
+}
+
+// remindButton returns a button that reminds the person asked for documents, with the time of the last reminder.
+func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.Outlined, func() { d.meeting.ShowResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
+	if !r.Reminded.IsZero() {
+		at := r.Reminded.Local()
+		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(at), i18n.Clock(at)), widget.StyleSecondary))
+	}
+	return widget.Flow(theme.Gap, objects...)
+}
+
+func dueDayText(due string) string {
+	day, err := time.Parse(time.DateOnly, due)
+	if err != nil {
+		return due
+	}
+	return i18n.ShortDate(day)
+}
+
+// assigneeLines shows who prepares an item's documents. It returns nil if nobody was asked.
+func (d *Section) assigneeLines(item meeting.ItemID) []fyne.CanvasObject {
+	r := d.submissionsOf(item)
+	if r.From == "" {
+		return nil
+	}
+	out := []fyne.CanvasObject{deskui.IconLine(icons.UserCheck, i18n.T("approving.from", r.Name, dueDayText(r.Due)))}
+	if r.Awaited && d.meeting.View.CanEdit {
+		out = append(out, d.remindButton(r))
+	}
+	return out
+}
+
+// submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
+func (d *Section) submissionPanel(item meeting.ItemID, p admin.SubmissionRow) fyne.CanvasObject {
+	at := p.At.Local()
+	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(p.File, widget.StyleStrong),
+		widget.NewText(i18n.JoinDots(p.Name, i18n.Clock(at)+" "+i18n.ShortDate(at), i18n.T("desk.pages_size", i18n.Number(p.Pages), i18n.Bytes(p.Bytes))), widget.StyleSecondary)}
+	if p.ReplacesTitle != "" {
+		objects = append(objects, widget.NewText(i18n.T("approving.next", p.ReplacesTitle), widget.StyleSecondary))
+	}
+	if d.meeting.View.CanEdit {
+		objects = append(objects, widget.Flow(theme.Gap,
+			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { d.acceptSubmission(item, p) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("approving.look"), widget.Outlined, func() { d.previewSubmission(item, p) }).WithIcon(icons.BookOpen),
+			widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { d.openReturnForm(item, p.ID) }).WithIcon(icons.Undo2)))
+	}
+	return widget.NewPanel(widget.Column(8, objects...)).Colored(theme.Surface, theme.Accent)
+}
+
+func (d *Section) acceptSubmission(item meeting.ItemID, p admin.SubmissionRow) {
+	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(p.File)
+	d.meeting.ShowResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, p.ID, titleFromFileName(p.File), kind))
+}
+
+// openReturnForm asks for a comment and returns the submission to its author.
+func (d *Section) openReturnForm(item meeting.ItemID, submission desks.SubmissionID) {
+	f := form.New(d.host, "return", d.meeting.ID, string(item), string(submission))
+	comment := f.AddInput(i18n.T("approving.word"), i18n.T("approving.word_hint"), "", true, desks.MaxReturnText)
+	f.Save = func() string {
+		code := d.services.MeetingAdmin.ReturnSubmission(d.meeting.ID, item, submission, comment.Value())
+		if code == "" {
+			f.Close()
+			d.meeting.ShowResult("")
+		}
+		return code
+	}
+	f.Open(i18n.T("approving.return"), i18n.T("approving.return"), comment.Field)
+}
+
+// openDocumentRequestForm asks who prepares an item's documents and by when. The defaults are the presenter and the
+// meeting's document deadline.
+func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
+	r := d.submissionsOf(i.ID)
+	from, due := r.From, dueDayText(r.Due)
+	if from == "" {
+		from, due = i.ReporterID, form.FormatDate(d.meeting.View.Due)
+	}
+	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
+	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)
+	f.AcceptDate(until)
+	card := widget.NewCard(widget.CardData{}, nil)
+	paint := func() {
+		name, sub := i18n.T("desk.nobody_chosen"), ""
+		if p, ok := d.meeting.Participant(from); ok {
+			name, sub = p.Name, i18n.JoinDots(p.Position, p.Unit)
+		}
+		card.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
+	}
+	card.OnTapped = func() {
+		p := deskui.NewPersonPicker(d.meeting.Candidates(false), []meeting.PersonID{from})
+		p.OnPick = func(id meeting.PersonID) {
+			from = id
+			paint()
+			f.ScheduleAutosave()
+			d.host.Back()
+		}
+		none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.Outlined, func() { p.OnPick("") })
+		d.host.Stack.Push(p.Page(i18n.T("approving.who"), d.host.Back, none, i18n.T("desk.nobody_yet")))
+	}
+	paint()
+	f.ExtraState = func() any { return from }
+	f.Save = func() string {
+		day, _ := form.ParseDate(until.Value(), d.host.Now())
+		code := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.At(12*60).Format(time.DateOnly))
+		if code == "" {
+			f.Close()
+			d.meeting.ShowResult("")
+		}
+		return code
+	}
+	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading),
+		widget.Column(4, form.Label(i18n.T("approving.who")), card), until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
+}

@@ -1,0 +1,184 @@
+package documents
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// replaceDocument uploads a file as a new version. Undo makes the previous version the latest again, so a version that
+// someone may have seen is never deleted.
+func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f admin.File) {
+	d.meeting.RecordStep(*d.startReplace(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
+	d.meeting.ShowResult("")
+}
+
+// startReplace uploads a new version of a document and returns the undo step.
+func (d *Section) startReplace(item meeting.ItemID, id meeting.DocumentID, description string, send func() (upload string)) *meetingedit.Step {
+	svc := d.services.MeetingAdmin
+	before, known := svc.DocumentOf(d.meeting.ID, item, id)
+	upload := send()
+	var after meeting.Version
+	s := &meetingedit.Step{Description: description}
+	if !known {
+		return s
+	}
+	s.Undo = func() string {
+		now, _ := svc.DocumentOf(d.meeting.ID, item, id)
+		if now.Latest() == before.Latest() { // the upload has not finished yet
+			svc.CancelUpload(upload)
+			return ""
+		}
+		after = now.Latest()
+		return svc.UseVersion(d.meeting.ID, item, id, before.Latest())
+	}
+	s.Redo = func() string {
+		if after.Hash == "" {
+			upload = send()
+			return ""
+		}
+		return svc.UseVersion(d.meeting.ID, item, id, after)
+	}
+	return s
+}
+
+// uploadFiles uploads files in agenda order, so that the documents needed first arrive first. A file with replaces set
+// becomes a new version of that document.
+func (d *Section) uploadFiles(files []fileAssignment) {
+	turn := make(map[meeting.ItemID]int, len(d.meeting.View.Items))
+	for n, i := range d.meeting.View.Items {
+		turn[i.ID] = n
+	}
+	files = slices.Clone(files)
+	slices.SortStableFunc(files, func(a, b fileAssignment) int { return turn[a.item] - turn[b.item] })
+	var sent []*meetingedit.Step
+	for _, f := range files {
+		i, ok := d.meeting.FindItem(f.item)
+		if !ok {
+			continue
+		}
+		if doc := f.replaces; doc != "" {
+			sent = append(sent, d.startReplace(i.ID, doc, "", func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
+			continue
+		}
+		sent = append(sent, d.startAttach(i.ID, f.file))
+	}
+	if len(sent) > 0 {
+		s := meetingedit.Step{Description: i18n.N("desk.did_documents", len(sent))}
+		s.Undo = func() string { return runAll(sent, func(x *meetingedit.Step) func() string { return x.Undo }) }
+		s.Redo = func() string { return runAll(sent, func(x *meetingedit.Step) func() string { return x.Redo }) }
+		d.meeting.RecordStep(s)
+	}
+	d.meeting.ShowResult("")
+}
+
+// startAttach uploads a file as a new document and returns the undo step.
+func (d *Section) startAttach(item meeting.ItemID, f admin.File) *meetingedit.Step {
+	svc := d.services.MeetingAdmin
+	upload := svc.AttachFile(d.meeting.ID, item, f)
+	var whole meeting.Document
+	var uploaded bool
+	return &meetingedit.Step{Undo: func() string {
+		id := meeting.DocumentID(upload) // a document has the ID of its upload
+		whole, uploaded = svc.DocumentOf(d.meeting.ID, item, id)
+		svc.CancelUpload(upload)
+		if !uploaded {
+			return ""
+		}
+		return svc.RemoveDocument(d.meeting.ID, item, id)
+	}, Redo: func() string {
+		if uploaded {
+			return svc.RestoreDocument(d.meeting.ID, item, whole, "")
+		}
+		upload = svc.AttachFile(d.meeting.ID, item, f)
+		return ""
+	}}
+}
+
+// runAll runs the undo or redo function (selected by side) of every step, even after a refusal, and returns the first
+// refusal code.
+func runAll(all []*meetingedit.Step, side func(*meetingedit.Step) func() string) string {
+	first := ""
+	for _, s := range all {
+		if do := side(s); do != nil {
+			if code := do(); code != "" && first == "" {
+				first = code
+			}
+		}
+	}
+	return first
+}
+
+// HandleDrop handles files dropped on the window. A single file goes to the selected item if it is visible; several
+// files open the assignment page. Unsupported files are rejected and listed.
+func (d *Section) HandleDrop(uris []fyne.URI, selectedIsVisible bool) {
+	if !d.meeting.View.CanAttach {
+		return
+	}
+	var rejected []string
+	var files []admin.File
+	for _, u := range uris {
+		if filepicker.IsSupported(u.Name()) {
+			files = append(files, filepicker.FromURI(u))
+		} else {
+			rejected = append(rejected, u.Name())
+		}
+	}
+	other := meeting.ItemID("")
+	if chosen, ok := d.meeting.FindItem(d.meeting.Selected); ok && chosen.Readable && selectedIsVisible {
+		other = chosen.ID
+	}
+	d.acceptFiles(files, rejected, other)
+}
+
+// acceptFiles unpacks archives and uploads the files. For several files it first opens the page that assigns them to
+// items.
+func (d *Section) acceptFiles(files []admin.File, rejected []string, other meeting.ItemID) {
+	d.options.Files.UnpackArchives(files, rejected, func(files []admin.File, rejected []string, problem string) {
+		d.meeting.Notice = problem
+		if len(rejected) > 0 {
+			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
+		}
+		d.host.Refresh()
+		switch {
+		case len(files) == 0 || len(d.meeting.View.Items) == 0 || !d.meeting.View.CanEdit && other == "":
+		case (len(files) == 1 || !d.meeting.View.CanEdit) && other != "":
+			d.attach(other, files)
+		default:
+			d.openAssignPage(files, other, rejected)
+		}
+	})
+}
+
+// unsupportedFilesText returns a message that names the first few rejected files.
+func unsupportedFilesText(names []string) string {
+	const named = 5
+	out := i18n.T("desk.unsupported_drop") + ": " + strings.Join(names[:min(len(names), named)], ", ")
+	if len(names) > named {
+		out += ", " + i18n.T("desk.files_others", i18n.Number(len(names)-named))
+	}
+	return out
+}
+
+func (d *Section) attach(item meeting.ItemID, files []admin.File) {
+	if over := len(files) - filepicker.MaxFiles; over > 0 {
+		files = files[:filepicker.MaxFiles]
+		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), i18n.Number(over)))
+	}
+	all := make([]fileAssignment, len(files))
+	find := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
+	for n, f := range files {
+		f.Title, f.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
+		all[n] = fileAssignment{file: f, item: item}
+	}
+	d.uploadFiles(all)
+}

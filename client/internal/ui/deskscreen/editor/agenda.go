@@ -1,0 +1,202 @@
+package editor
+
+import (
+	"reflect"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// agendaRow holds the data shown in one row of the agenda.
+type agendaRow struct {
+	ID         meeting.ItemID
+	Parent     meeting.ItemID
+	Number     string
+	Title      string
+	Subtitle   string
+	Documents  int
+	Uploads    int
+	Failed     int
+	Restricted bool
+	Readable   bool
+	StateKey   string
+}
+
+func agendaRows(v admin.EditorView) []agendaRow {
+	uploads, failed := map[meeting.ItemID]int{}, map[meeting.ItemID]int{}
+	for _, u := range v.Uploads {
+		switch u.Stage {
+		case admin.UploadDone:
+		case admin.UploadFailed:
+			failed[u.Item]++
+		default:
+			uploads[u.Item]++
+		}
+	}
+	rows := make([]agendaRow, 0, len(v.Items))
+	for _, i := range v.Items {
+		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), Documents: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
+			Uploads: uploads[i.ID], Failed: failed[i.ID]}
+		minutes := ""
+		if m := admin.ItemFormOf(i).Minutes; m > 0 {
+			minutes = i18n.T("agenda.minutes", m)
+		}
+		r.Subtitle = i18n.JoinDots(i.Reporter, i.Unit, minutes)
+		if i.State != meeting.Waiting {
+			r.StateKey = i.StateKey
+		}
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// buildAgenda builds the agenda section. The item rows are refreshed separately.
+func (ed *Editor) buildAgenda() fyne.CanvasObject {
+	v := ed.Meeting.View
+	if !v.Exists {
+		return nil
+	}
+	head := widget.Row(theme.Gap, 0, widget.NewText(i18n.T("agenda.title"), widget.StyleHeading))
+	if v.CanEdit {
+		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.Outlined, ed.addItem).WithIcon(icons.Plus))
+	}
+	objects := append([]fyne.CanvasObject{head}, ed.review.button()...)
+	if len(v.Items) == 0 {
+		return widget.Column(10, append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))...)
+	}
+	return widget.Column(10, append(append(objects, ed.documents.UrgentCards()...), ed.agendaList)...)
+}
+
+func (ed *Editor) newAgendaList() *sortable.List {
+	t := sortable.NewList(ed.host.Lifecycle, func() *widget.Scroll { return ed.columns.ScrollFor(ed.agenda.Object()) })
+	t.Nested = true
+	t.OnTap = func(id string) { ed.selectItem(meeting.ItemID(id)) }
+	t.OnMove = func(id string, to sortable.Target) { ed.moveItem(meeting.ItemID(id), to) }
+	return t
+}
+
+// agendaModel holds everything that the agenda rows depend on.
+type agendaModel struct {
+	rows       []agendaRow
+	selected   meeting.ItemID
+	sortable   bool
+	keepParent bool
+	wide       bool
+	display    pane.DisplaySettings
+}
+
+// refreshAgendaList updates the agenda rows and reports whether they changed.
+func (ed *Editor) refreshAgendaList() bool {
+	now := agendaModel{agendaRows(ed.Meeting.View), ed.Meeting.Selected, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 1, ed.Meeting.View.Phase != meeting.Draft, ed.isWide(), pane.CurrentDisplaySettings()}
+	if reflect.DeepEqual(now, ed.shownAgenda) {
+		return false
+	}
+	ed.shownAgenda = now
+	rows := make([]sortable.Row, len(now.rows))
+	for n, r := range now.rows {
+		rows[n] = sortable.Row{ID: string(r.ID), Card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
+			Selected: r.ID == ed.Meeting.Selected && now.wide, Chips: r.chips(), Chevron: !now.wide}}
+		if r.Parent != "" {
+			rows[n].Level = 1
+		}
+	}
+	ed.agendaList.SetRows(rows, now.sortable, now.keepParent)
+	return true
+}
+
+// moveItem moves an item to the given position and records an undo step.
+func (ed *Editor) moveItem(id meeting.ItemID, to sortable.Target) {
+	i, ok := ed.Meeting.FindItem(id)
+	if !ok || !ed.Meeting.View.CanEdit {
+		return
+	}
+	from := sortable.PositionOf(ed.agendaList.Nodes(), string(id))
+	move := func(target sortable.Target) func() string {
+		return func() string {
+			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.Parent), meeting.ItemID(target.Before))
+		}
+	}
+	code := move(to)()
+	if code == "" {
+		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(to)})
+	}
+	ed.Meeting.ShowResult(code)
+}
+
+// stepItem moves an item one step in the given direction.
+func (ed *Editor) stepItem(id meeting.ItemID, dir sortable.Direction) {
+	if to, ok := sortable.StepTarget(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent); ok {
+		ed.moveItem(id, to)
+	}
+}
+
+// canStepItem reports whether the item can move in the given direction.
+func (ed *Editor) canStepItem(id meeting.ItemID, dir sortable.Direction) bool {
+	_, ok := sortable.StepTarget(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent)
+	return ok
+}
+
+// removeItem removes an item and its sub-items from the draft.
+func (ed *Editor) removeItem(i agenda.ItemRow) {
+	svc := ed.services.MeetingAdmin
+	place := sortable.PositionOf(ed.agendaList.Nodes(), string(i.ID))
+	var children []meeting.ItemID
+	for _, x := range ed.Meeting.View.Items {
+		if x.Parent == i.ID {
+			children = append(children, x.ID)
+		}
+	}
+	remove := func() string { return svc.RemoveItem(ed.Meeting.ID, i.ID) }
+	code := remove()
+	if code == "" {
+		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() string {
+			if code := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.Parent), meeting.ItemID(place.Before)); code != "" {
+				return code
+			}
+			for _, id := range children {
+				if code := svc.RestoreItem(ed.Meeting.ID, id, i.ID, ""); code != "" {
+					return code
+				}
+			}
+			return ""
+		}})
+	}
+	ed.Meeting.ShowResult(code)
+}
+
+func (r agendaRow) chips() []*widget.Chip {
+	var chips []*widget.Chip
+	add := func(text string, kind widget.ChipKind, icon icons.Name) {
+		chips = append(chips, widget.NewChip(text, kind).WithIcon(icon))
+	}
+	if r.StateKey != "" {
+		add(i18n.T(r.StateKey), widget.ChipNeutral, "")
+	}
+	if r.Restricted {
+		add(i18n.T("state.restricted"), widget.ChipNotice, icons.Lock)
+	}
+	switch {
+	case r.Failed > 0:
+		add(i18n.T("desk.failed_short", r.Failed), widget.ChipNotice, icons.TriangleAlert)
+	case r.Uploads > 0:
+		add(i18n.T("desk.sending_short", r.Uploads), widget.ChipAccent, icons.Upload)
+	}
+	if r.Readable {
+		kind := widget.ChipNeutral
+		if r.Documents == 0 {
+			kind = widget.ChipNotice
+		}
+		add(i18n.Number(r.Documents), kind, icons.FileText)
+	}
+	return chips
+}

@@ -1,0 +1,206 @@
+package editor
+
+import (
+	"image/color"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// isDropIndicatorVisible checks the colour too, because the indicator is made transparent rather than hidden.
+func isDropIndicatorVisible(l *sortable.List) bool {
+	return dropIndicator(l).Visible() && dropIndicator(l).FillColor != color.Transparent
+}
+
+// An item is dragged by its grip to the drop indicator. Escape cancels the drag.
+func TestDragAnItem(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		list := b.UI.agendaList
+		dragTo := func(id string, dx float32, to string, fraction float32) {
+			g := desktest.RowGrip(list, id)
+			d := fyne.CurrentApp().Driver()
+			from := d.AbsolutePositionForObject(g).AddXY(10, 10)
+			card := desktest.RowCard(list, to)
+			at := fyne.NewPos(from.X+dx, d.AbsolutePositionForObject(card).Y+card.Size().Height*fraction)
+			desktest.Drag(g, from, at)
+		}
+		dragTo("i3", 0, "i1", 0.1)
+		if !isDropIndicatorVisible(list) || dropIndicator(list).Position().Y > 10 {
+			t.Errorf("no drop indicator above the first item: %v", dropIndicator(list).Position())
+		}
+		desktest.RowGrip(list, "i3").DragEnd()
+		dragTo("i4", 60, "i2", 0.9)
+		desktest.RowGrip(list, "i4").DragEnd()
+		if dragTo("i5", 0, "i1", 0.1); !uitest.OnTablet { // tablets have no Escape key
+			b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+			if isDropIndicatorVisible(list) {
+				t.Error("the drop indicator is visible after Escape")
+			}
+		} else {
+			dragTo("i5", 0, "i4", 0.9)
+		}
+		desktest.RowGrip(list, "i5").DragEnd()
+		dragTo("i5", 0, "i4", 0.9) // dropped at its current position
+		desktest.RowGrip(list, "i5").DragEnd()
+		b.WantCalls(`move i3 before "i1"`, `move i4 in i2 before ""`)
+	})
+}
+
+// The agenda scrolls while the pointer is near the edge, and stops when the drag ends.
+func TestDragScrollsAtTheEdge(t *testing.T) {
+	suite.Run(t, desktest.CrowdedView(), func(b harness) {
+		list := b.UI.agendaList
+		g := desktest.RowGrip(list, "i2")
+		from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
+		desktest.Drag(g, from, fyne.NewPos(from.X, 795))
+		desktest.AdvanceTime(time.Second)
+		scrolled := list.Scroll().Offset.Y
+		if scrolled < 300 {
+			t.Errorf("after a second at the edge it has scrolled by %v", scrolled)
+		}
+		if desktest.RowCard(list, "i2") == nil {
+			t.Fatal("the dragged row is no longer rendered")
+		}
+		g.DragEnd()
+		desktest.AdvanceTime(time.Second)
+		if got := list.Scroll().Offset.Y; got != scrolled {
+			t.Error("scrolling continues after the drag")
+		}
+		if len(b.Fake.Calls) != 1 {
+			t.Errorf("calls = %q", b.Fake.Calls)
+		}
+	})
+}
+
+// Only rows in or near the viewport are rendered.
+func TestLongAgendaIsVirtual(t *testing.T) {
+	suite.Run(t, desktest.CrowdedView(), func(b harness) {
+		list := b.UI.agendaList
+		if n := desktest.RenderedRows(list); n > 25 {
+			t.Errorf("%d of %d rows are rendered", n, len(list.Rows()))
+		}
+		list.Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -99999)})
+		if desktest.RowCard(list, "i40") == nil {
+			t.Error("the last row is not rendered after scrolling to the end")
+		}
+		if desktest.RowCard(list, "i1") != nil {
+			t.Error("the first row is still rendered")
+		}
+	})
+}
+
+// The last row is reachable, with no empty space below it.
+func TestScrollHeightMatchesContent(t *testing.T) {
+	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(360, 640), func(b harness) {
+		list := b.UI.agendaList
+		s, d := list.Scroll(), fyne.CurrentApp().Driver()
+		ends := d.AbsolutePositionForObject(list).Y - d.AbsolutePositionForObject(s.Content).Y + list.HeightFor(list.Size().Width)
+		if have := s.Content.Size().Height; have < ends || have > ends+20 {
+			t.Errorf("content height is %v, but the agenda ends at %v", have, ends)
+		}
+	})
+}
+
+func TestEscapeLeavesAnUntouchedForm(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.add_item"))
+		b.FocusedInput().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+		if b.Host.Stack.Depth() != 0 || b.Host.Stack.Escape() {
+			t.Error("the form is still there")
+		}
+	})
+}
+
+func TestAddItem(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.add_item"))
+		b.Field(0).SetText("  Quy hoạch   vùng ")
+		b.Field(1).SetText("Sở Xây dựng")
+		b.Field(2).SetText("45 phút")
+		b.Press(i18n.T("common.add"))
+		if !b.ShowsText(i18n.T("desk.minutes_bad", 1440)) {
+			t.Error("no error for non-numeric minutes")
+		}
+		b.Field(2).SetText("45")
+		b.TapCard(i18n.T("desk.no_reporter"))
+		b.Field(0).SetText("ha le") // without accents, in any order
+		b.TapCard("Lê Thu Hà")
+		b.TapIconButton(i18n.T("desk.kind_vote"))
+		b.TapIconButton(i18n.T("desk.restrict"))
+		b.TapCard(i18n.T("desk.audience"))
+		b.TapCard("Nguyễn Văn Minh")
+		b.TapCard("Trần Anh Tuấn")
+		b.TapCard("Trần Anh Tuấn") // deselect again
+		b.Press(i18n.T("common.done"))
+		b.Press(i18n.T("common.add"))
+		b.WantCalls("add Quy hoạch vùng|Sở Xây dựng|ha|vote|45|true|[minh]")
+	})
+}
+
+func TestEditItemAndItsAudience(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
+		b.TapIconButton(i18n.T("common.edit"))
+		b.TapIconButton(i18n.T("desk.kind_decide"))
+		b.Press(i18n.T("common.done"))
+		b.TapIconButton(i18n.T("common.edit"))
+		b.TapIconButton(i18n.T("desk.restrict"))
+		b.Press(i18n.T("common.done"))
+		b.WantCalls("change i2: Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027|Sở Tài chính|ha|decide|30", "audience i2: true []")
+	})
+}
+
+func TestMoveAndDeleteItems(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.TapCard("Đề án chuyển đổi số")
+		b.TapIconButton(i18n.T("desk.up"))
+		b.TapIconButton(i18n.T("desk.down"))
+		b.TapIconButton(i18n.T("common.delete"))
+		b.Press(i18n.T("desk.delete_item"))
+		b.TapCard("Công tác nhân sự")
+		b.TapIconButton(i18n.T("desk.down"))
+		b.WantCalls(`move i4 before "i3"`, `move i4 before "i6"`, "remove i4", `move i5 before ""`)
+	})
+}
+
+func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.add_item"))
+		for _, x := range desktest.FindAll[*widget.Card](b.Canvas) {
+			if x.Data().Title == i18n.T("desk.invited") {
+				at := fyne.CurrentApp().Driver().AbsolutePositionForObject(x)
+				if below := at.Y + x.Size().Height; below > 800-76 {
+					t.Errorf("its lower edge is at %.0f", below)
+				}
+				return
+			}
+		}
+		t.Error("the audience card is missing")
+	})
+}
+
+// startDrag drags an item's row to below another, without dropping it.
+func startDrag(b harness, id, below string) {
+	g, card := desktest.RowGrip(b.UI.agendaList, id), desktest.RowCard(b.UI.agendaList, below)
+	if g == nil || card == nil {
+		return // not visible on this device
+	}
+	d := fyne.CurrentApp().Driver()
+	from, to := d.AbsolutePositionForObject(g), d.AbsolutePositionForObject(card).AddXY(0, card.Size().Height)
+	desktest.Drag(g, from, fyne.NewPos(from.X+60, to.Y))
+}
+
+// dropIndicator returns the line that marks the drop target. The list draws it last.
+func dropIndicator(l *sortable.List) *canvas.Rectangle {
+	objects := test.WidgetRenderer(l).Objects()
+	return objects[len(objects)-1].(*canvas.Rectangle)
+}

@@ -1,0 +1,58 @@
+package editor
+
+import (
+	"testing"
+	"testing/synctest"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+func TestBrowse(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.options.Files.Files = desktest.FilesWithBrowser{}
+		b.TapCard("Đề án chuyển đổi số")
+		b.Press(i18n.T("desk.add_documents"))
+		synctest.Wait()
+		b.TapCard("Kỳ họp tháng 11")
+		synctest.Wait()
+		b.TapCard("1. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.TapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.TapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf") // deselect it again
+		b.TapCard("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
+		b.Press(i18n.N("desk.files_send", 2))
+		b.WantCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
+		// The chooser reopens in the last folder. An unreadable folder shows an error, and navigation still works.
+		b.Press(i18n.T("desk.add_documents"))
+		synctest.Wait()
+		b.Press("USB")
+		synctest.Wait()
+		if !b.ShowsText(i18n.T("files.failed")) {
+			t.Error("no error for an unreadable folder")
+		}
+		b.TapCard(i18n.T("files.up"))
+		synctest.Wait()
+		if !b.ShowsText("Giấy mời.pdf") {
+			t.Error("the parent folder is not listed")
+		}
+	})
+}
+
+func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
+	for _, button := range []string{"desk.add_documents", "desk.add_folder"} {
+		suite.Run(t, desktest.DraftView(), func(b harness) {
+			b.UI.options.Files.Files, b.UI.options.Files.LastFolder = desktest.FilesWithBrowser{}, "/many"
+			b.TapCard("Đề án chuyển đổi số")
+			b.Press(i18n.T(button))
+			synctest.Wait()
+			if button == "desk.add_documents" {
+				b.Press(i18n.T("files.all"))
+			}
+			b.Press(i18n.N("desk.files_send", filepicker.MaxFiles))
+			if !b.ShowsText(i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), "3")) {
+				t.Errorf("%s: no notice about the files left out", button)
+			}
+		})
+	}
+}

@@ -1,0 +1,117 @@
+package editor
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// openFix navigates to the place where a failed check can be fixed. It always causes a visible change.
+func (ed *Editor) openFix(c admin.PublishCheck) {
+	switch {
+	case c.Key == "desk.lacking_audience" && len(c.Items) > 0:
+		ed.chooseAudience(c.Items[0])
+	case c.Key == "desk.lacking_reporter" && len(c.Items) > 0:
+		ed.choosePresenter(c.Items[0])
+	case c.Key == "desk.lacking_invitation":
+		ed.openGuestInvitations()
+	case len(c.Items) > 0:
+		ed.revealItem(ed.nextAfterSelected(c.Items))
+	case c.Key == "desk.lacking_items":
+		ed.addItem()
+	case c.Key == "desk.lacking_rules":
+		ed.options.OnOpenRules()
+	case c.Key == "desk.lacking_time":
+		ed.details.Open()
+	default:
+		ed.participants.OpenList()
+	}
+}
+
+// nextAfterSelected returns the first of items below the selected one, wrapping around, so that repeated taps cycle
+// through them.
+func (ed *Editor) nextAfterSelected(items []meeting.ItemID) meeting.ItemID {
+	place := func(id meeting.ItemID) int {
+		return slices.IndexFunc(ed.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.ID == id })
+	}
+	at := place(ed.Meeting.Selected)
+	for _, id := range items {
+		if place(id) > at {
+			return id
+		}
+	}
+	return items[0]
+}
+
+// revealItem closes the pages over the editor, selects an item and focuses its add-files button. The focus gives visible
+// feedback on a wide screen, where the item may already be shown.
+func (ed *Editor) revealItem(id meeting.ItemID) {
+	h := ed.host
+	for ed.isCovered() && h.Stack.Back() {
+		continue
+	}
+	ed.selectItem(id)
+	if ed.isWide() && ed.documents.AddFilesButton != nil {
+		pane.Focus(ed.documents.AddFilesButton, ed.documents.AddFilesButton)
+	}
+}
+
+// choosePresenter lets the user pick the presenter of an item, saves the choice and returns to the previous page.
+func (ed *Editor) choosePresenter(id meeting.ItemID) {
+	i, ok := ed.Meeting.FindItem(id)
+	if !ok || !i.Readable {
+		return
+	}
+	h := ed.host
+	p := deskui.NewPersonPicker(ed.Meeting.Candidates(false), nil)
+	p.OnPick = func(who meeting.PersonID) {
+		want := admin.ItemFormOf(i)
+		want.Reporter = who
+		set := func(now, want admin.ItemForm) func() string {
+			return func() string { return ed.setItem(id, now, want) }
+		}
+		code := set(admin.ItemFormOf(i), want)()
+		if code == "" {
+			ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_item", i.Number), Undo: set(want, admin.ItemFormOf(i)), Redo: set(admin.ItemFormOf(i), want)})
+		}
+		h.Back()
+		ed.Meeting.ShowResult(code)
+	}
+	p.Header = widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
+	cancel := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back)
+	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
+}
+
+// checkCards lists what is missing before the meeting can be published. A card opens the place to fix it.
+func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
+	if len(list) == 0 {
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
+	}
+	objects := []fyne.CanvasObject{form.Label(i18n.T("desk.checks"))}
+	for _, c := range list {
+		sub := ""
+		if c.Blocks {
+			sub = i18n.T("desk.check_blocks")
+		}
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, Chevron: true, Compact: true}, func() { ed.openFix(c) }))
+	}
+	return objects
+}
+
+func checkText(c admin.PublishCheck) string {
+	if c.N > 0 {
+		return i18n.N(c.Key, c.N)
+	}
+	return i18n.T(c.Key)
+}

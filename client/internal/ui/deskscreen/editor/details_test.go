@@ -1,0 +1,96 @@
+package editor
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// Deleting a draft requires a reason, which can be a suggested one.
+func TestDiscardAndRestoreDraft(t *testing.T) {
+	view := desktest.DraftView()
+	view.CanDiscard = true
+	suite.Run(t, view, func(b harness) {
+		b.Press(i18n.T("desk.edit_details"))
+		b.Press(i18n.T("discard.title"))
+		b.Press(i18n.T("discard.title"))
+		if len(b.Fake.Calls) > 0 || !b.ShowsText(i18n.T("desk.needed")) {
+			t.Fatalf("deleted without a reason: %q", b.Fake.Calls)
+		}
+		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(&fyne.PointEvent{})
+		b.Press(i18n.T("discard.title"))
+		b.WantCalls("discard: " + i18n.T("discard.twice"))
+		b.Fake.Pending[0]("")
+		b.Fake.View = desktest.DiscardedView()
+		b.Host.Refresh()
+		if !b.ShowsText("Lập trùng với phiên họp tháng 11") {
+			t.Error("the reason is not shown")
+		}
+		for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
+			if x.Label() == i18n.T("desk.publish") || x.Label() == i18n.T("desk.edit_details") {
+				t.Errorf("%q is offered", x.Label())
+			}
+		}
+		b.Press(i18n.T("discard.undo"))
+		b.WantCalls("discard: "+i18n.T("discard.twice"), "restore meeting")
+	})
+	suite.Run(t, desktest.PublishedView(), func(b harness) {
+		b.Press(i18n.T("desk.edit_details"))
+		for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
+			if x.Label() == i18n.T("discard.title") {
+				t.Error("a published meeting can be discarded")
+			}
+		}
+	})
+}
+
+// Tab visits every field and scrolls it into view, also on a small screen.
+func TestTabScrollsFieldIntoView(t *testing.T) {
+	uitest.RequireDesktop(t)
+	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(360, 640), func(b harness) {
+		b.Press(i18n.T("desk.edit_details"))
+		for i := range 7 {
+			f := b.Field(i)
+			if b.Canvas.Focused() != f.Focusable() {
+				t.Fatalf("Tab does not lead to field %d", i)
+			}
+			top := fyne.CurrentApp().Driver().AbsolutePositionForObject(f).Y
+			if top < 64 || top+f.Size().Height > 640-72 {
+				t.Errorf("field %d spans from %v to %v", i, top, top+f.Size().Height)
+			}
+			b.Canvas.(interface{ FocusNext() }).FocusNext()
+		}
+	})
+}
+
+// A refusal keeps the form and its input. Escape asks before discarding input.
+func TestInputSurvivesRefusalAndEscape(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.edit_details"))
+		b.Fake.Code = "conflict"
+		b.Field(0).SetText("Phiên họp tháng 12")
+		b.Press(i18n.T("common.done"))
+		if b.Field(0).Text() != "Phiên họp tháng 12" || !b.ShowsText(i18n.Refusal("conflict")) {
+			t.Fatal("the refusal is not shown, or the input was lost")
+		}
+		b.Host.Refresh()
+		b.Canvas.Focus(b.Field(0).Focusable())
+		b.FocusedInput().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+		if b.Host.Stack.Depth() != 1 || b.Canvas.Overlays().Top() == nil {
+			t.Fatal("Escape left the form without asking")
+		}
+		b.Press(i18n.T("desk.stay"))
+		b.Fake.Code, b.Fake.Calls = "", nil
+		b.Press(i18n.T("common.done"))
+		b.WantCalls("describe Phiên họp tháng 12|Phiên họp thường kỳ|Phòng họp A, Trụ sở Ủy ban nhân dân thành phố|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
+		if b.Host.Stack.Depth() != 0 {
+			t.Error("the form is still open after saving")
+		}
+	})
+}

@@ -1,0 +1,256 @@
+// Package editor is the editor of one meeting: an overview with the checklist, the agenda, the selected item, and the
+// page that publishes the meeting. Editor lays these out and links to the packages documents, participants, invitations
+// and meetingform.
+package editor
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/documents"
+	"phonghop/client/internal/ui/deskscreen/invitations"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/deskscreen/meetingform"
+	"phonghop/client/internal/ui/deskscreen/participants"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// Options connects an Editor to the screen around it.
+type Options struct {
+	Forms *meetingform.Forms
+	Files *filepicker.Picker
+	// Votes shows the votes of the selected item. It may be nil.
+	Votes VotesPanel
+	// Pushed is set if the editor is a page on the host's stack rather than its base.
+	Pushed bool
+	// OnLeave is called when the user leaves the editor, and OnOpenRules to show the room's voting rules.
+	OnLeave, OnOpenRules func()
+	// OnRead opens a document in the reader. It may be nil.
+	OnRead func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
+}
+
+// Editor shows one meeting in up to three columns. Use it only on the main goroutine.
+type Editor struct {
+	Meeting *meetingedit.Session
+
+	host         *pane.Host
+	services     Services
+	options      Options
+	details      *meetingform.Details
+	documents    *documents.Section
+	participants *participants.Pages
+	invitations  *invitations.Pages
+	review       *taskReview
+
+	topBar, footer, overview, agenda, item *pane.Component
+	agendaList                             *sortable.List
+	shownAgenda                            agendaModel // what agendaList currently displays
+	columns                                *pane.Columns
+	content                                *fyne.Container
+}
+
+// New creates the editor of the meeting with the given ID. Call Refresh before showing it.
+func New(host *pane.Host, id string, services Services, options Options) *Editor {
+	m := meetingedit.New(host, id, services.MeetingAdmin.MeetingEditor)
+	ed := &Editor{Meeting: m, host: host, services: services, options: options, details: options.Forms.Details(m),
+		participants: participants.New(m, services.Participants), invitations: invitations.New(m, services.Invitations),
+		topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
+	ed.documents = documents.New(m, services.Documents, documents.Options{Files: options.Files, Scroll: ed.itemScroll, OnSelect: ed.selectItem, OnRead: options.OnRead})
+	ed.review, ed.agendaList = &taskReview{editor: ed}, ed.newAgendaList()
+	overview, agenda, item := ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
+	ed.columns = pane.NewColumns(
+		pane.Breakpoint{MinWidth: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
+		pane.Breakpoint{MinWidth: 780, Columns: [][]fyne.CanvasObject{{overview, agenda}, {item}}, Widths: []float32{0, 400}},
+		pane.Breakpoint{Columns: [][]fyne.CanvasObject{{overview, agenda}}, Widths: []float32{0}},
+	)
+	for _, part := range []*pane.Component{ed.overview, ed.agenda, ed.item} {
+		part.ParentScroll = func() *widget.Scroll { return ed.columns.ScrollFor(part.Object()) }
+	}
+	ed.columns.OnBreakpointChanged = ed.Refresh
+	ed.columns.OnScrolled = func() {
+		ed.agendaList.UpdateVisibleRows()
+		ed.documents.List.UpdateVisibleRows()
+	}
+	ed.content = widget.Frame(ed.topBar.Object(), widget.WithNotices(ed.columns, ed.footer.Object()), nil)
+	return ed
+}
+
+// Object returns the editor's root object.
+func (ed *Editor) Object() fyne.CanvasObject { return ed.content }
+
+// Refresh reloads the view and rebuilds the parts that changed.
+func (ed *Editor) Refresh() {
+	ed.Meeting.Reload()
+	v := ed.Meeting.View
+	if _, ok := ed.Meeting.FindItem(ed.Meeting.Selected); !ok {
+		ed.Meeting.Selected = ""
+		if len(v.Items) > 0 {
+			ed.Meeting.Selected = v.Items[0].ID
+		}
+	}
+	ed.documents.UpdateUploads()
+	ed.invitations.ReloadEmailsIfChanged()
+	ed.review.fetchIfNeeded()
+	changed := ed.topBar.Show([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
+	changed = ed.footer.Show([]any{v.Status.Link, v.Status.WhyCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgress() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
+	changed = ed.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.Documents, v.Minutes, len(v.Items), v.UnavailableCode, v.Due, v.Overdue, v.DueUncertain, v.Answers, v.Discarded, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
+	changed = ed.agenda.Show([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.UrgentSubmissions(v), ed.review.model()}, ed.buildAgenda) || changed
+	changed = ed.refreshAgendaList() || changed
+	changed = ed.documents.RefreshList() || changed
+	changed = ed.item.Show(ed.itemModel(), ed.buildSidePanel) || changed
+	changed = ed.refreshVotes() || changed
+	if changed {
+		ed.content.Refresh()
+	}
+}
+
+// refreshVotes updates the votes of the selected item and reports whether they were rebuilt.
+func (ed *Editor) refreshVotes() bool {
+	votesPanel := ed.options.Votes
+	if votesPanel == nil {
+		return false
+	}
+	item, _ := ed.Meeting.FindItem(ed.Meeting.Selected)
+	return votesPanel.Refresh(ed.Meeting.ID, item)
+}
+
+// voteObjects returns the votes panel, if any, for display below the item.
+func (ed *Editor) voteObjects() []fyne.CanvasObject {
+	if ed.options.Votes == nil {
+		return nil
+	}
+	return []fyne.CanvasObject{ed.options.Votes.Object()}
+}
+
+func (ed *Editor) buildTopBar() fyne.CanvasObject {
+	v := ed.Meeting.View
+	var trailing []fyne.CanvasObject
+	if v.Exists {
+		kind := widget.ChipNeutral
+		if v.Phase == meeting.Draft {
+			kind = widget.ChipNotice
+		}
+		add := func(icon icons.Name, label string, on bool, do func()) {
+			if v.CanEdit && (ed.isWide() || on) { // on a phone, disabled buttons are omitted to save space
+				b := widget.NewIconButton(icon, label, do)
+				b.SetEnabled(on)
+				trailing = append(trailing, b)
+			}
+		}
+		add(icons.Undo2, i18n.T("common.undo"), ed.Meeting.History.CanUndo(), ed.Meeting.Undo)
+		add(icons.Redo2, i18n.T("common.redo"), ed.Meeting.History.CanRedo(), ed.Meeting.Redo)
+		trailing = append(trailing, widget.NewChip(i18n.T(v.PhaseKey), kind))
+		if v.Phase == meeting.Draft && v.CanEdit {
+			trailing = append(trailing, widget.NewButton(i18n.T("desk.publish"), widget.Filled, ed.openPublish).WithIcon(icons.Send))
+		}
+	}
+	return widget.NewTopBar(i18n.T("common.back"), ed.options.OnLeave, v.Title, trailing...)
+}
+
+// buildFooter builds the status banners and the undo notice. They are at the bottom so that they do not shift a
+// control that is about to be pressed.
+func (ed *Editor) buildFooter() fyne.CanvasObject {
+	objects := deskui.ConnectionBanners(ed.Meeting.View.Status)
+	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
+	if ed.Meeting.RefusalCode != "" {
+		add(widget.NewBanner(widget.BannerError, i18n.Refusal(ed.Meeting.RefusalCode), i18n.T("common.close"), func() { ed.Meeting.ShowResult("") }))
+	}
+	if ed.Meeting.Notice != "" {
+		add(widget.NewBanner(widget.BannerNotice, ed.Meeting.Notice, i18n.T("common.close"), func() { ed.Meeting.SetNotice("") }))
+	}
+	if total := ed.documents.TotalProgress(); total != nil {
+		add(total)
+	}
+	if b := ed.Meeting.UndoBanner(); b != nil {
+		add(b)
+	}
+	if len(objects) == 0 {
+		return nil
+	}
+	return widget.Inset(16, 8, widget.Column(8, objects...))
+}
+
+// isWide reports whether the layout is wide enough to show the selected item beside the agenda.
+func (ed *Editor) isWide() bool { return !ed.columns.IsNarrowest() }
+
+// buildSidePanel builds the selected item beside the agenda. It returns nil on narrow screens, where the item has its
+// own page.
+func (ed *Editor) buildSidePanel() fyne.CanvasObject {
+	if !ed.isWide() {
+		return nil
+	}
+	return ed.buildItem()
+}
+
+// selectItem shows an item beside the agenda, or on its own page if the screen is narrow.
+func (ed *Editor) selectItem(id meeting.ItemID) {
+	ed.Meeting.Selected = id
+	if ed.isWide() {
+		ed.host.Refresh()
+		return
+	}
+	ed.documents.RefreshList()
+	ed.host.Push(func() (any, bool) {
+		_, ok := ed.Meeting.FindItem(id)
+		ed.documents.RefreshList()
+		return ed.itemModel(), ok && ed.Meeting.Selected == id
+	}, func() fyne.CanvasObject {
+		i, _ := ed.Meeting.FindItem(id)
+		return pane.FormLayout(i18n.T("agenda.item", i.Number), ed.host.Back, nil, ed.buildItem())
+	})
+}
+
+// VotesPanel is the component of the editor that shows the votes of one item.
+type VotesPanel interface {
+	// Attach sets the stack on which the panel opens its pages.
+	Attach(stack *pane.Stack)
+	Object() fyne.CanvasObject
+	// Refresh shows the votes of an item and reports whether anything was rebuilt.
+	Refresh(meeting string, item agenda.ItemRow) bool
+	Close()
+}
+
+// itemScroll returns the scroll container around the selected item, or nil if the item has its own page.
+func (ed *Editor) itemScroll() *widget.Scroll {
+	if !ed.isWide() {
+		return nil
+	}
+	return ed.columns.ScrollFor(ed.item.Object())
+}
+
+// DropFiles handles files dropped on the window; see documents.Section.HandleDrop.
+func (ed *Editor) DropFiles(uris []fyne.URI) { ed.documents.HandleDrop(uris, ed.isWide()) }
+
+// Undo reverts the last change to the meeting, unless another page covers the editor.
+func (ed *Editor) Undo() {
+	if !ed.isCovered() {
+		ed.Meeting.Undo()
+	}
+}
+
+// Redo repeats the change that Undo reverted, unless another page covers the editor.
+func (ed *Editor) Redo() {
+	if !ed.isCovered() {
+		ed.Meeting.Redo()
+	}
+}
+
+// isCovered reports whether the stack has more pages than the editor's own: one if the editor was pushed, and one for
+// the item on a narrow screen.
+func (ed *Editor) isCovered() bool {
+	own := 0
+	if ed.options.Pushed {
+		own++
+	}
+	if !ed.isWide() {
+		own++
+	}
+	return ed.host.Stack.Depth() > own
+}

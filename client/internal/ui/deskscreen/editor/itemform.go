@@ -1,0 +1,273 @@
+package editor
+
+import (
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// itemFields holds the fields of the agenda item form.
+type itemFields struct {
+	editor               *Editor
+	form                 *form.Form
+	title, unit, minutes *form.Input
+	kind                 *form.OptionGroup
+	restricted           *form.OptionGroup
+	presenter            meeting.PersonID
+	presenterCard        *widget.Card
+	audience             []meeting.PersonID
+	audienceCard         *widget.Card
+	// parent is the restricted parent item, or nil. wider allows this item a wider audience than its parent.
+	parent *agenda.ItemRow
+	wider  *form.OptionGroup
+	// edit holds the values last loaded into the fields or saved.
+	edit meetingedit.FormEdit[admin.ItemForm]
+}
+
+// newItemFields creates the fields for the item with ID about, or for a new item if about is "".
+func newItemFields(ed *Editor, about meeting.ItemID, i admin.ItemForm) *itemFields {
+	f := form.New(ed.host, "item", ed.Meeting.ID, string(about), string(i.Parent))
+	minutes := minutesText(i.Minutes)
+	x := &itemFields{editor: ed, form: f, presenter: i.Reporter, audience: slices.Clone(i.Audience),
+		title:   f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), i.Title, true, meeting.MaxTitle),
+		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), i.Unit, false, roster.MaxUnit),
+		minutes: f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
+	}
+	x.edit.Base = i
+	if p, ok := ed.Meeting.FindItem(i.Parent); ok && p.Restricted {
+		x.parent = &p
+	}
+	x.minutes.Validate = validateMinutes
+	f.Suggest(x.unit, deskui.RankByUsage(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListUnits), ed.services.RoomAdmin.People().Entries(roster.ListIssuers))))
+	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, i.Kind), 0))
+	restricted := []int{}
+	if i.Restricted {
+		restricted = append(restricted, 0)
+	}
+	x.restricted = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
+	x.wider = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[i.Wider])
+	x.restricted.OnChange = x.onSelectionChanged
+	x.wider.OnChange = x.onSelectionChanged
+	x.kind.OnChange = f.ScheduleAutosave
+	x.presenterCard = widget.NewCard(widget.CardData{}, x.pickPresenter)
+	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
+	x.updateCards()
+	f.ExtraState = func() any {
+		return []any{x.kind.Index(), x.restricted.Index(), x.wider.Index(), x.presenter, slices.Clone(x.audience)}
+	}
+	return x
+}
+
+func minutesText(minutes int) string {
+	if minutes <= 0 {
+		return ""
+	}
+	return strconv.Itoa(minutes)
+}
+
+// onSelectionChanged handles a change made with a non-text control.
+func (x *itemFields) onSelectionChanged() {
+	x.updateCards()
+	x.form.ScheduleAutosave()
+}
+
+func validateMinutes(s string) string {
+	if n, err := strconv.Atoi(s); err != nil || n < 0 || n > meeting.MaxMinutes {
+		return i18n.T("desk.minutes_bad", meeting.MaxMinutes)
+	}
+	return ""
+}
+
+// updateCards shows the selected presenter and audience.
+func (x *itemFields) updateCards() {
+	name := i18n.T("desk.no_reporter")
+	sub := ""
+	if p, ok := x.editor.Meeting.Participant(x.presenter); ok {
+		name, sub = p.Name, i18n.JoinDots(p.Position, p.Unit)
+	}
+	x.presenterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, Chevron: true})
+	who, help := i18n.T("desk.audience"), i18n.N("desk.audience_count", len(x.audience))
+	if x.restricted.Index() < 0 {
+		who, help = i18n.T("desk.invited"), i18n.N("desk.invited_count", len(x.audience))
+	}
+	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, Chevron: true})
+}
+
+func (x *itemFields) objects() []fyne.CanvasObject {
+	// The audience comes before the less important fields, so that it is visible without scrolling.
+	who := []fyne.CanvasObject{x.restricted.Object(i18n.T("desk.who_sees")), x.audienceCard,
+		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
+	if x.parent != nil {
+		who = append(who, x.wider.Object(i18n.T("desk.below_restricted", x.parent.Number)))
+	}
+	return []fyne.CanvasObject{x.title.Field, x.unit.Object(), widget.Column(4, form.Label(i18n.T("desk.item_presenter")), x.presenterCard),
+		widget.Column(8, who...), x.minutes.Field, x.kind.Object(i18n.T("desk.item_kind"))}
+}
+
+func (x *itemFields) read() admin.ItemForm {
+	minutes, _ := strconv.Atoi(x.minutes.Value())
+	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.Index(), 0)], Minutes: minutes,
+		Restricted: x.restricted.Index() >= 0, Audience: x.audience, Wider: x.wider.Index() >= 0, Parent: x.edit.Base.Parent}
+}
+
+// save saves the valid changes.
+func (x *itemFields) save() string {
+	edited, base := x.read(), x.edit.Base
+	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
+	if x.minutes.ErrorText() != "" {
+		edited.Minutes = base.Minutes
+	}
+	return x.edit.Save(edited)
+}
+
+// applyRemote shows other users' changes in the fields that this user has not edited.
+func (x *itemFields) applyRemote() {
+	now, ok := x.edit.Current()
+	if !ok {
+		return
+	}
+	edited, base := x.read(), x.edit.Base
+	x.title.ApplyRemote(base.Title, now.Title)
+	x.unit.ApplyRemote(base.Unit, now.Unit)
+	x.minutes.ApplyRemote(minutesText(base.Minutes), minutesText(now.Minutes))
+	shown := mergeItem(edited, base, now, true)
+	x.presenter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
+	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
+	x.restricted.Set(0, shown.Restricted)
+	x.wider.Set(0, shown.Wider)
+	x.edit.Base = now // the user's edits now count as changes to the current value
+	x.updateCards()
+}
+
+func (x *itemFields) pickPresenter() {
+	h := x.editor.host
+	p := deskui.NewPersonPicker(x.editor.Meeting.Candidates(false), []meeting.PersonID{x.presenter})
+	p.OnPick = func(id meeting.PersonID) {
+		x.presenter = id
+		x.onSelectionChanged()
+		h.Back()
+	}
+	none := widget.NewButton(i18n.T("desk.nobody_chosen"), widget.Outlined, func() { p.OnPick("") })
+	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, none, i18n.T("desk.nobody_yet")))
+}
+
+func (x *itemFields) pickAudience() {
+	h := x.editor.host
+	restricted := x.restricted.Index() >= 0
+	p := deskui.NewPersonPicker(x.editor.Meeting.Candidates(!restricted), x.audience)
+	p.Multiple = true
+	title := i18n.T("desk.invited")
+	if restricted {
+		title = i18n.T("desk.audience")
+	}
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
+		x.audience = p.SelectedIDs()
+		x.onSelectionChanged()
+		h.Back()
+	})
+	h.Stack.Push(p.Page(title, h.Back, done, i18n.T("desk.nobody_yet")))
+}
+
+func (ed *Editor) addItem() {
+	ed.openNewItem(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
+}
+
+// addSubItem opens the form for a new sub-item, prefilled with the audience of its parent.
+func (ed *Editor) addSubItem(parent agenda.ItemRow) {
+	ed.openNewItem(admin.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
+		Audience: parent.Audience}, i18n.T("desk.add_sub_item_to", parent.Number))
+}
+
+func (ed *Editor) openNewItem(f admin.ItemForm, title string) {
+	svc := ed.services.MeetingAdmin
+	x := newItemFields(ed, "", f)
+	x.form.Save = func() string {
+		id, code := svc.AddItem(ed.Meeting.ID, x.read(), "")
+		if code != "" {
+			return code
+		}
+		ed.Meeting.Selected = id
+		s := meetingedit.Step{Description: i18n.T("desk.did_add", x.title.Value())}
+		if ed.Meeting.View.Phase == meeting.Draft {
+			s.Undo = func() string { return svc.RemoveItem(ed.Meeting.ID, id) }
+			s.Redo = func() string { return svc.RestoreItem(ed.Meeting.ID, id, f.Parent, "") }
+		}
+		ed.Meeting.RecordStep(s)
+		x.form.Close()
+		ed.Meeting.ShowResult("")
+		return ""
+	}
+	x.form.Open(title, i18n.T("common.add"), x.objects()...)
+}
+
+// editItem opens the autosaving form of an item.
+func (ed *Editor) editItem(i agenda.ItemRow) {
+	x := newItemFields(ed, i.ID, admin.ItemFormOf(i))
+	x.edit = meetingedit.FormEdit[admin.ItemForm]{Session: ed.Meeting, Base: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
+		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
+		Set:      func(now, want admin.ItemForm) string { return ed.setItem(i.ID, now, want) },
+		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
+	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemote
+	x.form.Open(i18n.JoinDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
+}
+
+func sameItem(a, b admin.ItemForm) bool {
+	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.Minutes == b.Minutes &&
+		a.Restricted == b.Restricted && a.Wider == b.Wider && slices.Equal(a.Audience, b.Audience)
+}
+
+func mergeItem(now, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
+	form.MergeField(&now.Title, from.Title, to.Title, ifUnchanged)
+	form.MergeField(&now.Unit, from.Unit, to.Unit, ifUnchanged)
+	form.MergeField(&now.Reporter, from.Reporter, to.Reporter, ifUnchanged)
+	form.MergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
+	form.MergeField(&now.Minutes, from.Minutes, to.Minutes, ifUnchanged)
+	form.MergeField(&now.Restricted, from.Restricted, to.Restricted, ifUnchanged)
+	form.MergeField(&now.Wider, from.Wider, to.Wider, ifUnchanged)
+	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(now.Audience, from.Audience)) {
+		now.Audience = to.Audience
+	}
+	return now
+}
+
+// runUntilRefused runs commands in order and returns the first refusal code, skipping the rest.
+func runUntilRefused(commands ...func() string) string {
+	for _, w := range commands {
+		if code := w(); code != "" {
+			return code
+		}
+	}
+	return ""
+}
+
+// setItem sends commands for the parts of an item that differ between now and want.
+func (ed *Editor) setItem(id meeting.ItemID, now, want admin.ItemForm) string {
+	svc := ed.services.MeetingAdmin
+	brief, audience := now, now
+	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.Minutes = want.Title, want.Unit, want.Reporter, want.Kind, want.Minutes
+	audience.Restricted, audience.Audience, audience.Wider = want.Restricted, want.Audience, want.Wider
+	same := sameItem(now, audience)
+	return runUntilRefused(func() string {
+		if sameItem(now, brief) {
+			return ""
+		}
+		return svc.SetItem(ed.Meeting.ID, id, brief)
+	}, func() string {
+		if same {
+			return ""
+		}
+		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.Wider)
+	})
+}

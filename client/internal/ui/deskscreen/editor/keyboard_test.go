@@ -1,0 +1,80 @@
+package editor
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// The focus is restored even if the page below was rebuilt meanwhile.
+func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
+	uitest.RequireDesktop(t)
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.FocusCard(i18n.T("desk.people"))
+		b.PressEnter()
+		if b.Canvas.Focused() != nil {
+			t.Errorf("a hidden widget has the focus: %T", b.Canvas.Focused())
+		}
+		b.FocusCard("Trần Anh Tuấn")
+		b.PressEnter()
+		b.TapIconButton(i18n.T("role.secretary")) // the list below has been rebuilt
+		b.Press(i18n.T("common.done"))
+		b.WantCalls("participant tuan [secretary] true ")
+		if b.FocusedTitle() != "Trần Anh Tuấn" {
+			t.Errorf("the focus is on %q, %T", b.FocusedTitle(), b.Canvas.Focused())
+		}
+		b.Host.Stack.Escape()
+		if b.FocusedTitle() != i18n.T("desk.people") {
+			t.Errorf("in the editor the focus is on %q", b.FocusedTitle())
+		}
+	})
+}
+
+func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
+	uitest.RequireDesktop(t)
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.selectItem("i4")
+		for _, x := range desktest.FindAll[*widget.IconButton](b.Canvas) {
+			if x.Word() == i18n.T("common.delete") {
+				b.Canvas.Focus(x)
+			}
+		}
+		b.PressEnter()
+		b.Press(i18n.T("desk.delete_item"))
+		b.Fake.View.Items = append(b.Fake.View.Items[:3:3], b.Fake.View.Items[4:]...)
+		b.Host.Refresh()
+		if x, ok := b.Canvas.Focused().(*widget.IconButton); !ok || x.Word() != i18n.T("common.delete") {
+			t.Errorf("the focus is on %T", b.Canvas.Focused())
+		}
+		b.WantCalls("remove i4")
+	})
+}
+
+// Tab never focuses an invisible widget and skips disabled ones.
+func TestTabFocusIsAlwaysVisible(t *testing.T) {
+	uitest.RequireDesktop(t)
+	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(1280, 480), func(b harness) {
+		b.UI.selectItem("i2")
+		d := fyne.CurrentApp().Driver()
+		for range 60 {
+			test.FocusNext(b.Canvas)
+			o, ok := b.Canvas.Focused().(fyne.CanvasObject)
+			if !ok {
+				t.Fatal("nothing has the focus")
+			}
+			at := d.AbsolutePositionForObject(o)
+			if at.Y < 0 || at.Y+o.Size().Height > 480+1 {
+				t.Errorf("the focus is outside the window on %T: %v", o, at)
+			}
+			if x, ok := o.(fyne.Disableable); ok && x.Disabled() {
+				t.Errorf("the focus is on a disabled widget: %T", o)
+			}
+		}
+	})
+}

@@ -1,0 +1,85 @@
+package editor
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/participants"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// copyMeeting opens the form that copies the open meeting.
+func (ed *Editor) copyMeeting() {
+	f := ed.Meeting.View.Form
+	ed.options.Forms.OpenCopy(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
+}
+
+// buildOverview builds the meeting's details, its participants and the checklist of what is missing.
+func (ed *Editor) buildOverview() fyne.CanvasObject {
+	v := ed.Meeting.View
+	switch {
+	case !v.Exists && v.UnavailableCode != "":
+		return widget.EmptyState(icons.Info, i18n.Refusal(v.UnavailableCode), "", nil)
+	case !v.Exists:
+		return widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil)
+	}
+	when := i18n.TimeRange(v.Form.Starts, v.Form.Ends)
+	if when == "" {
+		when = i18n.T("desk.no_time")
+	}
+	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.Minutes, v.Documents)), widget.StyleSecondary),
+		deskui.IconLine(icons.Clock, when)}
+	if v.Form.Place != "" {
+		facts = append(facts, deskui.IconLine(icons.MapPin, v.Form.Place))
+	}
+	if v.CanEdit {
+		facts = append(facts, widget.NewButton(i18n.T("desk.edit_details"), widget.Outlined, ed.details.Open).WithIcon(icons.Pencil))
+	}
+	var objects []fyne.CanvasObject
+	if !v.Discarded.At.IsZero() {
+		objects = append(objects, ed.details.DiscardedPanel())
+	}
+	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), Chevron: true}, ed.participants.OpenList))
+	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.AnswersText(v.Answers), Chevron: true}, ed.participants.OpenAnswers))
+	}
+	if v.CanEdit && v.Phase != meeting.Draft {
+		objects = append(objects, ed.invitations.EmailCard()...)
+	}
+	draft := v.Phase == meeting.Draft && v.Discarded.At.IsZero()
+	if draft && !v.Due.IsZero() {
+		objects = append(objects, dueLine(v))
+	}
+	if draft {
+		objects = append(objects, ed.checkCards(v.Checks)...)
+	}
+	row := func(title string, icon icons.Name, open func()) {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Chevron: true, Compact: true}, open))
+	}
+	if v.CanEdit {
+		row(i18n.T("desk.invitation"), icons.Send, ed.invitations.OpenText)
+	}
+	if ed.services.Agenda.Meetings().CanCreate {
+		row(i18n.T("desk.copy_this"), icons.Copy, ed.copyMeeting)
+	}
+	return widget.Column(theme.Gap, objects...)
+}
+
+// dueLine shows the deadline for documents, with a warning if the days off of that year are unknown.
+func dueLine(v admin.EditorView) fyne.CanvasObject {
+	text := i18n.T("desk.due", i18n.ShortDate(v.Due), v.DueDays)
+	if v.Overdue {
+		text = i18n.T("desk.overdue", i18n.ShortDate(v.Due), v.DueDays)
+	}
+	if v.DueUncertain {
+		text += ". " + i18n.T("vote.ahead.deadline_lunar")
+	}
+	return deskui.IconLine(icons.Clock, text)
+}

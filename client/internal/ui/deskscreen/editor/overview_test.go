@@ -1,0 +1,103 @@
+package editor
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/invitations"
+	"phonghop/client/internal/ui/deskscreen/participants"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/protocol"
+)
+
+func TestAnswersAreCountedAndReminded(t *testing.T) {
+	suite.Run(t, desktest.RepliedView(), func(b harness) {
+		if !b.ShowsText(participants.AnswersText(b.Fake.View.Answers)) {
+			t.Error("the overview does not count the replies")
+		}
+		b.TapCard(i18n.T("answer.list"))
+		for _, text := range []string{"Lý do sức khỏe", "Đỗ Thị Lan", "Phạm Thị Chi, Phó Chánh Văn phòng"} {
+			if !b.ShowsText(text) {
+				t.Errorf("the list lacks %q", text)
+			}
+		}
+		b.Press(i18n.N("answer.remind", 1))
+		b.WantCalls("remind")
+		b.Press(i18n.T("answer.copy_names"))
+		if got := fyne.CurrentApp().Clipboard().Content(); got != "Nguyễn Quốc Bảo, Chánh Thanh tra, Thanh tra thành phố\n" {
+			t.Errorf("copied %q", got)
+		}
+	})
+}
+
+// Sending to everybody takes two taps from the overview, and fixing an address one more.
+func TestSendInvitations(t *testing.T) {
+	suite.Run(t, desktest.RepliedView(), func(b harness) {
+		if b.ShowsText(i18n.T("letters.title")) {
+			t.Error("e-mails are offered without a mail server")
+		}
+		b.Fake.Emails = desktest.SampleInvitations()
+		b.Fake.View.Form.Place = "Phòng họp B" // a change that concerns the invitees reloads the status
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.N("letters.due", 2)) {
+			t.Error("the overview does not count the unsent e-mails")
+		}
+		b.TapCard(i18n.T("letters.title"))
+		if !b.ShowsText(i18n.T("letters.why.no_mailbox")) || !b.ShowsText(i18n.T("letters.old")) {
+			t.Error("the list does not show the reasons")
+		}
+		b.Press(i18n.N("letters.send", 2))
+		b.WantCalls("e-mails of m")
+		if !b.ShowsText(i18n.JoinDots(i18n.T("letters.kind.sent"), "3")) || b.ShowsText(i18n.N("letters.due", 2)) {
+			t.Error("the list does not show the delivery status")
+		}
+		b.Press(i18n.T("letters.copy"))
+		if got := fyne.CurrentApp().Clipboard().Content(); got != "Trân trọng kính mời" || !b.ShowsText(i18n.T("desk.copied")) {
+			t.Errorf("copied %q", got)
+		}
+		b.TapCard("Lê Thu Hà")
+		if !b.ShowsText("550 5.1.1 no such user") {
+			t.Error("the mail server's reply is not shown")
+		}
+		b.Press(i18n.T("letters.contact"))
+		b.Field(0).SetText("ha.le@hailam")
+		b.Press(i18n.T("common.save"))
+		if !b.ShowsText(i18n.T("letters.bad_mail")) {
+			t.Error("an invalid address is accepted")
+		}
+		b.Field(0).SetText("ha.le@hailam.gov.vn")
+		b.Press(i18n.T("common.save"))
+		b.WantCalls("e-mails of m", "contact ha ha.le@hailam.gov.vn|0912345678")
+	})
+}
+
+// Polling continues from the overview. An abandoned e-mail is not described as being retried.
+func TestQueuedEmailsArePolled(t *testing.T) {
+	suite.Run(t, desktest.RepliedView(), func(b harness) {
+		b.Fake.Emails = desktest.QueuedInvitations()
+		b.UI.invitations.OpenEmails()
+		b.Host.Stack.Escape()
+		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
+		b.Fake.Emails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
+		desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second)
+		if !b.ShowsText(i18n.T("letters.kind.refused")) {
+			t.Error("the overview does not show the abandoned e-mail")
+		}
+		b.TapCard(i18n.T("letters.title"))
+		if !b.ShowsText(i18n.T("letters.late")) || b.ShowsText(i18n.T("letters.why.no_server")) {
+			t.Error("the abandoned e-mail is described as being retried")
+		}
+	})
+}
+
+func TestOverviewOpensInvitation(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.TapCard(i18n.T("desk.invitation"))
+		if !b.ShowsText(i18n.T("desk.invitation_help")) {
+			t.Error("the invitation is not shown")
+		}
+	})
+}

@@ -1,0 +1,162 @@
+package editor
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// openPublish previews who will receive what, with a button to publish the meeting.
+func (ed *Editor) openPublish() {
+	h := ed.host
+	h.Push(func() (any, bool) {
+		v := ed.Meeting.View
+		return []any{agendaRows(v), audiences(v), v.People, v.Checks, v.CanPublish, v.Documents}, v.Phase == meeting.Draft && v.CanEdit
+	}, func() fyne.CanvasObject {
+		v := ed.Meeting.View
+		send := widget.NewButton("", widget.Filled, func() {
+			code := ed.services.Chair.Publish(ed.Meeting.ID)
+			if code == "" {
+				ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T(ed.Meeting.View.Status.ConfirmationKey("desk.did_publish"))})
+			}
+			h.Back()
+			ed.Meeting.ShowResult(code)
+		}).WithHeight(widget.HeightLarge).WithPressGuard()
+		send.SetLabel(i18n.T("desk.publish"))
+		send.SetEnabled(v.CanPublish)
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.publish_ask"), widget.StyleHeading),
+			widget.NewText(i18n.T("desk.publish_to", ed.Meeting.ParticipantSummary()), widget.StyleBody)}
+		objects = append(objects, ed.checkCards(v.Checks)...)
+		objects = append(objects, form.Label(i18n.T("desk.who_gets")))
+		for _, i := range v.Items {
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i),
+				Subtitle: i18n.JoinDots(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
+		}
+		objects = append(objects, ed.guestAccessCards()...)
+		return pane.FormLayout(i18n.T("desk.publish"), h.Back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back).WithHeight(widget.HeightLarge), send), objects...)
+	})
+}
+
+// audiences returns the audience of each item.
+func audiences(v admin.EditorView) [][]meeting.PersonID {
+	out := make([][]meeting.PersonID, len(v.Items))
+	for n, i := range v.Items {
+		out[n] = i.Audience
+	}
+	return out
+}
+
+// audienceText describes who receives an item. "All" never includes guests, who receive only the items they are
+// invited to.
+func audienceText(i agenda.ItemRow) string {
+	switch {
+	case i.Restricted:
+		return i18n.T("desk.only_for", len(i.Audience))
+	case len(i.Audience) > 0:
+		return i18n.JoinDots(i18n.T("desk.for_all"), i18n.N("desk.invited_count", len(i.Audience)))
+	}
+	return i18n.T("desk.for_all")
+}
+
+// guestAccessCards lists every guest with the items they are invited to.
+func (ed *Editor) guestAccessCards() []fyne.CanvasObject {
+	var cards []fyne.CanvasObject
+	for _, p := range ed.Meeting.View.People {
+		if !p.Has(meeting.Guest) {
+			continue
+		}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.T("desk.guest_sees_none"), Compact: true}
+		if numbers := ed.invitedItemNumbers(p.Person); len(numbers) > 0 {
+			data.Subtitle = i18n.T("desk.guest_sees", strings.Join(numbers, ", "))
+		} else {
+			data.Badge.Icon = icons.TriangleAlert
+		}
+		cards = append(cards, widget.NewCard(data, nil))
+	}
+	if len(cards) == 0 {
+		return nil
+	}
+	return append([]fyne.CanvasObject{form.Label(i18n.T("desk.guests_get")), widget.NewText(i18n.T("desk.guests_help"), widget.StyleSecondary)}, cards...)
+}
+
+// invitedItemNumbers returns the numbers of the items that a guest is invited to.
+func (ed *Editor) invitedItemNumbers(who meeting.PersonID) []string {
+	var out []string
+	for _, i := range ed.Meeting.View.Items {
+		if slices.Contains(i.Audience, who) {
+			out = append(out, i.Number)
+		}
+	}
+	return out
+}
+
+// openGuestInvitations lists the items so that guests can be invited to one of them.
+func (ed *Editor) openGuestInvitations() {
+	if len(ed.Meeting.View.Items) == 1 {
+		ed.chooseAudience(ed.Meeting.View.Items[0].ID)
+		return
+	}
+	h := ed.host
+	h.Push(func() (any, bool) {
+		return []any{agendaRows(ed.Meeting.View), audiences(ed.Meeting.View)}, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 0
+	}, func() fyne.CanvasObject {
+		var objects []fyne.CanvasObject
+		for _, i := range ed.Meeting.View.Items {
+			if i.Readable {
+				objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), Subtitle: audienceText(i), Chevron: true},
+					func() { ed.chooseAudience(i.ID) }))
+			}
+		}
+		return pane.FormLayout(i18n.T("desk.choose_invited"), h.Back, nil, objects...)
+	})
+}
+
+// chooseAudience lets the user select an item's audience: the invited guests or, for a restricted item, everyone who
+// may see it.
+func (ed *Editor) chooseAudience(id meeting.ItemID) {
+	i, ok := ed.Meeting.FindItem(id)
+	if !ok || !i.Readable {
+		return
+	}
+	h := ed.host
+	p := deskui.NewPersonPicker(ed.Meeting.Candidates(!i.Restricted), i.Audience)
+	p.Multiple = true
+	title := i18n.T("desk.invited")
+	if i.Restricted {
+		title = i18n.T("desk.audience")
+	}
+	failure := pane.NewComponent()
+	var page pane.Page
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
+		set := func(who []meeting.PersonID) func() string {
+			return func() string {
+				return ed.services.MeetingAdmin.SetAudience(ed.Meeting.ID, id, i.Restricted, who, i.WiderThanParent)
+			}
+		}
+		code := set(p.SelectedIDs())()
+		if code == "" {
+			ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_audience", i.Number), Undo: set(i.Audience), Redo: set(p.SelectedIDs())})
+			h.Back()
+			ed.Meeting.ShowResult("")
+			return
+		}
+		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
+		page.Object.Refresh()
+	})
+	p.Header = widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
+	page = p.Page(title, h.Back, widget.Column(8, failure.Object(), done), i18n.T("desk.nobody_yet"))
+	h.Stack.Push(page)
+}

@@ -1,0 +1,104 @@
+package editor
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/shared/domain/meeting"
+)
+
+// "All" does not include guests, so the preview lists what each guest receives.
+func TestPublishPreviewListsGuestAccess(t *testing.T) {
+	view := desktest.CompleteView()
+	suite.Run(t, view, func(b harness) {
+		b.Press(i18n.T("desk.publish"))
+		if !b.ShowsText(i18n.T("desk.for_all")) || !b.ShowsText(i18n.T("desk.guest_sees_none")) {
+			t.Error("the preview does not show that the guest receives nothing")
+		}
+		v := desktest.CompleteView()
+		v.Items[1].Audience, v.Items[2].Audience = []meeting.PersonID{"bao"}, []meeting.PersonID{"bao"}
+		b.Fake.View = v
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.T("desk.guest_sees", "2, 3")) || b.ShowsText(i18n.T("desk.guest_sees_none")) {
+			t.Error("the guest's items are not listed")
+		}
+	})
+}
+
+func TestChecksOpenTheChooser(t *testing.T) {
+	view := desktest.DraftView()
+	view.Checks = append(view.Checks, admin.PublishCheck{Key: "desk.lacking_invitation", N: 1})
+	suite.Run(t, view, func(b harness) {
+		b.TapCard(i18n.N("desk.lacking_audience", 1))
+		b.TapCard("Trần Anh Tuấn")
+		b.Press(i18n.T("common.done"))
+		b.TapCard(i18n.N("desk.lacking_invitation", 1))
+		b.TapCard("Quy hoạch khu đô thị ven sông")
+		b.TapCard("Nguyễn Quốc Bảo")
+		b.Press(i18n.T("common.done"))
+		b.WantCalls("audience i5: true [tuan lan]", "audience i3: false [bao]")
+	})
+}
+
+func TestPublish(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.publish"))
+		b.Press(i18n.T("desk.publish"))
+		b.WantCalls() // an upload is still in progress
+	})
+	suite.Run(t, desktest.CompleteView(), func(b harness) {
+		b.Press(i18n.T("desk.publish"))
+		b.WantCalls()
+		b.Press(i18n.T("desk.publish"))
+		b.WantCalls("publish")
+		if b.Host.Stack.Depth() != 0 {
+			t.Error("the preview is still open")
+		}
+	})
+}
+
+func TestChecksOpenTheirFix(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.TapCard(i18n.N("desk.lacking", 3))
+		if b.UI.Meeting.Selected != "i4" {
+			t.Errorf("selected %q", b.UI.Meeting.Selected)
+		}
+	})
+	suite.Run(t, desktest.EmptyView(), func(b harness) {
+		b.TapCard(i18n.T("desk.lacking_time"))
+		if len(desktest.FindAll[*input.TextField](b.Canvas)) != 7 {
+			t.Error("the details' form is not open")
+		}
+	})
+}
+
+// This also holds if the item is already shown beside the agenda, and from the publish preview.
+func TestEveryCheckTapHasVisibleEffect(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.TapCard(i18n.N("desk.lacking_reporter", 4))
+		if !b.ShowsText(i18n.T("desk.item_presenter")) || b.Host.Stack.Depth() != 1 {
+			t.Fatal("the presenter picker is not open")
+		}
+		b.TapCard("Trần Anh Tuấn")
+		if b.Host.Stack.Depth() != 0 || len(b.Fake.Calls) != 1 || !strings.Contains(b.Fake.Calls[0], "tuan") {
+			t.Errorf("calls = %q", b.Fake.Calls)
+		}
+		for _, want := range []meeting.ItemID{"i4", "i5", "i6", "i4"} {
+			b.TapCard(i18n.N("desk.lacking", 3))
+			if b.UI.Meeting.Selected != want || b.Canvas.Focused() != fyne.Focusable(b.UI.documents.AddFilesButton) {
+				t.Errorf("selected %q, want %q with the focus on the add button", b.UI.Meeting.Selected, want)
+			}
+		}
+		b.Press(i18n.T("desk.publish"))
+		b.TapCard(i18n.N("desk.lacking", 3))
+		if b.Host.Stack.Depth() != 0 || b.UI.Meeting.Selected != "i5" {
+			t.Error("the preview still covers the selected item")
+		}
+	})
+}

@@ -1,0 +1,117 @@
+package editor
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+// taskReview adds an agenda item that reviews the tasks from earlier conclusions. It is hidden if the room has no open
+// tasks.
+type taskReview struct {
+	editor    *Editor
+	fetched   bool   // during the current connection
+	kind      string // meeting kind of the last request; a meeting reviews the tasks of its own kind
+	openTasks int
+	pending   bool // the list is being fetched
+}
+
+// fetchIfNeeded fetches the number of open tasks, once per connection and meeting kind.
+func (r *taskReview) fetchIfNeeded() {
+	h, v := r.editor.host, r.editor.Meeting.View
+	live, kind := v.Status.Link == session.Live, v.Form.Kind
+	if asks := live && (!r.fetched || r.kind != kind) && r.isAvailable(); !asks {
+		r.fetched = r.fetched && live
+		return
+	}
+	r.fetched, r.kind = true, kind
+	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, code string) {
+		h.Lifecycle.Post(func() {
+			if code != "" || kind != r.kind {
+				return
+			}
+			r.openTasks = 0
+			for _, f := range all {
+				r.openTasks += f.Open + f.Overdue
+			}
+			h.Refresh()
+		})
+	})
+}
+
+func (r *taskReview) isAvailable() bool {
+	v := r.editor.Meeting.View
+	return v.Exists && v.CanEdit && v.Phase != meeting.Closed
+}
+
+// isOnAgenda reports whether the agenda has the review item.
+func (r *taskReview) isOnAgenda() bool {
+	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.ReviewTitle })
+}
+
+func (r *taskReview) model() any {
+	return []any{r.isAvailable(), r.openTasks, r.pending, r.isOnAgenda(), r.editor.Meeting.View.Status.Link == session.Live}
+}
+
+// button returns the button that adds the review item or updates its task list.
+func (r *taskReview) button() []fyne.CanvasObject {
+	exists := r.isOnAgenda()
+	if !r.isAvailable() || r.openTasks == 0 && !exists {
+		return nil
+	}
+	label, icon := i18n.N("desk.review", r.openTasks), icons.Plus
+	if exists {
+		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
+	}
+	b := widget.NewButton(label, widget.Outlined, r.addToAgenda).WithIcon(icon)
+	b.SetEnabled(!r.pending && r.editor.Meeting.View.Status.Link == session.Live)
+	return []fyne.CanvasObject{widget.Flow(8, b)}
+}
+
+func (r *taskReview) addToAgenda() {
+	ed := r.editor
+	if r.pending {
+		return
+	}
+	exists := r.isOnAgenda()
+	r.pending = true
+	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, code string) {
+		ed.host.Lifecycle.Post(func() {
+			r.pending = false
+			if code == "" {
+				r.recordStep(item, exists)
+			}
+			ed.Meeting.ShowResult(code)
+		})
+	})
+	ed.host.Refresh()
+}
+
+// recordStep shows what was done. Adding a new item can be undone like any other item.
+func (r *taskReview) recordStep(item meeting.ItemID, exists bool) {
+	ed := r.editor
+	if exists {
+		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.ReviewTitle))
+		return
+	}
+	ed.Meeting.Selected = item
+	s := meetingedit.Step{Description: i18n.T("desk.did_add", task.ReviewTitle)}
+	if ed.Meeting.View.Phase == meeting.Draft {
+		before := meeting.ItemID("")
+		if len(ed.Meeting.View.Items) > 0 {
+			before = ed.Meeting.View.Items[0].ID
+		}
+		s.Undo = func() string { return r.editor.services.MeetingAdmin.RemoveItem(ed.Meeting.ID, item) }
+		s.Redo = func() string { return r.editor.services.MeetingAdmin.RestoreItem(ed.Meeting.ID, item, "", before) }
+	}
+	ed.Meeting.RecordStep(s)
+}

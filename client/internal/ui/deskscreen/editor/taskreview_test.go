@@ -1,0 +1,55 @@
+package editor
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/task"
+)
+
+var openTaskStats = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", InTime: 4, Open: 3, Overdue: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", Late: 1, Open: 2}}
+
+func offerTaskReview(b harness) {
+	b.Fake.Tasks, b.UI.review.fetched = openTaskStats, false
+	b.Host.Refresh()
+}
+
+// The first tap adds the open tasks and the next updates their list. Taps during a request are ignored.
+func TestAddTaskReviewToAgenda(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		label := i18n.N("desk.review", 7)
+		if b.ShowsText(i18n.N("desk.review", 0)) {
+			t.Error("the review is offered without open tasks")
+		}
+		offerTaskReview(b)
+		b.Press(label)
+		b.Press(label) // the list is still being fetched
+		b.WantCalls("review tasks in m")
+		b.Fake.Pending[0]("")
+		if b.UI.Meeting.Selected != "review" || !b.ShowsText(i18n.T("desk.did_add", task.ReviewTitle)) {
+			t.Errorf("%s is selected, or the undo notice is missing", b.UI.Meeting.Selected)
+		}
+		b.Press(i18n.T("common.undo"))
+		b.Press(i18n.T("common.redo"))
+		b.Press(i18n.T("desk.review_again"))
+		b.WantCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
+		b.Fake.Pending[1]("")
+		if !b.ShowsText(i18n.T("desk.did_replace", task.ReviewTitle)) {
+			t.Error("no notice about the updated list")
+		}
+	})
+}
+
+func TestRefusedTaskReviewCanBeRetried(t *testing.T) {
+	suite.Run(t, desktest.EmptyView(), func(b harness) {
+		offerTaskReview(b)
+		b.Press(i18n.N("desk.review", 7))
+		b.Fake.Pending[0]("network")
+		if !b.ShowsText(i18n.Refusal("network")) {
+			t.Error("the refusal is not shown")
+		}
+		b.Press(i18n.N("desk.review", 7))
+		b.WantCalls("review tasks in m", "review tasks in m")
+	})
+}

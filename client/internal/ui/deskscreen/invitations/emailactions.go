@@ -1,0 +1,140 @@
+package invitations
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// send sends invitation e-mails. The list then shows their delivery status.
+func (inv *Pages) send(which protocol.SendInvitations) {
+	inv.notice = ""
+	inv.request(func(id string, done func(protocol.Invitations, string)) {
+		inv.services.RoomAdmin.SendInvitations(id, which, done)
+	})
+	inv.host.Refresh()
+}
+
+// withdraw withdraws all invitations after a confirmation.
+func (inv *Pages) withdraw() {
+	inv.host.Confirm(widget.Confirmation{Title: i18n.T("letters.withdraw_ask"), Help: i18n.T("letters.withdraw_help"), Yes: i18n.T("letters.withdraw"), No: i18n.T("common.cancel"), Destructive: true},
+		func() { inv.send(protocol.SendInvitations{Withdraw: true}) })
+}
+
+// copyText copies the chat version of the invitation to the clipboard.
+func (inv *Pages) copyText() {
+	fyne.CurrentApp().Clipboard().SetContent(inv.emails.Text)
+	inv.setNotice(i18n.T("desk.copied"))
+}
+
+func (inv *Pages) setNotice(message string) {
+	inv.notice = message
+	inv.host.Refresh()
+}
+
+// downloadPhoneList saves the participants' phone list on the device.
+func (inv *Pages) downloadPhoneList() {
+	inv.downloadFile(i18n.T("letters.phones_file"), inv.services.RoomAdmin.PhoneList, inv.setNotice)
+}
+
+// openPerson shows the delivery status of one person's invitation and the available actions.
+func (inv *Pages) openPerson(id meeting.PersonID) {
+	h := inv.host
+	find := func() (protocol.Invitee, bool) {
+		n := slices.IndexFunc(inv.emails.People, func(p protocol.Invitee) bool { return p.Person == id })
+		if n < 0 {
+			return protocol.Invitee{}, false
+		}
+		return inv.emails.People[n], true
+	}
+	h.Push(func() (any, bool) { p, ok := find(); return []any{p, inv.pending, inv.refusalCode}, ok }, func() fyne.CanvasObject {
+		p, _ := find()
+		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinDots(p.Mail, p.Phone), widget.StyleBody),
+			widget.NewText(i18n.Join(". ", i18n.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
+		if p.Code != "" && p.ServerReply != "" {
+			objects = append(objects, widget.NewText(i18n.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
+		}
+		key, which := "letters.send_one", protocol.SendInvitations{People: []meeting.PersonID{id}}
+		switch {
+		case inv.emails.Withdrawn && p.State != "":
+			key, which.Withdraw = "letters.withdraw_again", true
+		case p.State != "":
+			key = "letters.send_again"
+		}
+		again := widget.NewButton(i18n.T(key), widget.Filled, func() { h.Back(); inv.send(which) }).WithIcon(icons.Send)
+		again.SetEnabled(!inv.pending)
+		buttons := []fyne.CanvasObject{again}
+		if inv.services.Agenda.Meetings().CanCreate { // room administrators only
+			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.Outlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+		}
+		var notices []fyne.CanvasObject
+		if inv.refusalCode != "" {
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(inv.refusalCode), "", nil))
+		}
+		return pane.FormLayout(i18n.T("letters.title"), h.Back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
+	})
+}
+
+// deliveryDetails returns the error or the send time of an invitation e-mail, or "" if there is nothing to add.
+func deliveryDetails(p protocol.Invitee) string {
+	switch {
+	case p.State == protocol.EmailRefused && (isMailServerError(p.Code) || p.Code == protocol.MailLater):
+		return i18n.T("letters.late") // it was retried until it was too late
+	case p.Code != "" && i18n.Has("letters.why."+p.Code):
+		return i18n.T("letters.why." + p.Code)
+	case p.Code != "":
+		return p.ServerReply
+	case p.Outdated:
+		return i18n.T("letters.old")
+	case p.State == protocol.EmailSent:
+		at := p.At.In(workday.Zone)
+		return i18n.T("letters.at", i18n.Clock(at), i18n.ShortDate(at))
+	}
+	return ""
+}
+
+// isMailServerError reports whether code indicates a problem with the office's own mail server.
+func isMailServerError(code string) bool {
+	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignIn, protocol.MailSender, protocol.MailCertificate}, code)
+}
+
+// editContact fetches a person's current contact details and then opens the form for them. The list itself may show
+// the outdated address of an earlier e-mail.
+func (inv *Pages) editContact(p protocol.Invitee) {
+	inv.editSeq++
+	seq := inv.editSeq
+	inv.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, code string) {
+		inv.host.Lifecycle.Post(func() {
+			if seq != inv.editSeq || !inv.pageOpen {
+				return
+			}
+			if inv.refusalCode = code; code == "" {
+				inv.openContact(p, found[p.Person])
+			}
+			inv.host.Refresh()
+		})
+	})
+}
+
+func (inv *Pages) openContact(p protocol.Invitee, had roster.Contact) {
+	h := inv.host
+	f := form.New(h, "contact", string(p.Person))
+	mail, phone := deskui.AddContactInputs(f, had)
+	f.Save = func() string {
+		inv.services.RoomAdmin.SetContact(p.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.Callback(func() { inv.request(inv.services.RoomAdmin.Invitations) }))
+		return ""
+	}
+	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), mail.Field, phone.Field)
+}

@@ -1,0 +1,237 @@
+package invitations
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Intervals for polling queued e-mails: while their list is open, and while only the editor is open.
+const (
+	pollInterval           = 2 * time.Second
+	BackgroundPollInterval = 30 * time.Second
+)
+
+// ReloadEmailsIfChanged fetches the status again if the meeting changed in a way that concerns the invitees.
+func (inv *Pages) ReloadEmailsIfChanged() {
+	v := inv.meeting.View
+	if !v.Exists || !v.CanEdit || v.Phase == meeting.Draft || v.Phase == meeting.Closed {
+		return
+	}
+	about := fmt.Sprint(v.Form.Title, v.Form.Starts, v.Form.Ends, v.Form.Place, len(v.People), v.Status.Link)
+	if about != inv.meetingKey {
+		inv.meetingKey = about
+		inv.request(inv.services.RoomAdmin.Invitations)
+	}
+}
+
+// request updates the status by calling by, which either fetches or sends the invitations.
+func (inv *Pages) request(by func(meeting string, done func(protocol.Invitations, string))) {
+	h := inv.host
+	inv.requestSeq++
+	seq := inv.requestSeq
+	inv.pending, inv.refusalCode = true, ""
+	by(inv.meeting.ID, func(found protocol.Invitations, code string) {
+		h.Lifecycle.Post(func() {
+			if seq != inv.requestSeq {
+				return
+			}
+			inv.pending, inv.refusalCode = false, code
+			if code == "" {
+				inv.emails = found
+				inv.schedulePoll(seq)
+			}
+			h.Refresh()
+		})
+	})
+}
+
+// schedulePoll schedules another request while the editor is open and e-mails are queued.
+func (inv *Pages) schedulePoll(seq int) {
+	if inv.countEmails("waiting") == 0 {
+		return
+	}
+	after := BackgroundPollInterval
+	if inv.pageOpen {
+		after = pollInterval
+	}
+	time.AfterFunc(after, func() {
+		inv.host.Lifecycle.Post(func() {
+			if seq == inv.requestSeq && !inv.meeting.Inactive {
+				inv.request(inv.services.RoomAdmin.Invitations)
+			}
+		})
+	})
+}
+
+// deliveryStates lists the delivery states in display order: those that need the secretary's attention come first.
+var deliveryStates = []struct {
+	key  string
+	icon icons.Name
+}{{"refused", icons.TriangleAlert}, {"missing", icons.TriangleAlert}, {"due", icons.Send}, {"waiting", icons.Clock}, {"sent", icons.Check}, {"withdrawn", icons.X}}
+
+func deliveryState(p protocol.Invitee) string {
+	switch {
+	case p.State == protocol.EmailRefused, p.State == protocol.EmailQueued, p.State == protocol.EmailWithdrawn:
+		return p.State
+	case p.Mail == "" && (p.State == "" || p.Outdated):
+		return "missing"
+	case p.State == "", p.Outdated:
+		return "due"
+	}
+	return p.State
+}
+
+func (inv *Pages) countEmails(kind string) (n int) {
+	for _, p := range inv.emails.People {
+		if deliveryState(p) == kind {
+			n++
+		}
+	}
+	return n
+}
+
+// emailSummary returns the delivery status in one line.
+func (inv *Pages) emailSummary() string {
+	switch {
+	case inv.emails.Withdrawn:
+		return i18n.T("letters.kind.withdrawn")
+	case inv.emails.Due > 0:
+		return i18n.N("letters.due", inv.emails.Due)
+	}
+	var parts []string
+	for _, k := range deliveryStates {
+		if n := inv.countEmails(k.key); n > 0 {
+			parts = append(parts, i18n.T("letters.kind."+k.key)+" "+i18n.Number(n))
+		}
+	}
+	return i18n.JoinDots(parts...)
+}
+
+// EmailCard returns the overview card that opens the e-mail page, or nil without a mail server.
+func (inv *Pages) EmailCard() []fyne.CanvasObject {
+	if !inv.emails.Mail {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("letters.title"), Subtitle: inv.emailSummary(), Chevron: true}, inv.OpenEmails)}
+}
+
+// EmailCardModel returns the data that the card depends on.
+func (inv *Pages) EmailCardModel() any {
+	return []any{inv.emails.Mail, inv.emails.Due, inv.emails.People}
+}
+
+// OpenEmails lists who received an e-mail, and who did not and why.
+func (inv *Pages) OpenEmails() {
+	h := inv.host
+	inv.pageOpen = true
+	inv.request(inv.services.RoomAdmin.Invitations)
+	part := pane.NewFillComponent()
+	refresh := func() bool {
+		part.Show([]any{inv.emails, inv.pending, inv.refusalCode, inv.notice, i18n.Current()}, inv.buildEmailPage)
+		return inv.meeting.View.Exists
+	}
+	refresh()
+	h.Stack.Push(pane.Page{Object: part.Object(), Refresh: refresh, OnBack: inv.leaveEmailPage})
+}
+
+func (inv *Pages) leaveEmailPage() {
+	inv.pageOpen, inv.notice = false, ""
+	inv.host.Back()
+}
+
+func (inv *Pages) buildEmailPage() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	if inv.emails.Due > 0 || inv.emails.Withdrawn { // otherwise the list is enough
+		objects = append(objects, widget.NewText(inv.emailSummary(), widget.StyleHeading))
+	}
+	mailError := inv.mailServerError()
+	for _, k := range deliveryStates {
+		if n := inv.countEmails(k.key); n > 0 {
+			objects = append(objects, form.Label(i18n.JoinDots(i18n.T("letters.kind."+k.key), i18n.Number(n))))
+		}
+		for _, p := range inv.emails.People {
+			if deliveryState(p) == k.key {
+				objects = append(objects, inv.emailRow(p, k.icon, mailError))
+			}
+		}
+	}
+	var notices []fyne.CanvasObject
+	switch {
+	case inv.notice != "":
+		notices = append(notices, widget.NewBanner(widget.BannerNotice, inv.notice, "", nil))
+	case inv.refusalCode != "":
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(inv.refusalCode), i18n.T("common.retry"), func() { inv.request(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
+	case mailError != "":
+		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
+	}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("letters.copy"), widget.Outlined, inv.copyText).WithIcon(icons.Copy)}
+	if inv.emails.Due > 0 {
+		kind := widget.Filled
+		if inv.emails.Withdrawn { // avoid inviting people again by accident
+			kind = widget.Outlined
+		}
+		send := widget.NewButton(i18n.N("letters.send", inv.emails.Due), kind, func() { inv.send(protocol.SendInvitations{}) }).WithIcon(icons.Send)
+		send.SetEnabled(!inv.pending)
+		buttons = append(buttons, send)
+	}
+	return pane.FormLayout(i18n.T("letters.title"), inv.leaveEmailPage, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), append(objects, inv.secondaryButtons()...)...)
+}
+
+// secondaryButtons returns the rarely used buttons below the list.
+func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
+	var buttons []fyne.CanvasObject
+	if inv.host.Save != nil {
+		buttons = append(buttons, widget.NewButton(i18n.T("letters.phones"), widget.Outlined, inv.downloadPhoneList).WithIcon(icons.Download))
+	}
+	if !inv.emails.Withdrawn && slices.ContainsFunc(inv.emails.People, func(p protocol.Invitee) bool {
+		return p.State == protocol.EmailSent || p.State == protocol.EmailQueued
+	}) {
+		withdraw := widget.NewButton(i18n.T("letters.withdraw"), widget.Danger, inv.withdraw).WithIcon(icons.X)
+		withdraw.SetEnabled(!inv.pending)
+		buttons = append(buttons, withdraw)
+	}
+	if len(buttons) == 0 {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.Divider(), widget.Flow(theme.Gap, buttons...)}
+}
+
+// mailServerError returns the error code of the office's mail server, or "". All queued e-mails share this code.
+func (inv *Pages) mailServerError() string {
+	for _, p := range inv.emails.People {
+		if p.State == protocol.EmailQueued && isMailServerError(p.Code) {
+			return p.Code
+		}
+	}
+	return ""
+}
+
+// emailRow builds the card of one person. It omits mailError, which the page already shows once.
+func (inv *Pages) emailRow(p protocol.Invitee, icon icons.Name, mailError string) fyne.CanvasObject {
+	why := deliveryDetails(p)
+	if p.State == protocol.EmailQueued && p.Code == mailError {
+		why = ""
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: p.Name, Subtitle: i18n.Join("\n", i18n.JoinDots(p.Mail, p.Phone), why), Compact: true}
+	open := func() { inv.openPerson(p.Person) }
+	if p.Mail == "" {
+		if !inv.services.Agenda.Meetings().CanCreate {
+			return widget.NewCard(data, nil)
+		}
+		open = func() { inv.editContact(p) }
+	}
+	data.Chevron = true
+	return widget.NewCard(data, open)
+}

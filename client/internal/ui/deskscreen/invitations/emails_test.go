@@ -1,0 +1,86 @@
+package invitations
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+func showEmailPage(b harness) {
+	b.Fake.Emails = desktest.SampleInvitations()
+	b.Host.Save = func(string, []byte, func(string)) {}
+	b.UI.OpenEmails()
+}
+
+// showMailServerDown shows e-mails queued because the office's mail server is unreachable.
+func showMailServerDown(b harness) {
+	b.Fake.Emails = desktest.QueuedInvitations()
+	b.UI.OpenEmails()
+}
+
+func TestResendWithdrawAndPhoneList(t *testing.T) {
+	suite.Run(t, desktest.RepliedView(), func(b harness) {
+		saved := ""
+		showEmailPage(b)
+		b.Host.Save = func(name string, data []byte, done func(string)) {
+			saved = name + " " + string(data)
+			done("")
+		}
+		b.Press(i18n.T("letters.phones"))
+		if saved != "danh-ba.xlsx phones of m" || !b.ShowsText(i18n.T("vote.chair.saved")) {
+			t.Errorf("saved %q", saved)
+		}
+		b.TapCard("Lê Thu Hà")
+		b.Press(i18n.T("letters.send_again"))
+		b.Press(i18n.T("letters.withdraw"))
+		b.Press(i18n.T("letters.withdraw")) // confirm
+		if !b.ShowsText(i18n.T("letters.kind.withdrawn")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("letters.withdraw")) {
+			t.Error("the withdrawal is not shown, or is still offered")
+		}
+		b.TapCard("Đỗ Thị Lan")
+		b.Press(i18n.T("letters.withdraw_again"))
+		b.WantCalls("e-mails of m to [ha]", "e-mails of m to [] withdrawn", "e-mails of m to [lan] withdrawn")
+	})
+}
+
+// The page must not claim that the e-mails were sent.
+func TestMailServerOutageIsReportedOnce(t *testing.T) {
+	suite.Run(t, desktest.RepliedView(), func(b harness) {
+		showMailServerDown(b)
+		n := 0
+		for _, x := range desktest.FindAll[*widget.Text](b.Canvas) {
+			if x.Text() == i18n.T("letters.why.no_server") {
+				n++
+			}
+		}
+		if n != 1 || !b.ShowsText(i18n.JoinDots(i18n.T("letters.kind.waiting"), "2")) || b.ShowsText(i18n.T("letters.kind.sent")) {
+			t.Errorf("the outage is shown %d times, or the counts are wrong", n)
+		}
+	})
+}
+
+// If an address was corrected after sending, the form shows the new one. It does not open if the contacts cannot be
+// loaded.
+func TestContactFormShowsCurrentAddress(t *testing.T) {
+	suite.Run(t, desktest.RepliedView(), func(b harness) {
+		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}
+		showEmailPage(b)
+		b.TapCard("Lê Thu Hà")
+		b.Fake.Code = "network"
+		b.Press(i18n.T("letters.contact"))
+		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
+			t.Error("the form opened although the contacts could not be loaded")
+		}
+		b.Fake.Code = ""
+		b.Press(i18n.T("letters.contact"))
+		b.Field(1).SetText("0987654321")
+		b.Press(i18n.T("common.save"))
+		b.WantCalls("contact ha ha.le@hailam.gov.vn|0987654321")
+	})
+}

@@ -1,0 +1,61 @@
+// Package invitations is the part of the meeting editor that invites the participants: the text of the invitation, its
+// downloads, and the delivery status of the e-mails. Pages is the main type.
+package invitations
+
+import (
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Services holds the feature services that the package uses.
+type Services struct {
+	Agenda    Agenda
+	RollCall  RollCall
+	RoomAdmin RoomAdmin
+}
+
+// Agenda is implemented by agenda.AgendaService.
+type Agenda interface{ Meetings() agenda.MeetingsView }
+
+// RollCall is implemented by rollcall.RollCallService.
+type RollCall interface {
+	GeneratedDocument(meeting, kind, format string, item meeting.ItemID, done func(data []byte, code string))
+}
+
+// RoomAdmin is implemented by admin.RoomAdminService.
+type RoomAdmin interface {
+	Invitations(meeting string, done func(found protocol.Invitations, code string))
+	SendInvitations(meeting string, request protocol.SendInvitations, done func(found protocol.Invitations, code string))
+	PhoneList(meeting string, done func(data []byte, code string))
+	CalendarEntry(meeting string, done func(data []byte, code string))
+	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
+	SetContact(person meeting.PersonID, to roster.Contact, done func(code string))
+	People() admin.PeopleView
+}
+
+// Pages opens the invitation pages of one meeting and tracks the delivery of its e-mails. Use it only on the main
+// goroutine.
+type Pages struct {
+	host     *pane.Host
+	meeting  *meetingedit.Session
+	services Services
+
+	emails      protocol.Invitations
+	meetingKey  string // the meeting's details at the last request
+	requestSeq  int    // used to ignore stale responses
+	editSeq     int    // counts editContact calls; only the latest opens a form
+	pending     bool
+	refusalCode string
+	pageOpen    bool
+	notice      string // result of the last action
+}
+
+// New creates the pages for a meeting.
+func New(m *meetingedit.Session, services Services) *Pages {
+	return &Pages{host: m.Host, meeting: m, services: services}
+}

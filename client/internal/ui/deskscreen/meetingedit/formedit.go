@@ -1,0 +1,67 @@
+package meetingedit
+
+import (
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/shared/domain/meeting"
+)
+
+// FormEdit tracks the changes made in an autosaving form; they are undone as one step. Undo reverts only the fields
+// that still hold this user's values, so later changes by others are preserved.
+type FormEdit[F any] struct {
+	Session *Session
+	// Current returns the stored value, or false if it was removed. set sends the differences.
+	Current func() (F, bool)
+	Set     func(now, want F) string
+	// Merge applies the differences between from and to onto now; with ifUnchanged, only to fields in which now still
+	// equals from. equal compares two values.
+	Merge func(now, from, to F, ifUnchanged bool) F
+	Equal func(a, b F) bool
+	// Describe returns the description of the undo step.
+	Describe func() string
+
+	Base   F // the value last loaded into the fields or saved
+	change *form.Change[F]
+	step   *Step
+}
+
+// Save saves the user's changes and returns the refusal code. Other users' changes to other fields are preserved.
+func (e *FormEdit[F]) Save(edited F) string {
+	e.Session.Reload()
+	now, ok := e.Current()
+	if !ok {
+		return string(meeting.NotFound)
+	}
+	want := e.Merge(now, e.Base, edited, false)
+	if !e.Equal(now, want) {
+		if code := e.Set(now, want); code != "" {
+			return code
+		}
+		if e.Session.History.isLast(e.step) {
+			e.change.Extend(now, e.Base, edited, e.Merge)
+		} else {
+			e.beginStep(now, want)
+		}
+	}
+	e.Base = edited
+	return ""
+}
+
+// beginStep starts a new undo step, separate from earlier changes.
+func (e *FormEdit[F]) beginStep(now, want F) {
+	c := &form.Change[F]{now, want}
+	e.change = c
+	e.step = e.Session.RecordStep(Step{Description: e.Describe(), Undo: func() string { return e.apply(c.After, c.Before) }, Redo: func() string { return e.apply(c.Before, c.After) }})
+}
+
+func (e *FormEdit[F]) apply(from, to F) string {
+	e.Session.Reload()
+	now, ok := e.Current()
+	if !ok {
+		return string(meeting.NotFound)
+	}
+	want := e.Merge(now, from, to, true)
+	if e.Equal(now, want) {
+		return ""
+	}
+	return e.Set(now, want)
+}

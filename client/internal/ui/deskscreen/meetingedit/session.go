@@ -1,0 +1,94 @@
+// Package meetingedit holds the state that all pages of one meeting's editor share: the view model, the selected item,
+// the last refusal and the undo history (Session). FormEdit turns the changes in an autosaving form into one undo step.
+package meetingedit
+
+import (
+	"slices"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/shared/domain/meeting"
+)
+
+// Session is one meeting that is open for editing. Use it only on the main goroutine.
+type Session struct {
+	Host *pane.Host
+	ID   string
+	// View is the meeting as of the last Reload.
+	View        admin.EditorView
+	Selected    meeting.ItemID
+	RefusalCode string // of the last command that has no form of its own
+	Notice      string // message about the last file drop
+	History     History
+	// Inactive is set after the user has left the meeting, and while another meeting is open on top of it.
+	Inactive bool
+	load     func(meeting string) admin.EditorView
+}
+
+// New creates the session of a meeting whose view is returned by load. Call Reload before using View.
+func New(host *pane.Host, id string, load func(meeting string) admin.EditorView) *Session {
+	return &Session{Host: host, ID: id, load: load}
+}
+
+// Reload updates View without redrawing.
+func (m *Session) Reload() { m.View = m.load(m.ID) }
+
+// ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.
+func ItemTitle(i agenda.ItemRow) string {
+	if i.Title == "" && i.TitleKey != "" {
+		return i18n.T(i.TitleKey)
+	}
+	return i.Title
+}
+
+// FindItem returns an agenda item and whether it exists.
+func (m *Session) FindItem(id meeting.ItemID) (agenda.ItemRow, bool) {
+	i := slices.IndexFunc(m.View.Items, func(i agenda.ItemRow) bool { return i.ID == id })
+	if i < 0 {
+		return agenda.ItemRow{}, false
+	}
+	return m.View.Items[i], true
+}
+
+// ShowResult stores the refusal code of a command ("" for success) and refreshes the screen.
+func (m *Session) ShowResult(code string) {
+	m.RefusalCode = code
+	m.Host.Refresh()
+}
+
+// SetNotice shows a message that is not a refusal; "" clears it.
+func (m *Session) SetNotice(message string) {
+	m.Notice = message
+	m.Host.Refresh()
+}
+
+// ParticipantSummary returns the numbers of members, delegates and guests in one line.
+func (m *Session) ParticipantSummary() string {
+	v := m.View
+	return i18n.T("desk.who", v.Members, v.Delegates, v.Guests)
+}
+
+// Participant returns a participant and whether the person takes part in the meeting.
+func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) {
+	at := slices.IndexFunc(m.View.People, func(p admin.ParticipantRow) bool { return p.Person == id })
+	if at < 0 {
+		return admin.ParticipantRow{}, false
+	}
+	return m.View.People[at], true
+}
+
+// Candidates returns the participants who can present an item or be in its audience. If guests is set, it returns only
+// guests.
+func (m *Session) Candidates(guests bool) []device.PersonRow {
+	var out []device.PersonRow
+	for _, p := range m.View.People {
+		if p.Has(meeting.Projector) || guests && !p.Has(meeting.Guest) {
+			continue
+		}
+		out = append(out, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
+	}
+	return out
+}

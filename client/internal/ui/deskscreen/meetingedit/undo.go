@@ -1,0 +1,119 @@
+package meetingedit
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Step is a change to a meeting that can be undone and redone. Both functions return the refusal code.
+type Step struct {
+	// Description is shown to the user, for example "Đã xóa nội dung 3".
+	Description string
+	Undo, Redo  func() string // undo is nil for an irreversible step, which also blocks undoing earlier steps
+}
+
+// History holds the steps of one meeting, oldest first.
+type History struct {
+	done, undone []*Step
+	// Notice is the text in the editor's footer. noticeSeq stops an old timer from clearing a newer notice.
+	Notice    string
+	noticeSeq int
+}
+
+// RecordStep adds a step to the history and shows its description.
+func (m *Session) RecordStep(s Step) *Step {
+	h := &m.History
+	h.done = append(h.done, &s)
+	h.done = h.done[max(0, len(h.done)-pane.MaxUndoSteps):]
+	h.undone = nil
+	m.ShowUndoNotice(s.Description)
+	return &s
+}
+
+// ShowUndoNotice shows a message in the editor's footer for NoticeDuration.
+func (m *Session) ShowUndoNotice(message string) {
+	h := &m.History
+	h.Notice = message
+	h.noticeSeq++
+	seq := h.noticeSeq
+	time.AfterFunc(pane.NoticeDuration, func() {
+		m.Host.Lifecycle.Post(func() {
+			if h.noticeSeq == seq {
+				h.Notice = ""
+				m.Host.Refresh()
+			}
+		})
+	})
+}
+
+// CanUndo reports whether the history has a step, even an irreversible one.
+func (h *History) CanUndo() bool { return len(h.done) > 0 }
+
+// CanRedo reports whether a step has been undone and can be repeated.
+func (h *History) CanRedo() bool { return len(h.undone) > 0 }
+
+// Undo reverts the last step, or shows a notice if it is irreversible. A step whose undo is refused is dropped.
+func (m *Session) Undo() {
+	h := &m.History
+	n := len(h.done)
+	if n == 0 || !m.View.CanEdit {
+		return
+	}
+	s := h.done[n-1]
+	if s.Undo == nil {
+		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
+		m.Host.Refresh()
+		return
+	}
+	h.done = h.done[:n-1]
+	code := s.Undo()
+	if code == "" {
+		h.undone = append(h.undone, s)
+		m.ShowUndoNotice(i18n.T("desk.undone", s.Description))
+	} else {
+		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
+	}
+	m.ShowResult(code)
+}
+
+// Redo repeats the last undone step.
+func (m *Session) Redo() {
+	h := &m.History
+	n := len(h.undone)
+	if n == 0 || !m.View.CanEdit {
+		return
+	}
+	s := h.undone[n-1]
+	h.undone = h.undone[:n-1]
+	code := s.Redo()
+	if code == "" {
+		h.done = append(h.done, s)
+		m.ShowUndoNotice(s.Description)
+	}
+	m.ShowResult(code)
+}
+
+// UndoBanner returns the notice about the last step with its undo or redo action, or nil.
+func (m *Session) UndoBanner() fyne.CanvasObject {
+	h := &m.History
+	if h.Notice == "" || !m.View.CanEdit {
+		return nil
+	}
+	action, do := "", func() {}
+	if n := len(h.done); n > 0 && h.Notice == h.done[n-1].Description && h.done[n-1].Undo != nil {
+		action, do = i18n.T("common.undo"), m.Undo
+	} else if n := len(h.undone); n > 0 && h.Notice == i18n.T("desk.undone", h.undone[n-1].Description) {
+		action, do = i18n.T("common.redo"), m.Redo
+	}
+	return widget.NewBanner(widget.BannerNotice, h.Notice, action, do)
+}
+
+// isLast reports whether s is the next step to undo.
+func (h *History) isLast(s *Step) bool {
+	return s != nil && len(h.done) > 0 && h.done[len(h.done)-1] == s
+}

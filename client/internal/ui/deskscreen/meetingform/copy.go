@@ -1,0 +1,169 @@
+package meetingform
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// OpenCopy opens the form for a copy of a meeting, prefilled with its details and the likely date of its next
+// occurrence. isOpen tells that the source is open in an editor, so it must stay loaded after the form closes.
+func (mf *Forms) OpenCopy(from agenda.MeetingRow, isOpen bool) {
+	mf.services.Device.OpenMeeting(from.ID)
+	m := admin.MeetingForm{Kind: from.Kind, Place: from.Place, Address: mf.services.MeetingAdmin.MeetingEditor(from.ID).Form.Address}
+	m.Title, m.Starts = nextOccurrence(from.Title, from.Starts, mf.host.Now())
+	if !from.Ends.IsZero() {
+		m.Ends = from.Ends.AddDate(0, 0, daysBetween(from.Starts, m.Starts))
+	}
+	x := newMeetingFields(mf, "from "+from.ID, m)
+	what := newCopySummary(mf, from.ID)
+	if !isOpen {
+		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(from.ID) }
+	}
+	ready, _ := what.refresh()
+	x.form.OnModelChange = func() {
+		ready, built := what.refresh()
+		x.form.SubmitButton.SetEnabled(ready)
+		if built {
+			x.form.Refresh()
+		}
+	}
+	x.form.Save = func() string {
+		m, ok := x.read()
+		if !ok {
+			return ""
+		}
+		id, code := mf.services.MeetingAdmin.CopyMeeting(from.ID, m, what.documents.Index() >= 0)
+		if id == "" {
+			return code
+		}
+		x.form.Close()
+		mf.onCreated(id, code)
+		return ""
+	}
+	head := []fyne.CanvasObject{deskui.IconLine(icons.Copy, i18n.T("desk.copy_of", from.Title)), what.part.Object()}
+	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects()...)...)
+	x.form.SubmitButton.SetEnabled(ready)
+}
+
+// copySummary shows what will be copied, once the source meeting has loaded.
+type copySummary struct {
+	forms     *Forms
+	sourceID  string
+	documents *form.OptionGroup
+	part      *pane.Component
+}
+
+func newCopySummary(mf *Forms, from string) *copySummary {
+	return &copySummary{forms: mf, sourceID: from, documents: form.NewOptionGroup(true, []string{""}), part: pane.NewComponent()}
+}
+
+// refresh reports whether the meeting can be copied now and whether the summary was rebuilt.
+func (x *copySummary) refresh() (ready, built bool) {
+	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
+	gone := x.forms.services.MeetingAdmin.MeetingEditor(x.sourceID).UnavailableCode
+	built = x.part.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
+		switch {
+		case gone != "":
+			return widget.NewBanner(widget.BannerError, i18n.Refusal(gone), "", nil)
+		case !ok:
+			return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
+		}
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.People, n.Items), widget.StyleBody)}
+		if n.Documents > 0 {
+			x.documents.SetLabel(0, i18n.N("desk.copy_documents", n.Documents))
+			objects = append(objects, widget.Flow(6, x.documents.Buttons[0]))
+		}
+		if n.Skipped > 0 {
+			objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.Skipped), widget.StyleSecondary))
+		}
+		return widget.NewPanel(widget.Column(theme.Gap, objects...))
+	})
+	return ok && gone == "", built
+}
+
+var (
+	monthPattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`(?i)(tháng\s+)(\d{1,2})(\s*[/-]\s*|\s+năm\s+)?(\d{4})?`)
+	})
+	weekPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?i)(tuần\s+)(\d{1,2})`) })
+)
+
+// nextOccurrence guesses the title and start of the next meeting in a series. If the title names the meeting's month,
+// it advances by months and keeps the weekday; otherwise it advances by weeks. The result is after both starts and
+// now. If starts is zero, nothing changes.
+func nextOccurrence(title string, starts, now time.Time) (string, time.Time) {
+	if starts.IsZero() {
+		return title, starts
+	}
+	starts, now = starts.Local(), now.Local()
+	isMonthly := false
+	if m := monthPattern().FindStringSubmatch(title); m != nil {
+		n, _ := strconv.Atoi(m[2])
+		isMonthly = n == int(starts.Month())
+	}
+	week := weekPattern().FindStringSubmatch(title)
+	_, number := starts.ISOWeek()
+	weekly := week != nil && strings.TrimLeft(week[2], "0") == strconv.Itoa(number)
+	next := starts
+	for month := starts.Month(); ; month = next.Month() {
+		next = next.AddDate(0, 0, 7)
+		for isMonthly && next.Month() == month {
+			next = next.AddDate(0, 0, 7)
+		}
+		if isMonthly {
+			next = addWeeksInMonth(next, (starts.Day()-1)/7)
+		}
+		if next.After(now) {
+			break
+		}
+	}
+	if isMonthly {
+		title = monthPattern().ReplaceAllStringFunc(title, func(s string) string {
+			m := monthPattern().FindStringSubmatch(s)
+			if m[4] != "" {
+				m[4] = strconv.Itoa(next.Year())
+			}
+			return m[1] + strconv.Itoa(int(next.Month())) + m[3] + m[4]
+		})
+	}
+	if weekly {
+		_, number := next.ISOWeek()
+		title = weekPattern().ReplaceAllString(title, "${1}"+strconv.Itoa(number))
+	}
+	return title, next
+}
+
+// addWeeksInMonth adds weeks to the first such weekday of a month without leaving the month: the third Monday stays
+// the third, and the fifth becomes the fourth if there are only four.
+func addWeeksInMonth(first time.Time, weeks int) time.Time {
+	for ; weeks > 0; weeks-- {
+		if later := first.AddDate(0, 0, 7*weeks); later.Month() == first.Month() {
+			return later
+		}
+	}
+	return first
+}
+
+// daysBetween returns the number of calendar days between two times, regardless of clock changes.
+func daysBetween(from, to time.Time) int {
+	noon := func(t time.Time) time.Time {
+		y, m, d := t.Local().Date()
+		return time.Date(y, m, d, 12, 0, 0, 0, time.UTC)
+	}
+	return int(noon(to).Sub(noon(from)).Hours() / 24)
+}

@@ -1,0 +1,93 @@
+package meetingform
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// Details opens the forms of an existing meeting.
+type Details struct {
+	forms   *Forms
+	meeting *meetingedit.Session
+}
+
+// Details returns the forms of an open meeting.
+func (mf *Forms) Details(m *meetingedit.Session) *Details { return &Details{forms: mf, meeting: m} }
+
+// openDiscardForm asks for a reason and deletes the draft. Common reasons are suggested.
+func (d *Details) openDiscardForm() {
+	f := form.New(d.forms.host, "discard", d.meeting.ID)
+	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
+	f.Suggest(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
+	f.Save = func() string {
+		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.Callback(func() { d.meeting.RefusalCode = "" }))
+		return ""
+	}
+	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
+		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
+}
+
+// DiscardedPanel shows who deleted the draft and why, with a button to restore it.
+func (d *Details) DiscardedPanel() fyne.CanvasObject {
+	v := d.meeting.View.Discarded
+	at := v.At.Local()
+	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
+		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinDots(v.By, i18n.Clock(at)+" "+i18n.ShortDate(at)), widget.StyleSecondary),
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.Filled, func() { d.meeting.ShowResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).Colored(theme.Surface, theme.No)
+}
+
+func sameMeeting(a, b admin.MeetingForm) bool {
+	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.Address == b.Address && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
+}
+
+func mergeMeeting(now, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
+	form.MergeField(&now.Title, from.Title, to.Title, ifUnchanged)
+	form.MergeField(&now.Kind, from.Kind, to.Kind, ifUnchanged)
+	form.MergeField(&now.Place, from.Place, to.Place, ifUnchanged)
+	form.MergeField(&now.Address, from.Address, to.Address, ifUnchanged)
+	// Start and end are merged as one value.
+	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
+	if times && (!ifUnchanged || now.Starts.Equal(from.Starts) && now.Ends.Equal(from.Ends)) {
+		now.Starts, now.Ends = to.Starts, to.Ends
+	}
+	return now
+}
+
+// Open opens the autosaving form with the meeting's details.
+func (d *Details) Open() {
+	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
+	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, Base: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
+		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
+		Set: func(_, want admin.MeetingForm) string {
+			return d.forms.services.MeetingAdmin.SetMeeting(d.meeting.ID, want)
+		},
+		Describe: func() string { return i18n.T("desk.did_details") }}
+	x.form.Autosave = func() string { return e.Save(x.validValues(e.Base)) }
+	x.address.OnChange = x.form.ScheduleAutosave
+	x.form.CrossCheck = func() bool {
+		_, ok := x.read()
+		return ok
+	}
+	x.form.OnModelChange = func() {
+		x.applyRemote(e.Base, d.meeting.View.Form)
+		e.Base = d.meeting.View.Form
+	}
+	objects := x.objects()
+	if d.meeting.View.CanDiscard {
+		objects = append(objects, widget.Inset(0, 16, widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.title"), widget.Danger, func() {
+			if x.form.Flush() {
+				x.form.Close()
+				d.openDiscardForm()
+			}
+		}).WithIcon(icons.Trash2))))
+	}
+	x.form.Open(i18n.T("desk.details"), i18n.T("common.done"), objects...)
+}

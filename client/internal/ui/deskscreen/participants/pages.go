@@ -1,0 +1,52 @@
+// Package participants is the part of the meeting editor that manages who takes part: their roles, their stand-ins and
+// their replies to the invitation. Pages is the main type.
+package participants
+
+import (
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// Services holds the feature services that the package uses.
+type Services struct {
+	Agenda       Agenda
+	MeetingAdmin MeetingAdmin
+	RoomAdmin    RoomAdmin
+}
+
+// Agenda is implemented by agenda.AgendaService.
+type Agenda interface {
+	Meetings() agenda.MeetingsView
+	AnswerInvitation(meeting string, a meeting.GiveRSVP) string
+}
+
+// MeetingAdmin is implemented by admin.MeetingAdminService.
+type MeetingAdmin interface {
+	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) string
+	SetParticipant(meeting string, p meeting.Participant) string
+	RemoveParticipant(meeting string, who meeting.PersonID) string
+	RemindInvited(meeting string) string
+	AddStandIn(meeting string, of meeting.PersonID, account roster.Person) string
+}
+
+// RoomAdmin is implemented by admin.RoomAdminService.
+type RoomAdmin interface {
+	People() admin.PeopleView
+	AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) meeting.PersonID
+}
+
+// Pages opens the participant pages of one meeting. Use it only on the main goroutine.
+type Pages struct {
+	host     *pane.Host
+	meeting  *meetingedit.Session
+	services Services
+}
+
+// New creates the pages for a meeting.
+func New(m *meetingedit.Session, services Services) *Pages {
+	return &Pages{host: m.Host, meeting: m, services: services}
+}

@@ -1,0 +1,187 @@
+package participants
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+func sameParticipant(a, b meeting.Participant) bool {
+	return a.Member == b.Member && a.Chairman == b.Chairman && a.StandInFor == b.StandInFor &&
+		!slices.ContainsFunc(assignableRoles, func(f meeting.Role) bool { return a.Has(f) != b.Has(f) })
+}
+
+// mergeParticipant merges each role separately, because two secretaries may give one person different roles at the
+// same time.
+func mergeParticipant(now, from, to meeting.Participant, ifUnchanged bool) meeting.Participant {
+	form.MergeField(&now.Member, from.Member, to.Member, ifUnchanged)
+	form.MergeField(&now.Chairman, from.Chairman, to.Chairman, ifUnchanged)
+	form.MergeField(&now.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
+	now.Roles = slices.Clone(now.Roles)
+	for _, f := range assignableRoles {
+		on := now.Has(f)
+		if form.MergeField(&on, from.Has(f), to.Has(f), ifUnchanged); on == now.Has(f) {
+			continue
+		}
+		if on {
+			now.Roles = append(now.Roles, f)
+		} else {
+			now.Roles = slices.DeleteFunc(now.Roles, func(x meeting.Role) bool { return x == f })
+		}
+	}
+	return now
+}
+
+// participantFields holds the fields for a participant's roles.
+type participantFields struct {
+	form    *form.Form
+	roles   *form.OptionGroup
+	member  *form.OptionGroup
+	standIn *standInField
+	edit    meetingedit.FormEdit[meeting.Participant]
+}
+
+// editParticipant opens the autosaving form for a participant's roles, with a button to remove them.
+func (pp *Pages) editParticipant(p admin.ParticipantRow) {
+	h := pp.host
+	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), member: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
+	x.edit = meetingedit.FormEdit[meeting.Participant]{Session: pp.meeting, Base: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
+		Current: func() (meeting.Participant, bool) {
+			now, ok := pp.meeting.Participant(p.Person)
+			return now.Participant, ok
+		},
+		Set:      func(_, want meeting.Participant) string { return pp.saveParticipant(want) },
+		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
+	x.fill(p.Participant)
+	x.roles.OnChange, x.member.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
+	x.form.ExtraState = func() any {
+		return []any{slices.Clone(x.roles.Chosen), slices.Clone(x.member.Chosen), x.standIn.principal}
+	}
+	x.form.Autosave = func() string { return x.edit.Save(x.read()) }
+	x.form.OnModelChange = x.applyRemote
+	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.Danger, func() {
+		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+			func() {
+				x.form.Flush()
+				now, _ := pp.meeting.Participant(p.Person)
+				if code := pp.removeParticipant(now); code != "" {
+					x.form.ShowRefusal(code)
+					return
+				}
+				x.form.Close()
+			})
+	}).WithIcon(icons.Trash2)
+	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinDots(p.Position, p.Unit), widget.StyleSecondary)}, pp.nameUpdatePanel(x.form, p)...)
+	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
+		x.roles.Object(i18n.T("desk.functions")), x.member.Object(i18n.T("desk.roll")), widget.Column(4, form.Label(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
+}
+
+// nameUpdatePanel offers to copy a person's current name and position from the roster. A meeting keeps its own copy
+// until the user asks for the update.
+func (pp *Pages) nameUpdatePanel(f *form.Form, p admin.ParticipantRow) []fyne.CanvasObject {
+	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
+	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
+		return nil
+	}
+	take := widget.NewButton(i18n.T("desk.take_name"), widget.Outlined, func() {
+		f.Flush()
+		part, _ := pp.meeting.Participant(p.Person)
+		want := part.Participant
+		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Order
+		code := pp.saveParticipant(want)
+		f.ShowRefusal(code)
+		if code == "" {
+			f.Close()
+			pp.meeting.ShowResult("")
+		}
+	}).WithIcon(icons.RefreshCw)
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinDots(now.Name, i18n.JoinDots(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
+}
+
+// fill sets the fields from p.
+func (x *participantFields) fill(p meeting.Participant) {
+	for i, fn := range assignableRoles {
+		x.roles.Set(i, p.Has(fn))
+	}
+	x.member.Set(0, p.Member)
+	x.member.Set(1, p.Chairman)
+	x.standIn.principal = p.StandInFor
+	x.standIn.updateCard()
+}
+
+// read returns the participant with the values of the fields applied.
+func (x *participantFields) read() meeting.Participant {
+	chosen := meeting.Participant{Member: x.member.Chosen[0] || x.member.Chosen[1], Chairman: x.member.Chosen[1], StandInFor: x.standIn.principal}
+	for i, fn := range assignableRoles {
+		if x.roles.Chosen[i] {
+			chosen.Roles = append(chosen.Roles, fn)
+		}
+	}
+	if chosen.Member {
+		chosen.StandInFor = "" // a member cannot be a stand-in
+	}
+	return mergeParticipant(x.edit.Base, x.edit.Base, chosen, false)
+}
+
+// applyRemote shows changes made by other users.
+func (x *participantFields) applyRemote() {
+	if now, ok := x.edit.Current(); ok {
+		x.fill(mergeParticipant(x.read(), x.edit.Base, now, true))
+		x.edit.Base = now
+	}
+}
+
+// standInField selects the absent member for whom a person stands in.
+type standInField struct {
+	pages     *Pages
+	person    meeting.PersonID
+	principal meeting.PersonID
+	card      *widget.Card
+	onChange  func()
+}
+
+func (pp *Pages) newStandInField(p admin.ParticipantRow) *standInField {
+	s := &standInField{pages: pp, person: p.Person, principal: p.StandInFor}
+	s.card = widget.NewCard(widget.CardData{}, s.pick)
+	s.updateCard()
+	return s
+}
+
+func (s *standInField) updateCard() {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("desk.no_stand_in"), Chevron: true}
+	if p, ok := s.pages.meeting.Participant(s.principal); ok {
+		data.Title, data.Subtitle = p.Name, i18n.JoinDots(p.Position, p.Unit)
+	}
+	s.card.Set(data)
+}
+
+// pick lists the possible principals: the people who are expected to reply to the invitation.
+func (s *standInField) pick() {
+	h := s.pages.host
+	var members []device.PersonRow
+	for _, p := range s.pages.meeting.View.People {
+		if p.ExpectsRSVP() && p.Person != s.person {
+			members = append(members, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})
+		}
+	}
+	list := deskui.NewPersonPicker(members, []meeting.PersonID{s.principal})
+	list.OnPick = func(id meeting.PersonID) {
+		s.principal = id
+		s.updateCard()
+		h.Back()
+		s.onChange()
+	}
+	none := widget.NewButton(i18n.T("desk.no_stand_in"), widget.Outlined, func() { list.OnPick("") })
+	h.Stack.Push(list.Page(i18n.T("desk.stand_in"), h.Back, none, i18n.T("desk.nobody_yet")))
+}

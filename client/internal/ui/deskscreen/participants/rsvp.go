@@ -1,0 +1,240 @@
+package participants
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/meetingedit"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// AnswersText returns a one-line summary of the replies to the invitation.
+func AnswersText(v admin.AnswersView) string {
+	return i18n.T("answer.counts", v.Coming, v.Absent, v.StandIns, v.Unanswered)
+}
+
+// replyOrder is the order of the reply groups: those that need the secretary's attention come first.
+var replyOrder = []meeting.RSVPReply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
+
+func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
+	switch r {
+	case meeting.Coming:
+		return i18n.T("answer.coming"), icons.Check
+	case meeting.Absent:
+		return i18n.T("answer.absent"), icons.X
+	case meeting.StandsIn:
+		return i18n.T("answer.standing_in"), icons.Users
+	}
+	return i18n.T("answer.none"), icons.Clock
+}
+
+// OpenAnswers lists who will attend and who will not, with reasons, and offers to remind those who have not replied.
+func (pp *Pages) OpenAnswers() {
+	h := pp.host
+	done := ""
+	h.Push(func() (any, bool) {
+		return []any{pp.meeting.View.Answers, pp.meeting.RefusalCode, done}, pp.meeting.View.Exists
+	}, func() fyne.CanvasObject {
+		v := pp.meeting.View.Answers
+		objects := []fyne.CanvasObject{widget.NewText(AnswersText(v), widget.StyleHeading)}
+		var notices []fyne.CanvasObject
+		switch {
+		case pp.meeting.RefusalCode != "":
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult("") }))
+		case done != "":
+			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
+		case !v.Reminded.IsZero() && v.Unanswered > 0:
+			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(v.Reminded.Local()), i18n.Clock(v.Reminded.Local())), widget.StyleSecondary))
+		}
+		for _, r := range replyOrder {
+			objects = append(objects, pp.answerCards(v, r)...)
+		}
+		var footer fyne.CanvasObject
+		if v.CanRecord && v.Unanswered > 0 {
+			footer = widget.Flow(theme.Gap,
+				widget.NewButton(i18n.T("answer.copy_names"), widget.Outlined, func() {
+					fyne.CurrentApp().Clipboard().SetContent(unansweredText(v))
+					done = i18n.T("desk.copied")
+					h.Refresh()
+				}).WithIcon(icons.Copy),
+				widget.NewButton(i18n.N("answer.remind", v.Unanswered), widget.Filled, func() {
+					code := pp.services.MeetingAdmin.RemindInvited(pp.meeting.ID)
+					if code == "" {
+						done = i18n.T(pp.meeting.View.Status.ConfirmationKey("answer.remind_done"))
+					}
+					pp.meeting.ShowResult(code)
+				}).WithIcon(icons.Bell))
+		}
+		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(footer, notices...), objects...)
+	})
+}
+
+// answerCards returns a heading and one card for each person who gave reply r.
+func (pp *Pages) answerCards(v admin.AnswersView, r meeting.RSVPReply) []fyne.CanvasObject {
+	label, icon := replyLabelAndIcon(r)
+	var out []fyne.CanvasObject
+	for _, row := range v.Rows {
+		if row.Answer.Reply != r {
+			continue
+		}
+		var open func()
+		if v.CanRecord {
+			open = func() { pp.openAnswer(row.ID) }
+		}
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: answerDetails(row), Chips: answerChips(row), Chevron: v.CanRecord, Compact: true}, open))
+	}
+	if len(out) == 0 {
+		return nil
+	}
+	return append([]fyne.CanvasObject{form.Label(i18n.JoinDots(label, i18n.Number(len(out))))}, out...)
+}
+
+// answerDetails returns a person's position and unit and the details of their reply.
+func answerDetails(row admin.AnswerRow) string {
+	a, said := row.Answer, ""
+	if a.Reply == meeting.StandsIn {
+		said = i18n.T("answer.said_stand_in", i18n.Join(", ", a.Name, a.Position))
+	}
+	if a.Reason != "" {
+		said = i18n.Join("\n", said, i18n.T("answer.because", a.Reason))
+	}
+	if row.RecordedBy != "" {
+		said = i18n.Join("\n", said, i18n.T("answer.noted_by", row.RecordedBy))
+	}
+	return i18n.Join("\n", i18n.JoinDots(row.Position, row.Unit), said)
+}
+
+func answerChips(row admin.AnswerRow) (out []*widget.Chip) {
+	if row.Member {
+		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
+	}
+	if row.Answer.Reply == meeting.StandsIn && row.StandIn == "" {
+		out = append(out, widget.NewChip(i18n.T("answer.no_account"), widget.ChipNotice))
+	}
+	return out
+}
+
+// unansweredText lists the people who have not replied, one per line, so that they can be contacted by other means.
+func unansweredText(v admin.AnswersView) string {
+	var b strings.Builder
+	for _, row := range v.Rows {
+		if row.Answer.Reply == "" {
+			b.WriteString(i18n.Join(", ", row.Name, row.Position, row.Unit) + "\n")
+		}
+	}
+	return b.String()
+}
+
+func (pp *Pages) answerRow(id meeting.PersonID) (admin.AnswerRow, bool) {
+	rows := pp.meeting.View.Answers.Rows
+	at := slices.IndexFunc(rows, func(r admin.AnswerRow) bool { return r.ID == id })
+	if at < 0 {
+		return admin.AnswerRow{}, false
+	}
+	return rows[at], true
+}
+
+// openAnswer shows one person's reply and lets the secretary record a reply for them or create an account for their
+// stand-in.
+func (pp *Pages) openAnswer(id meeting.PersonID) {
+	h := pp.host
+	h.Push(func() (any, bool) { row, ok := pp.answerRow(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {
+		row, _ := pp.answerRow(id)
+		label, icon := replyLabelAndIcon(row.Answer.Reply)
+		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", answerDetails(row)), widget.StyleSecondary)}
+		var notices []fyne.CanvasObject
+		if pp.meeting.RefusalCode != "" {
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult("") }))
+		}
+		objects = append(objects, widget.Flow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
+		if row.Answer.Reply == meeting.StandsIn {
+			if row.StandIn != "" {
+				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandIn, row.Name), widget.StyleBody))
+			} else if pp.services.Agenda.Meetings().CanCreate {
+				objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("answer.make_account"), widget.Filled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
+			} else {
+				objects = append(objects, widget.NewText(i18n.T("answer.account_by_desk"), widget.StyleSecondary))
+			}
+		}
+		note := func(a meeting.GiveRSVP) { pp.recordAnswer(row, a) }
+		objects = append(objects, form.Label(i18n.T("answer.note_down")), widget.Flow(theme.Gap,
+			widget.NewButton(i18n.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("answer.absent"), widget.Outlined, func() { pp.openAnswerForm(row, meeting.Absent) }).WithIcon(icons.X),
+			widget.NewButton(i18n.T("answer.stand_in"), widget.Outlined, func() { pp.openAnswerForm(row, meeting.StandsIn) }).WithIcon(icons.Users)))
+		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(nil, notices...), objects...)
+	})
+}
+
+// recordAnswer records a reply on behalf of a person. Undo restores their earlier reply, if any.
+func (pp *Pages) recordAnswer(row admin.AnswerRow, a meeting.GiveRSVP) string {
+	a.Person = row.ID
+	code := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a)
+	if code == "" && row.Answer.Reply != "" {
+		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
+		give := func(a meeting.GiveRSVP) func() string {
+			return func() string { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
+		}
+		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(a)})
+	}
+	pp.meeting.ShowResult(code)
+	return code
+}
+
+// openAnswerForm asks for the details of a reply that is recorded on behalf of a person.
+func (pp *Pages) openAnswerForm(row admin.AnswerRow, r meeting.RSVPReply) {
+	f := form.New(pp.host, "answer", pp.meeting.ID, string(row.ID), string(r))
+	var name, position *form.Input
+	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
+	if r == meeting.StandsIn {
+		name = f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, meeting.MaxName)
+		position = f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
+		objects = append(objects, name.Field, position.Field)
+	}
+	reason := f.AddInput(i18n.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReason)
+	f.Suggest(reason, []string{i18n.T("answer.away"), i18n.T("answer.other_meeting"), i18n.T("answer.ill"), i18n.T("answer.private")})
+	f.Save = func() string {
+		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
+		if name != nil {
+			a.Name, a.Position = name.Value(), position.Value()
+		}
+		code := pp.recordAnswer(row, a)
+		if code == "" {
+			f.Close()
+			pp.meeting.ShowResult("")
+		}
+		return code
+	}
+	label, _ := replyLabelAndIcon(r)
+	f.Open(label, i18n.T("common.save"), append(objects, reason.Object())...)
+}
+
+// openStandInForm creates an account for a stand-in from a name and a position, adds it to the meeting and shows its
+// PIN once.
+func (pp *Pages) openStandInForm(row admin.AnswerRow) {
+	h := pp.host
+	f := form.New(h, "stand-in", pp.meeting.ID, string(row.ID))
+	name := f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)
+	position := f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
+	pin := deskui.GeneratePIN()
+	f.Save = func() string {
+		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Order}
+		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.Callback(func() {
+			pp.meeting.ShowResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
+			deskui.ShowPIN(h, p.Name, pin)
+		}))
+		return ""
+	}
+	f.Open(i18n.T("answer.make_account"), i18n.T("common.add"), widget.NewText(i18n.T("answer.account_for", row.Name), widget.StyleHeading),
+		name.Field, position.Field, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))
+}

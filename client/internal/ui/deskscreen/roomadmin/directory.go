@@ -1,0 +1,85 @@
+package roomadmin
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// minSearchLen is the number of characters of a name that starts a search.
+const minSearchLen = 2
+
+// directorySearch suggests people from the installation's other rooms while a new person's name is typed. A tapped
+// person is added with the details from their own room and keeps their PIN.
+type directorySearch struct {
+	pages     *Pages
+	fields    *personFields
+	found     []protocol.DirectoryPerson
+	lastQuery string
+	pending   bool // a request is in flight
+}
+
+func (rp *Pages) suggestDirectoryPeople(x *personFields) {
+	d := &directorySearch{pages: rp, fields: x}
+	x.name.Suggestions, x.name.UpdateSuggestions = pane.NewComponent(), d.update
+	x.name.Field.OnChanged = func(string) {
+		d.update()
+		x.form.ScheduleAutosave()
+	}
+}
+
+// update searches for the current text, one request at a time, and shows the results.
+func (d *directorySearch) update() {
+	rp, typed := d.pages, strings.TrimSpace(d.fields.name.Field.Text())
+	writing := d.fields.form.Focused == d.fields.name && len([]rune(typed)) >= minSearchLen
+	if writing && !rp.singleRoom && !d.pending && typed != d.lastQuery {
+		d.pending, d.lastQuery = true, typed
+		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, code string) {
+			rp.host.Lifecycle.Post(func() {
+				d.pending, d.found = false, found
+				rp.singleRoom = code == protocol.CodeNotFound
+				d.update()
+			})
+		})
+	}
+	var offered []protocol.DirectoryPerson
+	if writing {
+		people := rp.roster().People
+		offered = slices.DeleteFunc(slices.Clone(d.found), func(p protocol.DirectoryPerson) bool {
+			return slices.ContainsFunc(people, func(here device.PersonRow) bool { return here.ID == p.Person.ID })
+		})
+		offered = offered[:min(len(offered), form.MaxSuggestions)]
+	}
+	if d.fields.name.Suggestions.Show(offered, func() fyne.CanvasObject { return d.cards(offered) }) {
+		d.fields.form.Refresh()
+	}
+}
+
+func (d *directorySearch) cards(people []protocol.DirectoryPerson) fyne.CanvasObject {
+	if len(people) == 0 {
+		return nil
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.other_rooms"), widget.StyleSecondary)}
+	for _, p := range people {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: i18n.JoinDots(p.Person.Position, p.Room)}
+		objects = append(objects, widget.NewCard(data, func() { d.add(p.Person) }))
+	}
+	return widget.Column(8, objects...)
+}
+
+// add adds a person from another room, with the order and rights entered in the form.
+func (d *directorySearch) add(p roster.Person) {
+	here := d.fields.read(p.ID)
+	p.Order, p.Admin = here.Order, here.Admin
+	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.Callback(nil))
+}

@@ -1,0 +1,61 @@
+package roomadmin
+
+import (
+	"slices"
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// directoryPeople returns people of two other rooms. One of them is also in this room.
+func directoryPeople() []protocol.DirectoryPerson {
+	return []protocol.DirectoryPerson{
+		{Person: roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10}, Room: "UBND xã Hải Lâm"},
+		{Person: roster.Person{ID: "hung", Kind: roster.KindPerson, Name: "Đỗ Văn Hưng"}, Room: "UBND tỉnh"},
+		{Person: roster.Person{ID: "nga", Kind: roster.KindPerson, Name: "Nguyễn Thị Nga", Position: "Phó Chủ tịch UBND phường"}, Room: "UBND phường Đông Sơn"},
+	}
+}
+
+// typeNewPersonName opens the add-person form and types a name.
+func typeNewPersonName(b harness, name string) {
+	b.UI.addToRoster()
+	first := desktest.FindAll[*input.TextField](b.Canvas)[0]
+	first.Focusable().FocusGained()
+	first.SetText(name)
+}
+
+// A person from another room is added with one tap and keeps their PIN.
+func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Fake.Directory = directoryPeople()
+		typeNewPersonName(b, "N")
+		if len(b.Fake.Searches) != 0 {
+			t.Errorf("searched for a single letter: %q", b.Fake.Searches)
+		}
+		b.Field(0).SetText("Ng")
+		if !b.ShowsText("Nguyễn Văn Lâm") || !b.ShowsText("Nguyễn Thị Nga") || b.ShowsText("Đỗ Văn Hưng") {
+			t.Fatal("want suggestions only for people who are not on the roster")
+		}
+		b.Field(3).SetText("70")
+		b.TapCard("Nguyễn Văn Lâm")
+		b.WantCalls("add person Nguyễn Văn Lâm|Chủ tịch UBND xã||70|false|person PIN 0 digits")
+		b.Fake.Pending[0]("")
+		if b.Host.Stack.Depth() != 0 {
+			t.Error("the form is still open")
+		}
+	})
+}
+
+func TestSingleRoomSearchesDirectoryOnce(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		typeNewPersonName(b, "Ng")
+		b.Field(0).SetText("Nguyễn")
+		if !slices.Equal(b.Fake.Searches, []string{"Ng"}) || b.ShowsText(i18n.T("desk.other_rooms")) {
+			t.Errorf("searches = %q", b.Fake.Searches)
+		}
+	})
+}

@@ -1,0 +1,214 @@
+package roomadmin
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+)
+
+// openPastePeople opens the page for pasting a table of people, with a live preview.
+func (rp *Pages) openPastePeople() {
+	entry := fynewidget.NewMultiLineEntry()
+	entry.SetMinRowsVisible(6)
+	entry.Wrapping = fyne.TextWrapOff
+	list, footer := pane.NewComponent(), pane.NewComponent()
+	page := pane.Page{Focus: entry}
+	refresh := func() bool {
+		rows := parseTable(entry.Text, rp.roster().People)
+		built := list.Show(rows, func() fyne.CanvasObject { return buildImportPreview(rows) })
+		built = footer.Show(rows, func() fyne.CanvasObject {
+			fit := validRows(rows)
+			label := i18n.N("desk.paste_add", len(fit)-countContactUpdates(fit))
+			if n := countContactUpdates(fit); n > 0 && n == len(fit) {
+				label = i18n.N("desk.paste_reach", n)
+			}
+			add := widget.NewButton(label, widget.Filled, func() {
+				rp.host.Back()
+				rp.importPeople(fit)
+			}).WithIcon(icons.Plus)
+			add.SetEnabled(len(fit) > 0)
+			return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, rp.host.Back), add)
+		}) || built
+		if built && page.Object != nil {
+			page.Object.Refresh()
+		}
+		return true
+	}
+	entry.OnChanged = func(string) { refresh() }
+	refresh()
+	page.Refresh = refresh
+	page.Object = pane.FormLayout(i18n.T("desk.paste_people"), rp.host.Back, footer.Object(), widget.NewText(i18n.T("desk.paste_help"), widget.StyleSecondary),
+		widget.Column(4, form.Label(i18n.T("desk.paste_label")), entry), list.Object())
+	rp.host.Stack.Push(page)
+}
+
+// validRows returns the rows that can be imported.
+func validRows(rows []importRow) []importRow {
+	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorKey != "" })
+}
+
+// countContactUpdates counts the rows of people who are already on the roster and only get contact details.
+func countContactUpdates(rows []importRow) (n int) {
+	for _, r := range rows {
+		if r.person.ID != "" {
+			n++
+		}
+	}
+	return n
+}
+
+// buildImportPreview shows the rows parsed from a pasted table.
+func buildImportPreview(rows []importRow) fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	for _, r := range rows[:min(len(rows), deskui.MaxListRows)] {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: i18n.Join("\n", i18n.JoinDots(r.person.Position, r.person.Unit, i18n.Number(r.person.Order)), i18n.JoinDots(r.contact.Mail, r.contact.Phone)), Compact: true}
+		if r.person.ID != "" {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.paste_contact_new"), widget.ChipAccent))
+		}
+		if r.errorKey != "" {
+			data.Badge.Icon = icons.TriangleAlert
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(r.errorKey), widget.ChipNotice))
+		}
+		objects = append(objects, widget.NewCard(data, nil))
+	}
+	if len(rows) > deskui.MaxListRows {
+		objects = append(objects, widget.NewText(i18n.T("desk.paste_more", i18n.Number(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
+	}
+	return widget.Column(8, objects...)
+}
+
+// importEntry is a person being imported, with a generated PIN. The PIN is not used for people already on the roster.
+type importEntry struct {
+	importRow
+	pin      string
+	existing bool
+}
+
+// rosterImport adds people one at a time and shows their PINs until they are handed out, because PINs cannot be read
+// later.
+type rosterImport struct {
+	pages       *Pages
+	people      []importEntry
+	done        int
+	refusalCode string // for people[done]
+	copied      bool
+}
+
+// importPeople adds people with generated PINs and shows the PINs.
+func (rp *Pages) importPeople(rows []importRow) {
+	x := &rosterImport{pages: rp}
+	for _, r := range rows {
+		x.people = append(x.people, importEntry{importRow: r, pin: deskui.GeneratePIN(), existing: r.person.ID != ""})
+	}
+	part := pane.NewFillComponent()
+	refresh := func() bool {
+		part.Show([]any{x.done, x.refusalCode, x.copied}, x.build)
+		return true
+	}
+	refresh()
+	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.leave, Refresh: refresh})
+	x.importNext()
+}
+
+func (x *rosterImport) importNext() {
+	rp := x.pages
+	if x.done == len(x.people) {
+		if len(x.added()) == 0 { // there are no PINs to hand out
+			rp.host.Back()
+			rp.history.setNotice(i18n.N("desk.paste_reached", len(x.people)), "")
+		}
+		rp.host.Refresh()
+		return
+	}
+	onResult := rp.host.Lifecycle.Callback(func(code string) {
+		x.refusalCode = code
+		if code == "" {
+			x.done++
+			x.importNext()
+		}
+		rp.host.Refresh()
+	})
+	p := &x.people[x.done]
+	switch {
+	case !p.existing: // a retry reuses the ID, because the response may have been lost
+		p.person.ID = rp.services.RoomAdmin.AddPerson(p.person, p.pin, p.contact, onResult)
+	case rp.contacts == nil:
+		rp.fetchContacts(func(code string) {
+			if x.refusalCode = code; code == "" {
+				x.importNext()
+			}
+		})
+	default: // keep the details that the table leaves empty
+		had := rp.contacts[p.person.ID]
+		rp.setContact(p.person.ID, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}, onResult)
+	}
+}
+
+// added returns the new people added so far.
+func (x *rosterImport) added() []importEntry {
+	return slices.DeleteFunc(slices.Clone(x.people[:x.done]), func(p importEntry) bool { return p.existing })
+}
+
+// isBusy reports whether the import is still running.
+func (x *rosterImport) isBusy() bool { return x.refusalCode == "" && x.done < len(x.people) }
+
+func (x *rosterImport) build() fyne.CanvasObject {
+	var objects []fyne.CanvasObject
+	switch {
+	case x.refusalCode != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.done].person.Name, i18n.Refusal(x.refusalCode)), i18n.T("desk.paste_go_on"), func() {
+			x.refusalCode = ""
+			x.importNext()
+			x.pages.host.Refresh()
+		}))
+	case x.isBusy():
+		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.done, len(x.people)), widget.StyleSecondary))
+	case x.copied:
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.copied"), "", nil))
+	}
+	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
+	for _, p := range x.added() {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: i18n.JoinDots(p.person.Position, p.person.Unit), Compact: true}, nil))
+	}
+	list := widget.NewButton(i18n.T("desk.copy_list"), widget.Outlined, func() {
+		fyne.CurrentApp().Clipboard().SetContent(x.text())
+		x.copied = true
+		x.pages.host.Refresh()
+	}).WithIcon(icons.Copy)
+	list.SetEnabled(len(x.added()) > 0)
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, x.leave)
+	done.SetEnabled(!x.isBusy())
+	return pane.FormLayout(i18n.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
+}
+
+// text returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping leading zeros.
+func (x *rosterImport) text() string {
+	var b strings.Builder
+	for _, p := range x.added() {
+		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, deskui.FormatPIN(p.pin)}, "\t") + "\n")
+	}
+	return b.String()
+}
+
+// leave closes the page, asking first if it shows PINs that were not copied.
+func (x *rosterImport) leave() {
+	switch {
+	case x.isBusy():
+	case x.copied || len(x.added()) == 0:
+		x.pages.host.Back()
+	default:
+		x.pages.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), Help: i18n.T("desk.pin_once"), Yes: i18n.T("common.yes"), No: i18n.T("common.no")}, func() { x.pages.host.Back() })
+	}
+}

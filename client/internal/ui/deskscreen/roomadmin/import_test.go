@@ -1,0 +1,150 @@
+package roomadmin
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+const sampleTable = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị Mai\tTrưởng phòng\tSở Y tế\n2\tLê Thu Hà\tGiám đốc\tSở Tài chính\n\n3\tĐặng  Văn Ước\t\"Chuyên viên\nchính\"\t\n"
+
+// tableWithContacts has a new person, a known person with a new address, a known person without one, and an invalid
+// address.
+const tableWithContacts = "Họ và tên\tChức vụ\tĐơn vị\tThư điện tử\tĐiện thoại\nVũ Thị Mai\tTrưởng phòng\tSở Y tế\tmai.vu@hailam.gov.vn\t912 345 678\n" +
+	"Lê Thu Hà\tGiám đốc\tSở Tài chính\tha.le@hailam.gov.vn\t\nĐỗ Văn Hưng\tGiám đốc\tSở Xây dựng\nĐặng Văn Ước\tChuyên viên\t\tuoc@\n"
+
+func fillTable(b harness) { pasteEntry(b).SetText(sampleTable) }
+
+func pasteEntry(b harness) *fynewidget.Entry {
+	for _, e := range desktest.FindAll[*fynewidget.Entry](b.Canvas) {
+		if e.MultiLine {
+			return e
+		}
+	}
+	return nil
+}
+
+func TestParseTable(t *testing.T) {
+	show := func(rows []importRow) string {
+		var out []string
+		for _, r := range rows {
+			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorKey, "desk.paste_")))
+		}
+		return strings.Join(out, "; ")
+	}
+	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20}, {Name: "Màn hình", Screen: true, Order: 900}}
+	for pasted, want := range map[string]string{
+		"":          "",
+		sampleTable: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",
+		"Vũ Mai\tTrưởng phòng\tSở Y tế\t7\r\nAn\r\n": "Vũ Mai|Trưởng phòng|Sở Y tế|7|; An|||40|",
+		"3\tVũ Mai\tTrưởng phòng":                    "Vũ Mai|Trưởng phòng||3|",
+		"Đơn vị\tTên\nSở Y tế\tMai":                  "Mai||Sở Y tế|30|",
+		"An\tx\nAn\tx\nan\tX":                        "An|x||30|; An|x||40|known; an|X||50|known",
+		"\"Mai\tx\nAn":                               "\"Mai|x||30|; An|||40|",
+		"An\t\t\t-5\nBa\t\t\t9999999\nCa\t\t\tmười":  "An|||30|; Ba|||40|; Ca|||50|",
+		"\t\t\t\n \t":                                "",
+	} {
+		if got := show(parseTable(pasted, known)); got != want {
+			t.Errorf("%q:\n%s, want\n%s", pasted, got, want)
+		}
+	}
+	for pasted, want := range map[string]roster.Contact{
+		"Họ tên\tSố điện thoại\tE-mail\nAn\t912 345 678\tan@hailam.vn": {Mail: "an@hailam.vn", Phone: "0912345678"},
+		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                      {Mail: "an@hailam.vn", Phone: "0912345678"},
+		"An\tx\ty\t5\tghi chú":                                         {},
+	} {
+		if rows := parseTable(pasted, known); len(rows) != 1 || rows[0].contact != want || rows[0].errorKey != "" {
+			t.Errorf("%q: %+v", pasted, rows)
+		}
+	}
+	if rows := parseTable("Tên\tEmail\nAn\tan@", known); rows[0].errorKey != "desk.paste_contact" {
+		t.Errorf("an invalid address gives %+v", rows)
+	}
+	if rows := parseTable(strings.Repeat("An\n", 1000), nil); len(rows) != maxPastedRows {
+		t.Errorf("%d people", len(rows))
+	}
+	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), nil); len(rows) != 1 || rows[0].errorKey != "desk.paste_too_long" {
+		t.Errorf("a name that is too long: %+v", rows)
+	}
+}
+
+// Every row parsed without an error must be a valid person.
+func FuzzParseTable(f *testing.F) {
+	f.Add(sampleTable)
+	f.Add("\"a\t\"\"\nb\x00\t\xff")
+	f.Fuzz(func(t *testing.T, pasted string) {
+		for _, r := range parseTable(pasted, nil) {
+			p := r.person
+			if p.Name == "" || p.Order < 1 || p.Order > roster.MaxOrder {
+				t.Errorf("%+v", p)
+			}
+			if r.errorKey == "" && (!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
+				t.Errorf("%+v", p)
+			}
+		}
+	})
+}
+
+// People are added one at a time. A refusal pauses the import, which can be resumed. The PINs are shown once and can
+// be copied.
+func TestPastePeople(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.OpenRoster()
+		b.Press(i18n.T("desk.paste_people"))
+		fillTable(b)
+		if !b.ShowsText(i18n.T("desk.paste_known")) {
+			t.Error("the known person is not marked")
+		}
+		b.Press(i18n.N("desk.paste_add", 2))
+		b.WantCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
+		b.Host.Stack.Escape() // ignored while a request is pending
+		b.Fake.Pending[0]("")
+		b.Fake.Pending[1]("network")
+		if !b.ShowsText(i18n.Refusal("network")) {
+			t.Fatal("the refusal is not shown")
+		}
+		b.Press(i18n.T("desk.paste_go_on"))
+		b.Fake.Pending[2]("")
+		if len(b.Fake.Calls) != 3 || b.Fake.Calls[1] != b.Fake.Calls[2] {
+			t.Errorf("calls = %q", b.Fake.Calls)
+		}
+		b.Press(i18n.T("common.done"))
+		b.Press(i18n.T("common.no")) // the PINs were not copied yet
+		b.Press(i18n.T("desk.copy_list"))
+		list := fyne.CurrentApp().Clipboard().Content()
+		lines := strings.Split(strings.TrimSpace(list), "\n")
+		if len(lines) != 2 || !strings.HasPrefix(lines[0], "Vũ Thị Mai\tTrưởng phòng\tSở Y tế\t") || len(lines[1]) < len("Đặng Văn Ước\tChuyên viên chính\t\t123 456") {
+			t.Errorf("copied: %q", list)
+		}
+		b.Press(i18n.T("common.done"))
+		if b.Host.Stack.Depth() != 1 {
+			t.Errorf("%d pages", b.Host.Stack.Depth())
+		}
+	})
+}
+
+// People already on the roster get the table's contact details and keep those that it omits.
+func TestImportUpdatesContacts(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha@cu.vn", Phone: "0912345678"}}
+		b.UI.OpenRoster()
+		b.Press(i18n.T("desk.paste_people"))
+		pasteEntry(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
+		b.Press(i18n.N("desk.paste_reach", 1))
+		b.WantCalls("contact ha ha@hailam.vn|0912345678")
+		b.Fake.Pending[0]("")
+		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.N("desk.paste_reached", 1)) {
+			t.Errorf("%d pages, or the result is not shown", b.Host.Stack.Depth())
+		}
+	})
+}

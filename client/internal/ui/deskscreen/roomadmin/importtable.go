@@ -1,0 +1,168 @@
+package roomadmin
+
+import (
+	"encoding/csv"
+	"slices"
+	"strconv"
+	"strings"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
+)
+
+// Limits for a pasted table: the number of people imported and the number of bytes parsed.
+const (
+	maxPastedRows  = 500
+	maxPastedBytes = 1 << 20
+)
+
+// importRow is a parsed row of a pasted table.
+type importRow struct {
+	person  roster.Person // has an ID if already on the roster; then only the contact details are imported
+	contact roster.Contact
+	// errorKey is the i18n key of the reason why the row cannot be imported, or "".
+	errorKey string
+}
+
+// columnIndexes holds the column of each field in a table, or -1 if it is absent.
+type columnIndexes struct{ name, position, unit, order, mail, phone int }
+
+// columnByHeading maps header texts, folded by text.Fold, to their columns.
+var columnByHeading = map[string]func(*columnIndexes) *int{
+	"ho va ten": nameColumn, "ho ten": nameColumn, "ten": nameColumn, "name": nameColumn, "full name": nameColumn,
+	"chuc vu": positionColumn, "chuc danh": positionColumn, "position": positionColumn,
+	"don vi": unitColumn, "co quan": unitColumn, "co quan, don vi": unitColumn, "don vi cong tac": unitColumn, "phong ban": unitColumn, "unit": unitColumn,
+	"thu tu": orderColumn, "stt": orderColumn, "tt": orderColumn, "order": orderColumn, "no": orderColumn,
+	"thu dien tu": mailColumn, "dia chi thu dien tu": mailColumn, "email": mailColumn, "e-mail": mailColumn, "mail": mailColumn, "mail address": mailColumn,
+	"dien thoai": phoneColumn, "so dien thoai": phoneColumn, "di dong": phoneColumn, "sdt": phoneColumn, "phone": phoneColumn, "telephone": phoneColumn,
+}
+
+func nameColumn(c *columnIndexes) *int { return &c.name }
+
+func positionColumn(c *columnIndexes) *int { return &c.position }
+
+func unitColumn(c *columnIndexes) *int { return &c.unit }
+
+func orderColumn(c *columnIndexes) *int { return &c.order }
+
+func mailColumn(c *columnIndexes) *int { return &c.mail }
+
+func phoneColumn(c *columnIndexes) *int { return &c.phone }
+
+// parseTable parses people from tab-separated text copied from a spreadsheet. The first line may be a header. Without
+// one, the columns are name, position, unit, order, e-mail and phone; if the first cell is a number, order comes first
+// instead. People without an order are placed after the known ones, in table order.
+func parseTable(pasted string, known []device.PersonRow) []importRow {
+	rows := splitCells(pasted)
+	if len(rows) == 0 {
+		return nil
+	}
+	at, named := parseHeader(rows[0])
+	if named {
+		rows = rows[1:]
+	} else {
+		at = columnIndexes{0, 1, 2, 3, 4, 5}
+		if _, err := strconv.Atoi(cellAt(rows[0], 0)); err == nil {
+			at = columnIndexes{1, 2, 3, 0, 4, 5}
+		}
+	}
+	last := 0
+	for _, p := range known {
+		if !p.Screen {
+			last = max(last, p.Order)
+		}
+	}
+	var out []importRow
+	for _, row := range rows {
+		if len(out) == maxPastedRows {
+			break
+		}
+		if x, ok := parseRow(row, at, named); ok {
+			if x.person.Order == 0 {
+				x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
+			}
+			if x.errorKey == "" {
+				x.matchExisting(known, out)
+			}
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+// splitCells splits tab-separated text into cells. Text without tabs gives one cell per line.
+func splitCells(pasted string) [][]string {
+	if len(pasted) > maxPastedBytes {
+		pasted = pasted[:maxPastedBytes]
+	}
+	r := csv.NewReader(strings.NewReader(strings.ToValidUTF8(pasted, "")))
+	r.Comma, r.LazyQuotes, r.FieldsPerRecord = '\t', true, -1
+	rows, err := r.ReadAll()
+	if err != nil || strings.Count(pasted, `"`)%2 == 1 { // unbalanced quote: split each line separately
+		rows = nil
+		for line := range strings.Lines(strings.ToValidUTF8(pasted, "")) {
+			rows = append(rows, strings.Split(strings.TrimRight(line, "\r\n"), "\t"))
+		}
+	}
+	return rows
+}
+
+func cellAt(row []string, n int) string {
+	if n < 0 || n >= len(row) {
+		return ""
+	}
+	return strings.Join(strings.Fields(row[n]), " ")
+}
+
+func parseHeader(row []string) (columnIndexes, bool) {
+	at := columnIndexes{-1, -1, -1, -1, -1, -1}
+	for n := range row {
+		if of := columnByHeading[strings.Trim(text.Fold(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
+			*of(&at) = n
+		}
+	}
+	return at, at.name >= 0
+}
+
+// parseRow parses one row and returns false if it has no name. In a table without a header, invalid contact details
+// are ignored, because the column may hold something else.
+func parseRow(row []string, at columnIndexes, named bool) (importRow, bool) {
+	x := importRow{person: roster.Person{Kind: roster.KindPerson}}
+	valid := true
+	take := func(n, limit int) string {
+		line, ok := text.CleanLine(cellAt(row, n), 0, limit)
+		valid = valid && ok
+		if !ok {
+			return string([]rune(cellAt(row, n))[:min(40, len([]rune(cellAt(row, n))))])
+		}
+		return line
+	}
+	x.person.Name, x.person.Position, x.person.Unit = take(at.name, roster.MaxName), take(at.position, roster.MaxPosition), take(at.unit, roster.MaxUnit)
+	if n, err := strconv.Atoi(cellAt(row, at.order)); err == nil && n > 0 && n <= roster.MaxOrder {
+		x.person.Order = n
+	}
+	var err error
+	if x.contact, err = (roster.Contact{Mail: cellAt(row, at.mail), Phone: cellAt(row, at.phone)}).Normalize(); err != nil && named {
+		x.errorKey = "desk.paste_contact"
+	}
+	if !valid {
+		x.errorKey = "desk.paste_too_long"
+	}
+	return x, x.person.Name != ""
+}
+
+// matchExisting checks whether a person with the same name, position and unit is on the roster or earlier in the
+// table. Such a person is not added again, but a person on the roster gets the row's contact details.
+func (x *importRow) matchExisting(known []device.PersonRow, before []importRow) {
+	key := func(parts ...string) string { return text.Fold(strings.Join(parts, "\t")) }
+	me := key(x.person.Name, x.person.Position, x.person.Unit)
+	n := slices.IndexFunc(known, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })
+	twice := slices.ContainsFunc(before, func(q importRow) bool { return key(q.person.Name, q.person.Position, q.person.Unit) == me })
+	switch {
+	case n >= 0 && !twice && x.contact != roster.Contact{}:
+		x.person.ID, x.person.Order = known[n].ID, known[n].Order
+	case n >= 0 || twice:
+		x.errorKey = "desk.paste_known"
+	}
+}

@@ -1,0 +1,248 @@
+package roomadmin
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+)
+
+func listTitle(list roster.ListName) string { return i18n.T("lists." + string(list)) }
+
+func listSummary(v admin.PeopleView, list roster.ListName) string {
+	origin := i18n.T("lists.default")
+	if isCustomised(v, list) {
+		origin = i18n.T("lists.own")
+	}
+	return i18n.JoinDots(i18n.N("lists.count", len(v.Entries(list))), origin)
+}
+
+// isCustomised reports whether the room has replaced the built-in entries of a list.
+func isCustomised(v admin.PeopleView, list roster.ListName) bool {
+	_, ok := v.Lists[list]
+	return ok
+}
+
+// OpenLists shows the room's suggestion lists.
+func (rp *Pages) OpenLists() {
+	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.Lists, v.CanEdit}, true }, func() fyne.CanvasObject {
+		v := rp.roster()
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
+		for _, list := range roster.ListNames() {
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: listTitle(list), Subtitle: listSummary(v, list), Chevron: true},
+				func() { rp.openList(list) }))
+		}
+		return pane.FormLayout(i18n.T("lists.title"), rp.host.Back, nil, objects...)
+	})
+}
+
+// openList shows the entries of a list. An entry opens for editing and can be moved by its grip or with Alt and the
+// arrow keys.
+func (rp *Pages) openList(list roster.ListName) {
+	rows := sortable.NewList(rp.host.Lifecycle, nil)
+	rows.OnTap = func(entry string) { rp.editEntry(list, entry) }
+	rows.OnMove = func(entry string, to sortable.Target) { rp.moveEntry(list, entry, to.Before, rp.history.showRefusal) }
+	rp.pushModel(func() (any, bool) {
+		v := rp.roster()
+		entries, own := v.Entries(list), isCustomised(v, list)
+		cards := make([]sortable.Row, len(entries))
+		for n, e := range entries {
+			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.Number(n + 1)}, Title: e, Chevron: v.CanEdit, Compact: true}}
+		}
+		rows.SetRows(cards, v.CanEdit && len(entries) > 1, true)
+		return []any{len(entries), own, v.CanEdit, rp.history.state()}, true
+	}, func() fyne.CanvasObject {
+		v := rp.roster()
+		entries, own := v.Entries(list), isCustomised(v, list)
+		objects := []fyne.CanvasObject{widget.NewText(listSummary(v, list), widget.StyleSecondary)}
+		if v.CanEdit {
+			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.Filled, func() { rp.addEntries(list) }).WithIcon(icons.Plus)}
+			if own {
+				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.Outlined, func() { rp.resetList(list) }).WithIcon(icons.List))
+			}
+			objects = append(objects, widget.Flow(theme.Gap, append(buttons, rp.history.buttons()...)...))
+		}
+		if len(entries) == 0 {
+			objects = append(objects, widget.EmptyState(icons.List, i18n.T("lists.none"), "", nil))
+		}
+		return pane.FormLayout(listTitle(list), rp.host.Back, nil, append(objects, rows)...)
+	})
+}
+
+// resetList restores the default entries after a confirmation. It can be undone.
+func (rp *Pages) resetList(list roster.ListName) {
+	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", listTitle(list)), Help: i18n.T("lists.back_help"), Yes: i18n.T("lists.back"), No: i18n.T("common.cancel"), Destructive: true}, func() {
+		before := slices.Clone(rp.roster().Entries(list))
+		reset := func(done func(string)) { rp.services.RoomAdmin.ResetList(list, done) }
+		rp.runStep(&undoStep{description: i18n.T("lists.did_back", listTitle(list)), redo: reset,
+			undo: func(done func(string)) { rp.services.RoomAdmin.SetList(list, before, done) }}, rp.history.showRefusal)
+	})
+}
+
+// runStep runs a step and records it once the server confirms. onResult receives the refusal code on the main
+// goroutine.
+func (rp *Pages) runStep(step *undoStep, onResult func(code string)) {
+	step.redo(rp.host.Lifecycle.Callback(func(code string) {
+		if code == "" {
+			rp.history.record(step)
+		}
+		onResult(code)
+		rp.host.Refresh()
+	}))
+}
+
+// changeList runs an undoable step that transforms a list. Both transforms apply to the current entries, so other
+// users' changes are preserved.
+func (rp *Pages) changeList(list roster.ListName, description string, there, back func(entries []string) []string, onResult func(code string)) {
+	set := func(change func([]string) []string) func(func(string)) {
+		return func(done func(string)) {
+			rp.services.RoomAdmin.SetList(list, change(slices.Clone(rp.roster().Entries(list))), done)
+		}
+	}
+	rp.runStep(&undoStep{description: description, redo: set(there), undo: set(back)}, onResult)
+}
+
+// addEntries opens the form that adds entries to a list, one per line. Semicolons also separate entries, for
+// single-line fields.
+func (rp *Pages) addEntries(list roster.ListName) {
+	f := form.New(rp.host, "words", string(list))
+	area := input.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
+	area.OnSubmitted = func(string) { f.Submit() }
+	area.OnCancelled = f.Leave
+	f.TextArea, f.ExtraState = area, func() any { return area.Text() }
+	f.Save = func() string {
+		known := rp.roster().Entries(list)
+		var added []string
+		for e := range strings.FieldsFuncSeq(area.Text(), func(r rune) bool { return r == '\n' || r == ';' }) {
+			if e = strings.TrimSpace(e); e != "" && !slices.Contains(known, e) && !slices.Contains(added, e) {
+				added = append(added, e)
+			}
+		}
+		f.SetBusy(true)
+		rp.changeList(list, i18n.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
+			func(entries []string) []string {
+				return slices.DeleteFunc(entries, func(e string) bool { return slices.Contains(added, e) })
+			}, rp.closeOnSuccess(f))
+		return ""
+	}
+	f.Open(listTitle(list), i18n.T("common.add"), area, widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
+}
+
+// closeOnSuccess returns a callback that closes the form on success and shows a refusal otherwise.
+func (rp *Pages) closeOnSuccess(f *form.Form) func(code string) {
+	return func(code string) {
+		f.SetBusy(false)
+		if code != "" {
+			f.ShowRefusal(code)
+			return
+		}
+		f.Close()
+	}
+}
+
+// editEntry opens the autosaving form of an entry, with buttons to move or remove it. The entry is identified by its
+// text, because the list may change meanwhile.
+func (rp *Pages) editEntry(list roster.ListName, entry string) {
+	f := form.New(rp.host, "word", string(list), entry)
+	line := f.AddInput(i18n.T("lists.entry"), "", entry, true, roster.MaxEntry)
+	e := &formEdit[string]{pages: rp, base: entry, describe: func() string { return i18n.T("lists.did_change", line.Value()) },
+		merge: func(now, from, to string, ifUnchanged bool) string {
+			form.MergeField(&now, from, to, ifUnchanged)
+			return now
+		}}
+	have := entry // the entry's saved text
+	e.current = func() (string, bool) { return have, slices.Contains(rp.roster().Entries(list), have) }
+	e.set = func(want string, done func(string)) {
+		entries := slices.Clone(rp.roster().Entries(list))
+		entries[slices.Index(entries, have)] = want
+		rp.services.RoomAdmin.SetList(list, entries, func(code string) {
+			rp.host.Lifecycle.Post(func() {
+				if code == "" {
+					have = want
+				}
+				done(code)
+			})
+		})
+	}
+	line.Validate = func(text string) string {
+		if text != have && slices.Contains(rp.roster().Entries(list), text) {
+			return i18n.T("lists.twice")
+		}
+		return ""
+	}
+	f.AutosaveAsync = func(done func(string)) bool { return e.send(line.ValueOr(e.base), done) }
+	f.Open(listTitle(list), i18n.T("common.done"), line.Field, rp.entryButtons(list, f, func() string { return have }))
+}
+
+// entryButtons returns the buttons that move or remove an entry. They take effect immediately.
+func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, have func() string) fyne.CanvasObject {
+	move := func(to func(at, last int) int) func() {
+		return func() {
+			rest := slices.Clone(rp.roster().Entries(list))
+			at := slices.Index(rest, have())
+			if at < 0 {
+				f.Close() // someone else removed it
+				return
+			}
+			rest = slices.Delete(rest, at, at+1)
+			before := ""
+			if n := min(max(to(at, len(rest)), 0), len(rest)); n < len(rest) {
+				before = rest[n]
+			}
+			rp.moveEntry(list, have(), before, f.ShowRefusal)
+		}
+	}
+	remove := func() {
+		entry := have()
+		at := slices.Index(rp.roster().Entries(list), entry)
+		if at < 0 {
+			f.Close()
+			return
+		}
+		rp.changeList(list, i18n.T("lists.did_remove", entry), func(entries []string) []string {
+			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
+		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeOnSuccess(f))
+	}
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.Outlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
+		widget.NewButton(i18n.T("lists.down"), widget.Outlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
+		widget.NewButton(i18n.T("lists.first"), widget.Outlined, move(func(int, int) int { return 0 })),
+		widget.NewButton(i18n.T("common.remove"), widget.Danger, remove).WithIcon(icons.Trash2))
+}
+
+// moveEntry moves an entry before another one, or to the end if before is "".
+func (rp *Pages) moveEntry(list roster.ListName, entry, before string, onResult func(code string)) {
+	was := ""
+	if entries := rp.roster().Entries(list); slices.Contains(entries, entry) {
+		if at := slices.Index(entries, entry) + 1; at < len(entries) {
+			was = entries[at]
+		}
+	}
+	if was == before {
+		return
+	}
+	put := func(before string) func([]string) []string {
+		return func(entries []string) []string {
+			at := slices.Index(entries, entry)
+			if at < 0 {
+				return entries
+			}
+			entries = slices.Delete(entries, at, at+1)
+			if to := slices.Index(entries, before); to >= 0 {
+				return slices.Insert(entries, to, entry)
+			}
+			return append(entries, entry)
+		}
+	}
+	rp.changeList(list, i18n.T("lists.did_move", entry), put(before), put(was), onResult)
+}

@@ -1,0 +1,113 @@
+package roomadmin
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// lostDevicePage lets the secretary report one of a person's devices as lost.
+type lostDevicePage struct {
+	pages  *Pages
+	person meeting.PersonID
+	part   *pane.Component
+
+	devices       []protocol.SignedInDevice
+	responseCount int
+	pending       bool
+	refusalCode   string
+}
+
+func (rp *Pages) openLostDevice(who meeting.PersonID) {
+	l := &lostDevicePage{pages: rp, person: who, part: pane.NewFillComponent()}
+	l.fetch()
+	l.refresh()
+	rp.host.Stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
+}
+
+// fetch loads the devices on which the person is signed in.
+func (l *lostDevicePage) fetch() {
+	l.pending, l.refusalCode = true, ""
+	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, code string) {
+		l.pages.host.Lifecycle.Post(func() {
+			l.pending, l.refusalCode = false, code
+			l.responseCount++
+			if code == "" {
+				l.devices = found
+			}
+			l.pages.host.Stack.Refresh()
+		})
+	})
+}
+
+func (l *lostDevicePage) refresh() bool {
+	p, exists := l.pages.roster().Person(l.person)
+	if exists {
+		l.part.Show([]any{p.Name, l.responseCount, l.pending, l.refusalCode, i18n.Current()}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
+			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.rows(p.Name)...)...)
+		})
+	}
+	return exists
+}
+
+func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
+	for _, d := range l.devices {
+		out = append(out, l.row(name, d))
+	}
+	switch {
+	case l.refusalCode != "":
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.fetch(); l.refresh() }))
+	case l.pending:
+		out = append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+	case len(l.devices) == 0:
+		out = append(out, widget.NewText(i18n.T("lost.none"), widget.StyleSecondary))
+	}
+	return out
+}
+
+// row builds the card of one device. The current device and devices already reported cannot be tapped.
+func (l *lostDevicePage) row(name string, d protocol.SignedInDevice) fyne.CanvasObject {
+	title := d.Device.Name
+	if title == "" {
+		title = i18n.T("lost.unnamed")
+	}
+	since := d.Since.In(workday.Zone)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", i18n.Clock(since), i18n.Date(since))}
+	switch {
+	case d.Current:
+		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))
+		return widget.NewCard(data, nil)
+	case d.Wipe == protocol.WipeAll:
+		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.reported"))
+		return widget.NewCard(data, nil)
+	case d.Wipe != "":
+		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.signed_out"))
+	}
+	data.Chevron = true
+	return widget.NewCard(data, func() {
+		l.pages.host.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), Help: i18n.T("lost.ask_help", name), Yes: i18n.T("lost.report"), No: i18n.T("common.cancel"), Destructive: true},
+			func() { l.reportLost(d.ID) })
+	})
+}
+
+func (l *lostDevicePage) reportLost(device string) {
+	l.pending = true
+	l.refresh()
+	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, device, func(code string) {
+		l.pages.host.Lifecycle.Post(func() {
+			if code == "" || code == protocol.CodeNotFound { // not found: the device has signed out meanwhile
+				l.fetch()
+			} else {
+				l.pending, l.refusalCode = false, code
+			}
+			l.pages.host.Stack.Refresh()
+		})
+	})
+}

@@ -1,0 +1,62 @@
+package roomadmin
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/protocol"
+)
+
+// Reporting needs a confirmation that explains the consequences. The current device and devices already reported
+// cannot be reported.
+func TestLostDeviceIsReported(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		showDevices(b)
+		for _, title := range []string{"vp-may-03", "Máy tính bảng 3"} {
+			b.TapCard(title)
+			if b.ShowsText(i18n.T("lost.ask", title)) {
+				t.Errorf("%s can be reported", title)
+			}
+		}
+		b.TapCard("Máy tính bảng 12")
+		if !b.ShowsText(i18n.T("lost.ask_help", "Lê Thu Hà")) {
+			t.Error("the confirmation does not explain the consequences")
+		}
+		b.Press(i18n.T("lost.report"))
+		b.Fake.PersonDevices[1].Wipe = protocol.WipeAll
+		b.Fake.Pending[0]("")
+		b.WantCalls("devices of ha", "lost ha c", "devices of ha")
+		b.TapCard("Máy tính bảng 12")
+		if b.ShowsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
+			t.Error("it can be reported again")
+		}
+	})
+}
+
+func TestAdmissionCodeIsShown(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.openPerson("ha")
+		b.Press(i18n.T("desk.admit"))
+		b.Fake.Pending[len(b.Fake.Pending)-1]("")
+		synctest.Wait()
+		if !b.ShowsText(deskui.FormatPIN("480263917")) {
+			t.Error("the code is not shown")
+		}
+	})
+}
+
+// showDevices shows one device of each kind.
+func showDevices(b harness) {
+	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
+	b.Fake.PersonDevices = []protocol.SignedInDevice{
+		{ID: "d", Device: protocol.Device{Name: "vp-may-03"}, Since: at, Current: true},
+		{ID: "c", Device: protocol.Device{Name: "Máy tính bảng 12"}, Since: at.Add(-time.Hour)},
+		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeSynced},
+		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeAll},
+	}
+	b.UI.openLostDevice("ha")
+}

@@ -1,0 +1,61 @@
+// Package roomadmin has the pages that administer a room: its roster, PINs and lost devices, the import of people from a
+// spreadsheet, and the suggestion lists. Pages is the main type.
+package roomadmin
+
+import (
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/signins"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Services holds the feature services that the package uses.
+type Services struct {
+	Agenda    Agenda
+	RoomAdmin RoomAdmin
+}
+
+// Agenda is implemented by agenda.AgendaService.
+type Agenda interface{ Meetings() agenda.MeetingsView }
+
+// RoomAdmin is implemented by admin.RoomAdminService.
+type RoomAdmin interface {
+	signins.Service
+	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
+	SetContact(person meeting.PersonID, to roster.Contact, done func(code string))
+	AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) meeting.PersonID
+	// FindPeople searches the people of all rooms. The code protocol.CodeNotFound means that there are no other rooms.
+	FindPeople(query string, done func(found []protocol.DirectoryPerson, code string))
+	SetPerson(p roster.Person, done func(code string))
+	RemovePerson(id meeting.PersonID, done func(code string))
+	SetPIN(id meeting.PersonID, old, pin string, done func(code string))
+	SetRoomName(name string, done func(code string))
+	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.PINBatch))
+	PrintPINs(p admin.PINBatch, onProgress func(admin.PINBatch))
+	SetList(list roster.ListName, entries []string, done func(code string))
+	ResetList(list roster.ListName, done func(code string))
+	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string))
+	Admit(person meeting.PersonID, done func(admission protocol.Admission, code string))
+	ReportDeviceLost(person meeting.PersonID, device string, done func(code string))
+}
+
+// Pages opens the room's pages. Changes made on them share one undo history. Use it only on the main goroutine.
+type Pages struct {
+	host     *pane.Host
+	services Services
+	history  undoHistory
+	// contacts holds the contact details of the roster. It is nil until they are loaded.
+	contacts map[meeting.PersonID]roster.Contact
+	// singleRoom is set if there are no other rooms from which to suggest people.
+	singleRoom bool
+}
+
+// New creates the pages.
+func New(host *pane.Host, services Services) *Pages {
+	return &Pages{host: host, services: services, history: undoHistory{host: host}}
+}
+
+func (rp *Pages) roster() admin.PeopleView { return rp.services.RoomAdmin.People() }

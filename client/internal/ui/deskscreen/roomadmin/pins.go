@@ -1,0 +1,121 @@
+package roomadmin
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+)
+
+// openPINReset lets the user select the people who get new PINs on printed handouts.
+func (rp *Pages) openPINReset() {
+	me := rp.services.Agenda.Meetings().Me.ID
+	var people []device.PersonRow
+	for _, p := range rp.roster().People {
+		if p.ID != me { // users change their own PIN in the settings
+			people = append(people, p)
+		}
+	}
+	p := deskui.NewPersonPicker(people, nil)
+	p.Multiple = true
+	give := widget.NewButton(i18n.T("pins.choose"), widget.Filled, nil)
+	give.SetEnabled(false)
+	give.OnTapped = func() {
+		who := p.SelectedIDs()
+		rp.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(who)), Help: i18n.T("pins.ask_help"), Yes: i18n.T("pins.give"), No: i18n.T("common.cancel"), Destructive: true},
+			func() {
+				rp.host.Back()
+				rp.resetPINs(who)
+			})
+	}
+	p.OnChange = func(n int) {
+		give.SetLabel(i18n.N("pins.give_to", n))
+		if n == 0 {
+			give.SetLabel(i18n.T("pins.choose"))
+		}
+		give.SetEnabled(n > 0)
+	}
+	all := widget.NewButton(i18n.T("pins.all"), widget.Outlined, func() { p.ToggleAll(i18n.T("desk.roster_empty")) })
+	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
+	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
+}
+
+// resetPINs sets new PINs and shows the progress. It warns if the user leaves before saving the handouts.
+func (rp *Pages) resetPINs(who []meeting.PersonID) {
+	at := admin.PINBatch{Total: len(who)}
+	saved, failed := false, ""
+	var save func()
+	onProgress := func(p admin.PINBatch) {
+		rp.host.Lifecycle.Post(func() {
+			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Save != nil
+			at = p
+			rp.host.Stack.Refresh()
+			if ready {
+				save() // the user asked for the handouts, so open the save dialog at once
+			}
+		})
+	}
+	part := pane.NewFillComponent()
+	leave := func() {
+		if at.Finished && (saved || at.Done == 0) {
+			rp.host.Back()
+			return
+		}
+		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), Help: i18n.T("pins.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
+	}
+	save = func() {
+		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.Callback(func(code string) {
+			saved, failed = saved || code == "", code
+			rp.host.Stack.Refresh()
+		}))
+	}
+	build := func() fyne.CanvasObject {
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
+		if len(at.Failed) > 0 {
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.Failed), rp.joinNames(at.Failed), i18n.Refusal(at.Code)), "", nil))
+		}
+		var footer fyne.CanvasObject
+		switch {
+		case !at.Finished:
+			objects = append(objects, widget.NewText(i18n.T("pins.wait"), widget.StyleSecondary))
+		case at.HandoutPDF != nil && rp.host.Save != nil:
+			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
+		case at.Done > 0:
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.Code), "", nil))
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { rp.services.RoomAdmin.PrintPINs(at, onProgress) }).WithHeight(widget.HeightLarge))
+		}
+		switch {
+		case failed != "":
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(failed), "", nil))
+		case saved:
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
+		}
+		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
+	}
+	refresh := func() bool {
+		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, i18n.Current()}, build)
+		return true
+	}
+	refresh()
+	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh})
+	rp.services.RoomAdmin.SetPINs(who, deskui.GeneratePIN, onProgress)
+}
+
+// joinNames returns the names of the given people, separated by commas.
+func (rp *Pages) joinNames(who []meeting.PersonID) string {
+	out := ""
+	for _, id := range who {
+		if p, ok := rp.roster().Person(id); ok {
+			out = i18n.Join(", ", out, p.Name)
+		}
+	}
+	return out
+}

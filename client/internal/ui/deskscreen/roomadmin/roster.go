@@ -1,0 +1,263 @@
+package roomadmin
+
+import (
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/deskscreen/signins"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// OpenRoster opens the page that lists the room's people.
+func (rp *Pages) OpenRoster() {
+	find := input.NewTextField("", i18n.T("desk.find_name"))
+	find.OnCancelled = func() { rp.host.Back() }
+	list := pane.NewComponent()
+	part := pane.NewFillComponent()
+	order := input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
+	refresh := func() bool {
+		v := rp.roster()
+		link := agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
+		v.Status = agenda.Status{}
+		if order.Selected() == 1 {
+			v.People = sortByGivenName(v.People)
+		}
+		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return rp.buildRosterList(v, find.Text()) })
+		whole := part.Show([]any{v.Room, v.CanEdit, link, rp.history.state()}, func() fyne.CanvasObject {
+			return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(link)...), rp.buildRosterHeader(v), find, order, list.Object())
+		})
+		if built && !whole {
+			part.Object().Refresh()
+		}
+		return true
+	}
+	find.OnChanged = func(string) { refresh() }
+	order.OnSelected = func(int) { refresh() }
+	rp.pushPage(part.Object(), refresh)
+}
+
+func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(v.Room, widget.StyleHeading)}
+	if v.CanEdit {
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.Filled, rp.addToRoster).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, rp.openPastePeople).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("pins.title"), widget.Outlined, rp.openPINReset).WithIcon(icons.KeyRound),
+			widget.NewButton(i18n.T("desk.name_room"), widget.Outlined, rp.editRoomName).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("sign_ins.title"), widget.Outlined, func() { signins.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
+		objects = append(objects, widget.Flow(theme.Gap, append(buttons, rp.history.buttons()...)...))
+	}
+	return widget.Column(theme.Gap, objects...)
+}
+
+func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasObject {
+	found := deskui.SearchPeople(v.People, query)
+	var objects []fyne.CanvasObject
+	for _, p := range found[:min(len(found), deskui.MaxListRows)] {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), Chevron: v.CanEdit}
+		if p.Screen {
+			data.Badge.Icon = icons.Monitor
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("role.projector"), widget.ChipNeutral))
+		}
+		if p.Desk {
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.room_secretary"), widget.ChipAccent))
+		}
+		var open func()
+		if v.CanEdit {
+			open = func() { rp.openPerson(p.ID) }
+		}
+		objects = append(objects, widget.NewCard(data, open))
+	}
+	switch {
+	case len(v.People) == 0:
+		objects = append(objects, widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil))
+	case len(found) == 0:
+		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
+	case len(found) > deskui.MaxListRows:
+		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-deskui.MaxListRows)), widget.StyleSecondary))
+	}
+	return widget.Column(8, objects...)
+}
+
+// openPerson shows the details and actions of a person on the roster.
+func (rp *Pages) openPerson(id meeting.PersonID) {
+	failure := pane.NewComponent()
+	rp.fetchContacts(func(string) {})
+	rp.pushModel(func() (any, bool) { p, ok := rp.roster().Person(id); return []any{p, rp.contacts[id]}, ok }, func() fyne.CanvasObject {
+		p, _ := rp.roster().Person(id)
+		onResult := func(then func()) func(string) {
+			return rp.host.Lifecycle.Callback(func(code string) {
+				failure.Show(code, func() fyne.CanvasObject {
+					if code == "" {
+						return nil
+					}
+					return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
+				})
+				if code == "" {
+					then()
+				}
+				rp.host.Stack.Object().Refresh()
+				rp.host.Refresh()
+			})
+		}
+		remove := func() { rp.services.RoomAdmin.RemovePerson(id, onResult(func() {})) }
+		reset := func() {
+			pin := deskui.GeneratePIN()
+			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
+		}
+		admit := func() {
+			rp.services.RoomAdmin.Admit(id, func(a protocol.Admission, code string) { onResult(func() { rp.showAdmission(p.Name, a.Code) })(code) })
+		}
+		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinDots(p.Position, p.Unit), i18n.JoinDots(rp.contacts[id].Mail, rp.contacts[id].Phone)), widget.StyleSecondary),
+			failure.Object(),
+			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("desk.choose_pin"), widget.Outlined, func() { rp.openPINForm(p) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("desk.admit"), widget.Outlined, admit).WithIcon(icons.UserCheck), widget.NewText(i18n.T("desk.admit_help"), widget.StyleSecondary),
+			widget.NewButton(i18n.T("lost.title"), widget.Outlined, func() { rp.openLostDevice(p.ID) }).WithIcon(icons.Lock),
+			widget.NewButton(i18n.T("desk.remove_person"), widget.Danger, func() {
+				rp.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), Help: i18n.T("desk.remove_person_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true}, remove)
+			}).WithIcon(icons.Trash2))
+	})
+}
+
+// personFields holds the form fields of a person on the roster.
+type personFields struct {
+	form                          *form.Form
+	name, position, unit          *form.Input
+	order                         *form.Input
+	kind, adminRight              *form.OptionGroup
+	mail, phone                   *form.Input
+	contactSection, rightsSection *fyne.Container
+}
+
+func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
+	f := form.New(rp.host, "person", string(p.ID))
+	x := &personFields{form: f,
+		name:     f.AddInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName),
+		position: f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
+		unit:     f.AddInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
+		order:    f.AddInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), orderText(p.Order), false, 8),
+	}
+	x.order.Validate = func(text string) string {
+		if n, err := strconv.Atoi(text); err != nil || n < 0 || n > roster.MaxOrder {
+			return i18n.T("desk.order_bad")
+		}
+		return ""
+	}
+	people := rp.roster().People
+	f.Suggest(x.position, deskui.RankByUsage(people, deskui.PositionOf, rp.roster().Entries(roster.ListPositions)))
+	f.Suggest(x.unit, deskui.RankByUsage(people, deskui.UnitOf, rp.roster().Entries(roster.ListUnits)))
+	x.kind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.Screen])
+	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.Desk])
+	x.rightsSection = widget.Column(theme.Gap, x.adminRight.Object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))
+	x.mail, x.phone = deskui.AddContactInputs(f, rp.contacts[p.ID])
+	x.contactSection = widget.Column(theme.Gap, x.mail.Field, x.phone.Field)
+	x.updateVisibility(p.ID == "" || rp.contacts != nil)
+	x.kind.OnChange = func() {
+		x.updateVisibility(p.ID == "" || rp.contacts != nil)
+		f.Refresh()
+		f.ScheduleAutosave()
+	}
+	x.adminRight.OnChange = f.ScheduleAutosave
+	f.ExtraState = func() any { return []any{x.kind.Index(), x.adminRight.Index()} }
+	return x
+}
+
+// updateVisibility hides the rights and contact fields for a projector account, and the contact fields while they are
+// not loaded. It reports whether anything changed.
+func (x *personFields) updateVisibility(known bool) (changed bool) {
+	screen := x.kind.Index() == 1
+	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !known)
+	x.rightsSection.Hidden, x.contactSection.Hidden = screen, screen || !known
+	return changed
+}
+
+func (x *personFields) objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.order.Field, x.contactSection, x.kind.Object(i18n.T("desk.account")), x.rightsSection}
+}
+
+func (x *personFields) read(id meeting.PersonID) roster.Person {
+	order, _ := strconv.Atoi(x.order.Value())
+	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order, Admin: x.adminRight.Index() >= 0}
+	if x.kind.Index() == 1 {
+		p.Kind, p.Admin = roster.KindProjector, false
+	}
+	return p
+}
+
+func orderText(order int) string {
+	if order <= 0 {
+		return ""
+	}
+	return strconv.Itoa(order)
+}
+
+// personOf converts a list row to a roster.Person.
+func personOf(p device.PersonRow) roster.Person {
+	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Admin: p.Desk}
+	if p.Screen {
+		out.Kind, out.Admin = roster.KindProjector, false
+	}
+	return out
+}
+
+func (rp *Pages) addToRoster() {
+	x := newPersonFields(rp, device.PersonRow{})
+	rp.suggestDirectoryPeople(x)
+	pin := x.form.AddPINInput(deskui.GeneratePIN())
+	x.form.Save = func() string {
+		p, code := x.read(""), pin.Value()
+		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.Callback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		return ""
+	}
+	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
+}
+
+func (rp *Pages) openPINForm(p device.PersonRow) {
+	f := form.New(rp.host, "pin", string(p.ID))
+	pin := f.AddPINInput(deskui.GeneratePIN())
+	f.Save = func() string {
+		code := pin.Value()
+		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.Callback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		return ""
+	}
+	f.Open(i18n.T("desk.new_pin"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.Field, widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary))
+}
+
+func (rp *Pages) showAdmission(name, code string) {
+	deskui.ShowSecret(rp.host, i18n.T("desk.admit"), i18n.T("desk.admit_of", name), code, i18n.T("desk.admit_steps"))
+}
+
+// editRoomName opens the autosaving form for the room's name.
+func (rp *Pages) editRoomName() {
+	f := form.New(rp.host, "room")
+	now := func() (string, bool) { return rp.roster().Room, true }
+	name, _ := now()
+	line := f.AddInput(i18n.T("desk.room_name"), "", name, true, roster.MaxName)
+	e := &formEdit[string]{pages: rp, base: name, current: now, set: rp.services.RoomAdmin.SetRoomName, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
+		merge: func(now, from, to string, ifUnchanged bool) string {
+			form.MergeField(&now, from, to, ifUnchanged)
+			return now
+		}}
+	f.AutosaveAsync = func(done func(string)) bool { return e.send(line.ValueOr(e.base), done) }
+	f.OnModelChange = func() {
+		now, _ := e.current()
+		line.ApplyRemote(e.base, now)
+		e.base = now
+	}
+	f.Open(i18n.T("desk.name_room"), i18n.T("common.done"), line.Field)
+}

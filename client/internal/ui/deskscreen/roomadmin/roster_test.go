@@ -1,0 +1,200 @@
+package roomadmin
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+// Contact details are shown in the form, autosaved and can be undone.
+func TestPersonFormEditsContactDetails(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"hung": {Mail: "hung@hailam.vn", Phone: "0912345678"}}
+		b.UI.OpenRoster()
+		b.TapCard("Đỗ Văn Hưng")
+		if !b.ShowsText("hung@hailam.vn") {
+			t.Error("the person's page does not show the contact details")
+		}
+		b.Press(i18n.T("common.edit"))
+		b.Field(5).SetText("0987 654 321")
+		b.Press(i18n.T("common.done"))
+		b.Fake.Pending[0]("")
+		b.Host.Stack.Top().Undo()
+		b.Fake.Pending[1]("")
+		b.WantCalls("contact hung hung@hailam.vn|0987654321", "contact hung hung@hailam.vn|0912345678")
+	})
+}
+
+func TestUnloadedContactIsNotOverwritten(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Fake.Code = "network"
+		b.UI.OpenRoster()
+		b.TapCard("Đỗ Văn Hưng")
+		b.Press(i18n.T("common.edit"))
+		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 4 {
+			t.Errorf("%d fields", n)
+		}
+		b.Field(1).SetText("Phó Giám đốc")
+		b.Press(i18n.T("common.done"))
+		b.Fake.Pending[0]("")
+		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
+	})
+}
+
+// Input typed during a request is sent after it, the form closes once everything is saved, and it is all undone as one
+// step.
+func TestRosterFormAutosaves(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.OpenRoster()
+		b.TapCard("Đỗ Văn Hưng")
+		b.Press(i18n.T("common.edit"))
+		b.Field(1).SetText("Phó Giám đốc")
+		desktest.AdvanceTime(2 * form.AutosaveDelay)
+		b.Field(1).SetText("Quyền Giám đốc")
+		desktest.AdvanceTime(2 * form.AutosaveDelay)
+		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
+		b.Press(i18n.T("common.done"))
+		b.Fake.Pending[0]("")
+		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", "set person hung Đỗ Văn Hưng|Quyền Giám đốc|60|false")
+		if b.Host.Stack.Depth() != 3 {
+			t.Fatal("the form closed before it was saved")
+		}
+		b.Fake.Pending[1]("")
+		if b.Host.Stack.Depth() != 2 {
+			t.Fatal("the form is still open")
+		}
+		b.Press(i18n.T("common.undo")) // the button in the footer notice
+		b.Fake.Pending[2]("")
+		if p, _ := b.Fake.Roster.Person("hung"); p.Position != "Giám đốc" {
+			t.Errorf("undo restored %q", p.Position)
+		}
+	})
+}
+
+// Also checks that a lost connection does not discard input without confirmation.
+func TestConcurrentRosterEdits(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.openPerson("hung")
+		p, _ := b.Fake.Roster.Person("hung")
+		b.UI.editPerson(p)
+		b.Field(1).SetText("Phó Giám đốc")
+		for n, q := range b.Fake.Roster.People {
+			if q.ID == "hung" {
+				b.Fake.Roster.People[n].Order = 7
+			}
+		}
+		b.Host.Refresh()
+		if got := b.Field(3).Text(); got != "7" {
+			t.Errorf("the remote change is not shown: %q", got)
+		}
+		b.Press(i18n.T("common.done"))
+		b.Fake.Pending[0]("network")
+		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("network")) {
+			t.Fatal("the failed save is not shown")
+		}
+		b.Host.Stack.Escape()
+		b.Fake.Pending[1]("network")
+		if b.Canvas.Overlays().Top() == nil {
+			t.Error("unsaved input was discarded without confirmation")
+		}
+		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false", "set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false")
+	})
+}
+
+func TestRoster(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.OpenRoster()
+		b.Press(i18n.T("desk.add_person"))
+		b.Field(0).SetText("Vũ Thị Mai")
+		b.Field(1).SetText("Giám đốc")
+		b.Field(3).SetText("70")
+		b.Field(6).SetText("12345")
+		b.Press(i18n.T("common.add"))
+		b.WantCalls() // the PIN is too short
+		b.Field(6).SetText("482913")
+		b.Press(i18n.T("common.add"))
+		b.WantCalls("add person Vũ Thị Mai|Giám đốc||70|false|person PIN 6 digits")
+		b.Press(i18n.T("common.add")) // the request is pending, so nothing is sent twice
+		if len(b.Fake.Calls) != 1 {
+			t.Fatal("sent twice")
+		}
+		b.Fake.Pending[0]("weak_pin")
+		if b.Field(0).Text() != "Vũ Thị Mai" || !b.ShowsText(i18n.Refusal("weak_pin")) {
+			t.Fatal("the refusal is not shown, or the input was lost")
+		}
+		b.Press(i18n.T("common.add"))
+		b.Fake.Pending[1]("")
+		if !b.ShowsText("482 913") {
+			t.Error("the new PIN is not shown")
+		}
+	})
+}
+
+func TestEditRosterPerson(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.OpenRoster()
+		b.Field(0).SetText("do van hung")
+		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n != 1 {
+			t.Fatalf("%d people found", n)
+		}
+		b.TapCard("Đỗ Văn Hưng")
+		b.Press(i18n.T("common.edit"))
+		b.Field(1).SetText("Phó Giám đốc")
+		b.Press(i18n.T("common.done"))
+		b.Fake.Pending[0]("")
+		b.Press(i18n.T("desk.choose_pin"))
+		b.Field(0).SetText("730 281")
+		b.Press(i18n.T("common.save"))
+		b.Field(0).SetText("730281")
+		b.Press(i18n.T("common.save"))
+		b.Fake.Pending[1]("")
+		b.Press(i18n.T("common.done"))
+		b.Press(i18n.T("desk.remove_person"))
+		b.Press(i18n.T("common.remove"))
+		b.Fake.Pending[2]("last_secretary")
+		if !b.ShowsText(i18n.Refusal("last_secretary")) {
+			t.Error("the refusal is not shown")
+		}
+		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", `pin hung "" 730281`, "remove person hung")
+	})
+}
+
+func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.OpenRoster()
+		b.Press(i18n.T("desk.add_person"))
+		b.Field(0).SetText("Vũ Thị Mai")
+		b.Press(i18n.T("common.add"))
+		b.Fake.Pending[0]("weak_pin")
+		f := b.Field(4)
+		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(f)
+		if at.Y < 64 || at.Y+f.Size().Height > 800-72 {
+			t.Errorf("the field is from %.0f to %.0f", at.Y, at.Y+f.Size().Height)
+		}
+		if len(desktest.FindAll[*widget.Banner](b.Canvas)) != 0 || !b.ShowsText(i18n.Refusal("weak_pin")) {
+			t.Error("the error is not shown at the field")
+		}
+	})
+}
+
+func TestProjectorCannotBeRoomAdmin(t *testing.T) {
+	suite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.OpenRoster()
+		b.Press(i18n.T("desk.add_person"))
+		if !b.ShowsText(i18n.T("desk.room_secretary_help")) {
+			t.Fatal("a person is not offered admin rights")
+		}
+		b.TapIconButton(i18n.T("role.projector"))
+		if b.ShowsText(i18n.T("desk.room_secretary_help")) {
+			t.Error("a projector account is offered admin rights")
+		}
+	})
+}

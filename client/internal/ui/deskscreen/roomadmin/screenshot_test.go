@@ -1,0 +1,69 @@
+package roomadmin
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+func TestScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	suite.Screenshot(t, "other-rooms-phone", desktest.DraftFake, desktest.Phone, i18n.Vietnamese, desktest.Light, func(b harness) {
+		b.Fake.Directory = directoryPeople()
+		typeNewPersonName(b, "Nguyễn")
+	})
+	suite.Screenshot(t, "roster", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenRoster() })
+	suite.Screenshot(t, "roster-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) { b.UI.OpenRoster() })
+	suite.Screenshot(t, "roster-by-name", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) {
+		b.UI.OpenRoster()
+		c := desktest.FindAll[*input.Choice](b.Canvas)[0]
+		c.SetSelected(1)
+		c.OnSelected(1)
+	})
+	suite.Screenshot(t, "pins-choose", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPINReset() })
+	suite.Screenshot(t, "pins-done-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) {
+		b.Host.Save = func(string, []byte, func(string)) {}
+		b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
+		b.Fake.OnPINProgress(admin.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte{1}})
+	})
+	suite.Screenshot(t, "lists", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.OpenLists() })
+	suite.Screenshot(t, "list-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, func(b harness) { b.UI.openList(roster.ListPositions) })
+	suite.Screenshot(t, "list-changed-200", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Large, func(b harness) { showReorderedList(b) })
+	suite.Screenshot(t, "roster-changed-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, func(b harness) {
+		b.UI.OpenRoster()
+		b.UI.history.record(&undoStep{description: i18n.T("desk.did_room_person", "Đỗ Văn Hưng")})
+		b.Host.Refresh()
+	})
+	suite.Screenshot(t, "list-entry", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.editEntry(roster.ListPlaces, "Phòng họp số 2") })
+	suite.Screenshot(t, "paste", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPastePeople(); pasteEntry(b).SetText(tableWithContacts) })
+	suite.Screenshot(t, "paste-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) { b.UI.openPastePeople(); pasteEntry(b).SetText(tableWithContacts) })
+	suite.Screenshot(t, "person", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPerson("ha") })
+	suite.Screenshot(t, "lost", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, showDevices)
+	suite.Screenshot(t, "lost-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, showDevices)
+	suite.Screenshot(t, "lost-200", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Large, showDevices)
+	suite.Screenshot(t, "person-form", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPerson("ha"); p, _ := b.Fake.Roster.Person("ha"); b.UI.editPerson(p) })
+	suite.Screenshot(t, "pin", desktest.DraftFake, desktest.Upright, i18n.Vietnamese, desktest.Light, func(b harness) { deskui.ShowPIN(b.Host, "Lê Thu Hà", "480217") })
+}
+
+func TestPagesFitSmallPhone(t *testing.T) {
+	suite.AssertFitsPhone(t, map[string]func(harness){
+		"roster":        func(b harness) { b.UI.OpenRoster() },
+		"add to roster": func(b harness) { b.UI.addToRoster() },
+		"PIN":           func(b harness) { deskui.ShowPIN(b.Host, "Lê Thu Hà", "480217") },
+	})
+}
+
+func TestExtremeContentIsNotClipped(t *testing.T) {
+	suite.AssertNotClipped(t, map[string]func(harness){
+		"roster": func(b harness) { b.UI.OpenRoster() },
+		"person": func(b harness) { b.UI.openPerson("ha") },
+		"PIN":    func(b harness) { deskui.ShowPIN(b.Host, desktest.LongName, "480217") },
+	})
+}

@@ -1,0 +1,13 @@
+package roomadmin
+
+import (
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/pane"
+)
+
+type harness = desktest.Harness[*Pages]
+
+var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
+	host := desktest.NewHost(f)
+	return New(host, Services{Agenda: f, RoomAdmin: f}), host
+})

@@ -1,0 +1,168 @@
+package rules
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+)
+
+// maxDaysTextLen is the maximum length of a list of days, in characters.
+const maxDaysTextLen = 1000
+
+// yearCards returns one card per year with its days off. A card opens the holiday decree of that year.
+func (rp *Pages) yearCards(v admin.RulesView) []fyne.CanvasObject {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
+	for _, y := range v.Years {
+		mark, source := icons.Calendar, y.Source
+		switch {
+		case !y.Known:
+			mark, source = icons.TriangleAlert, i18n.T("days_off.unknown")
+		case !y.Entered:
+			source = i18n.T("days_off.built")
+		}
+		var open func()
+		if v.CanEdit {
+			open = func() { rp.editDaysOff(y) }
+		}
+		lines := i18n.Join("\n", source, i18n.T("days_off.off_are", formatDays(y.Off)))
+		if len(y.Worked) > 0 {
+			lines = i18n.Join("\n", lines, i18n.T("days_off.worked_are", formatDays(y.Worked)))
+		}
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: mark}, Title: i18n.T("days_off.year", strconv.Itoa(y.Year)), Subtitle: lines, Chevron: v.CanEdit}, open))
+	}
+	return objects
+}
+
+// editDaysOff opens the form for a year's holiday decree, prefilled with the days currently in effect.
+func (rp *Pages) editDaysOff(y admin.YearRow) {
+	f := form.New(rp.host, "days-off", strconv.Itoa(y.Year))
+	source := f.AddInput(i18n.T("days_off.source"), i18n.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
+	off := f.AddInput(i18n.T("days_off.off"), i18n.T("days_off.hint"), formatDays(y.Off), true, maxDaysTextLen)
+	worked := f.AddInput(i18n.T("days_off.worked"), i18n.T("days_off.worked_hint"), formatDays(y.Worked), false, maxDaysTextLen)
+	counted := widget.NewText("", widget.StyleStrong.Colored(theme.Accent))
+	read := func() workday.Schedule {
+		n := workday.Schedule{Source: source.Value()}
+		n.Off, _ = parseDays(off.Value(), y.Year)
+		n.Worked, _ = parseDays(worked.Value(), y.Year)
+		return n
+	}
+	tell := func(string) {
+		counted.SetText(i18n.T("days_off.counted", strconv.Itoa(y.Year), countWorkingDays(y.Year, read())))
+		f.Refresh()
+	}
+	for _, in := range []*form.Input{off, worked} {
+		in.Field.OnChanged = tell
+		in.Validate = func(text string) string {
+			if days, ok := parseDays(text, y.Year); !ok || len(days) > roster.MaxDaysOff {
+				return i18n.T("days_off.bad", strconv.Itoa(y.Year))
+			}
+			return ""
+		}
+		in.Normalize = func(text string) string {
+			days, _ := parseDays(text, y.Year)
+			return formatDays(days)
+		}
+	}
+	tell("")
+	f.Save = func() string {
+		rp.service.SetDaysOff(y.Year, read(), f.Callback(nil))
+		return ""
+	}
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
+	if y.Entered {
+		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.Danger, func() {
+			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), Help: i18n.T("days_off.remove_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+				func() { rp.service.RemoveDaysOff(y.Year, f.Callback(nil)) })
+		}).WithIcon(icons.Trash2))
+	}
+	f.Open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)
+}
+
+// countWorkingDays returns the number of working days in a year, so that the user can check that the decree was parsed
+// correctly.
+func countWorkingDays(year int, n workday.Schedule) (all int) {
+	c := workday.Calendar{year: n}
+	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.Zone); t.Year() == year; t = t.AddDate(0, 0, 1) {
+		if c.Is(t) {
+			all++
+		}
+	}
+	return all
+}
+
+// formatDays formats days of one year and joins consecutive days into ranges: 01/01, 04/02 - 10/02.
+func formatDays(days []string) string {
+	var spans []string
+	for i := 0; i < len(days); {
+		first, err := time.Parse(time.DateOnly, days[i])
+		if err != nil {
+			return strings.Join(days, ", ")
+		}
+		last, n := first, 1
+		for i+n < len(days) && days[i+n] == last.AddDate(0, 0, 1).Format(time.DateOnly) {
+			last, n = last.AddDate(0, 0, 1), n+1
+		}
+		span := first.Format("02/01")
+		if n > 1 {
+			span += " - " + last.Format("02/01")
+		}
+		spans, i = append(spans, span), i+n
+	}
+	return strings.Join(spans, ", ")
+}
+
+// dayRangePattern matches a day or a range of days, with or without the year.
+var dayRangePattern = sync.OnceValue(func() *regexp.Regexp {
+	const one = `(\d{1,2})[/.](\d{1,2})(?:[/.](\d{4}))?`
+	return regexp.MustCompile(`^` + one + `(?:\s*(?:-|–|đến)\s*` + one + `)?$`)
+})
+
+// parseDays parses a list of days in the format of formatDays.
+func parseDays(s string, year int) (days []string, ok bool) {
+	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == ',' || r == ';' }) {
+		if part = strings.TrimSpace(part); part == "" {
+			continue
+		}
+		m := dayRangePattern().FindStringSubmatch(part)
+		if m == nil {
+			return nil, false
+		}
+		first, ok := parseDayInYear(year, m[1:4])
+		last := first
+		if ok && m[4] != "" {
+			last, ok = parseDayInYear(year, m[4:7])
+		}
+		if !ok || last.Before(first) {
+			return nil, false
+		}
+		for ; !first.After(last); first = first.AddDate(0, 0, 1) {
+			days = append(days, first.Format(time.DateOnly))
+		}
+	}
+	return days, true
+}
+
+// parseDayInYear converts numeric day, month and optional year strings to a date. It reports false if that is not a
+// day of the given year.
+func parseDayInYear(year int, figures []string) (time.Time, bool) {
+	d, _ := strconv.Atoi(figures[0])
+	m, _ := strconv.Atoi(figures[1])
+	if figures[2] != "" && figures[2] != strconv.Itoa(year) {
+		return time.Time{}, false
+	}
+	_, ok := form.ValidDate(year, time.Month(m), d)
+	return time.Date(year, time.Month(m), d, 0, 0, 0, 0, time.UTC), ok
+}

@@ -1,0 +1,306 @@
+// Package rules has the pages for a room's voting rules and its days off. Pages is the main type.
+package rules
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/workday"
+)
+
+// Service is implemented by admin.RoomAdminService.
+type Service interface {
+	Rules() admin.RulesView
+	SetRule(r roster.Rule, done func(code string))
+	RemoveRule(id roster.RuleID, done func(code string))
+	SetDaysOff(year int, n workday.Schedule, done func(code string))
+	RemoveDaysOff(year int, done func(code string))
+}
+
+// Pages opens the pages for rules and days off. Use it only on the main goroutine.
+type Pages struct {
+	host    *pane.Host
+	service Service
+}
+
+// New creates the pages.
+func New(host *pane.Host, service Service) *Pages { return &Pages{host: host, service: service} }
+
+// Open lists the committee's own voting rules, the days off of each year and the built-in rules.
+func (rp *Pages) Open() {
+	model := func() (any, bool) {
+		v := rp.service.Rules()
+		v.Status = agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
+		return v, true
+	}
+	rp.host.Push(model, func() fyne.CanvasObject {
+		v := rp.service.Rules()
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("rules.help"), widget.StyleSecondary)}
+		if v.CanEdit {
+			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("rules.add"), widget.Filled, func() { rp.editRule(defaultRule()) }).WithIcon(icons.Plus)))
+		}
+		objects = append(objects, widget.NewText(i18n.T("rules.own"), widget.StyleStrong.Colored(theme.Secondary)))
+		if len(v.Custom) == 0 {
+			objects = append(objects, widget.NewText(i18n.T("rules.none"), widget.StyleBody))
+		}
+		for _, r := range v.Custom {
+			var open func()
+			if v.CanEdit {
+				open = func() { rp.openRule(r.Rule.ID) }
+			}
+			objects = append(objects, widget.NewCard(ruleCard(r, v.CanEdit), open))
+		}
+		objects = append(objects, rp.yearCards(v)...)
+		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
+		for _, r := range v.BuiltIn {
+			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
+		}
+		return pane.FormLayout(i18n.T("rules.title"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(v.Status)...), objects...)
+	})
+}
+
+func ruleCard(r admin.RuleRow, opens bool) widget.CardData {
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(phraseText(r.Name)), Subtitle: i18n.Join("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), ruleExamplesText(r)), Chevron: opens}
+}
+
+// ruleExamplesText returns numeric examples of what a rule requires.
+func ruleExamplesText(r admin.RuleRow) string {
+	out := ""
+	for _, e := range r.Examples {
+		out = i18n.Join("; ", out, phraseText(e))
+	}
+	return upperFirst(out)
+}
+
+// phraseText renders a phrase in the current language.
+func phraseText(p poll.Phrase) string { return p.Render(i18n.T) }
+
+// defaultRule returns the initial values of a new rule. They follow the former law and must be confirmed against the
+// committee's own regulations.
+func defaultRule() roster.Rule {
+	return roster.Rule{Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, Quorum: roster.Share{Num: 2, Den: 3}}
+}
+
+func (rp *Pages) findRule(id roster.RuleID) (admin.RuleRow, bool) {
+	all := rp.service.Rules().Custom
+	at := slices.IndexFunc(all, func(r admin.RuleRow) bool { return r.Rule.ID == id })
+	if at < 0 {
+		return admin.RuleRow{}, false
+	}
+	return all[at], true
+}
+
+// openRule shows one of the committee's rules with its actions.
+func (rp *Pages) openRule(id roster.RuleID) {
+	failure := pane.NewComponent()
+	rp.host.Push(func() (any, bool) { r, ok := rp.findRule(id); return r, ok }, func() fyne.CanvasObject {
+		r, _ := rp.findRule(id)
+		onResult := rp.host.Lifecycle.Callback(func(code string) {
+			failure.Show(code, func() fyne.CanvasObject {
+				if code == "" {
+					return nil
+				}
+				return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
+			})
+			rp.host.Stack.Object().Refresh()
+			rp.host.Refresh()
+		})
+		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(phraseText(r.Source), widget.StyleBody),
+			widget.NewText(upperFirst(phraseText(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieKey(r.Rule.Tie)), widget.StyleBody)}
+		if r.Rule.StandIns {
+			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
+		}
+		lines = append(lines, widget.NewText(i18n.T("rules.version", r.Rule.Version), widget.StyleSecondary), failure.Object(),
+			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { rp.editRule(r.Rule) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("rules.remove"), widget.Danger, func() {
+				rp.host.Confirm(widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Rule.Name), Help: i18n.T("rules.remove_help"), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
+					func() { rp.service.RemoveRule(id, onResult) })
+			}).WithIcon(icons.Trash2))
+		return pane.FormLayout(i18n.T("rules.own"), rp.host.Back, nil, lines...)
+	})
+}
+
+// The choices offered in the rule form. Other shares are entered as a fraction.
+var (
+	commonShares = []roster.Share{{Num: 1, Den: 2, More: true}, {Num: 2, Den: 3}, {Num: 3, Den: 4}}
+	ruleBases    = []string{roster.OfMembers, roster.OfPresent, roster.OfCast}
+	tieRules     = []string{roster.TieChairman, roster.TieLost, roster.TieOpen}
+	noShare      = roster.Share{}
+)
+
+func tieKey(tie string) string {
+	if tie == roster.TieOpen {
+		return "open"
+	}
+	return tie
+}
+
+// shareField lets the user select a common share or enter a fraction.
+type shareField struct {
+	form          *form.Form
+	label         string
+	presets       []roster.Share
+	choice        *form.OptionGroup
+	num, den      *form.Input
+	strictness    *form.OptionGroup
+	customSection *fyne.Container
+}
+
+func addShareField(f *form.Form, label string, offered []roster.Share, names []string, value roster.Share, changed func()) *shareField {
+	x := &shareField{form: f, label: label, presets: offered}
+	at := slices.Index(offered, value)
+	num, den := "", ""
+	if at < 0 {
+		at, num, den = len(offered), strconv.Itoa(value.Num), strconv.Itoa(value.Den)
+	}
+	x.choice = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
+	x.num, x.den = f.AddInput(i18n.T("rules.num"), "1", num, false, 4), f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
+	x.strictness = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
+	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.num.Field, x.den.Field), x.strictness.Object(i18n.T("rules.strict")))
+	x.customSection.Hidden = at < len(offered)
+	x.num.Field.OnChanged, x.den.Field.OnChanged = func(string) { changed() }, func(string) { changed() }
+	x.strictness.OnChange = changed
+	x.choice.OnChange = func() {
+		x.customSection.Hidden = x.choice.Index() < len(offered)
+		changed()
+	}
+	return x
+}
+
+func (x *shareField) object() fyne.CanvasObject {
+	return widget.Column(theme.Gap, x.choice.Object(x.label), x.customSection)
+}
+
+// read returns the share. ok is false unless the fraction is in (0, 1].
+func (x *shareField) read() (s roster.Share, ok bool) {
+	if at := x.choice.Index(); at >= 0 && at < len(x.presets) {
+		return x.presets[at], true
+	}
+	num, problem := strconv.Atoi(x.num.Value())
+	den, bad := strconv.Atoi(x.den.Value())
+	s = roster.Share{Num: num, Den: den, More: x.strictness.Index() == 0}
+	return s, problem == nil && bad == nil && num > 0 && num <= den && den <= 1000 && (!s.More || num < den)
+}
+
+// ruleFields holds the fields of the rule form.
+type ruleFields struct {
+	form                *form.Form
+	name, source, date  *form.Input
+	base, tie, standIns *form.OptionGroup
+	need, quorum        *shareField
+	example             *widget.Text
+}
+
+func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
+	f := form.New(rp.host, "rule", string(r.ID))
+	x := &ruleFields{form: f, example: widget.NewText("", widget.StyleStrong.Colored(theme.Accent)),
+		name:   f.AddInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
+		source: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
+		date:   f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
+	}
+	f.AcceptDate(x.date)
+	labels := func(prefix string, keys []string) (out []string) {
+		for _, k := range keys {
+			out = append(out, i18n.T(prefix+k))
+		}
+		return out
+	}
+	x.base = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(ruleBases, r.Base))
+	x.need = addShareField(f, i18n.T("rules.need"), commonShares, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
+	x.quorum = addShareField(f, i18n.T("rules.quorum"), append([]roster.Share{noShare}, commonShares...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
+	x.tie = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
+	x.standIns = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
+	x.base.OnChange = x.updateExample
+	f.ExtraState = func() any {
+		return []any{x.base.Index(), x.tie.Index(), x.standIns.Index(), x.need.choice.Index(), x.need.strictness.Index(), x.quorum.choice.Index(), x.quorum.strictness.Index()}
+	}
+	x.updateExample()
+	return x
+}
+
+// updateExample shows a numeric example of the rule while it is edited.
+func (x *ruleFields) updateExample() {
+	if x.need == nil || x.quorum == nil {
+		return
+	}
+	r, _, message := x.read(roster.Rule{})
+	text := message
+	if message == "" {
+		text = i18n.T("rules.example", ruleExamplesText(admin.RuleRowOf(r)))
+	}
+	x.example.SetText(text)
+	x.form.Refresh()
+}
+
+func (x *ruleFields) objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{x.name.Field, x.source.Field, x.date.Field, x.base.Object(i18n.T("rules.base")), x.need.object(), x.quorum.object(),
+		widget.NewPanel(x.example), x.tie.Object(i18n.T("rules.tie")), x.standIns.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
+}
+
+// read returns the form's values, or the invalid field and its error message.
+func (x *ruleFields) read(old roster.Rule) (r roster.Rule, problem *form.Input, message string) {
+	r = old
+	r.Name, r.Source, r.Date = x.name.Value(), x.source.Value(), ""
+	if day, ok := form.ParseDate(x.date.Value(), x.form.Now()); ok {
+		r.Date = day.At(0).Format(time.DateOnly)
+	}
+	r.Base, r.Tie, r.StandIns = ruleBases[max(0, x.base.Index())], tieRules[max(0, x.tie.Index())], x.standIns.Index() >= 0
+	var ok bool
+	if r.Need, ok = x.need.read(); !ok {
+		return r, x.need.num, i18n.T("rules.share_bad")
+	}
+	if r.Quorum, ok = x.quorum.read(); !ok {
+		return r, x.quorum.num, i18n.T("rules.share_bad")
+	}
+	return r, nil, ""
+}
+
+// editRule opens the form for a rule. A rule without an ID is added as a new one.
+func (rp *Pages) editRule(r roster.Rule) {
+	x := newRuleFields(rp, r)
+	x.form.Save = func() string {
+		next, problem, message := x.read(r)
+		if problem != nil {
+			x.form.ShowFieldError(problem, message)
+			return ""
+		}
+		rp.service.SetRule(next, x.form.Callback(nil))
+		return ""
+	}
+	title := "rules.add"
+	if r.ID != "" {
+		title = "rules.edit"
+	}
+	x.form.Open(i18n.T(title), i18n.T("common.save"), x.objects()...)
+}
+
+// formatRuleDate formats a rule's date for the input field.
+func formatRuleDate(date string) string {
+	t, err := time.ParseInLocation(time.DateOnly, date, time.Local)
+	if err != nil {
+		return ""
+	}
+	return form.FormatDate(t)
+}
+
+func upperFirst(s string) string {
+	for i, r := range s {
+		return strings.ToUpper(string(r)) + s[i+len(string(r)):]
+	}
+	return s
+}

@@ -1,0 +1,94 @@
+package rules
+
+import (
+	"testing"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/workday"
+)
+
+// ownRules returns one committee rule and the built-in rules.
+func ownRules() admin.RulesView {
+	r := defaultRule()
+	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
+	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
+	v := admin.RulesView{CanEdit: true, Custom: []admin.RuleRow{admin.RuleRowOf(r)}, Years: []admin.YearRow{
+		{Year: 2027, Schedule: off.ScheduleFor(2027), Known: true}, {Year: 2028, Schedule: off[2028], Entered: true, Known: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
+	for _, p := range poll.BuiltinRules() {
+		if p.Need != (poll.Share{}) {
+			v.BuiltIn = append(v.BuiltIn, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
+		}
+	}
+	return v
+}
+
+func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
+	r := desktest.NewFake(desktest.DraftView())
+	b := suite.Show(t, r, desktest.Light, desktest.Wide)
+	x := newRuleFields(b.UI, defaultRule())
+	wantExample := func(want string) {
+		t.Helper()
+		if got := x.example.Text(); got != want {
+			t.Errorf("example = %q, want %q", got, want)
+		}
+	}
+	wantExample("Ví dụ: 19 thành viên: cần ít nhất 10; 20 thành viên: cần ít nhất 11; 19 thành viên: phiên họp cần ít nhất 13 người có mặt")
+	x.need.choice.Tap(1)
+	x.base.Tap(1)
+	x.quorum.choice.Tap(0)
+	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 13; 20 thành viên có mặt: cần ít nhất 14")
+	x.need.choice.Tap(3)
+	x.need.num.Field.SetText("5")
+	x.need.den.Field.SetText("4")
+	wantExample(i18n.T("rules.share_bad"))
+	x.need.den.Field.SetText("7")
+	x.need.strictness.Tap(1)
+	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 14; 20 thành viên có mặt: cần ít nhất 15")
+}
+
+func TestAddAndEditRule(t *testing.T) {
+	r := desktest.NewFake(desktest.DraftView())
+	r.RoomRules = ownRules()
+	b := suite.Show(t, r, desktest.Light, desktest.Wide)
+	b.UI.Open()
+	b.UI.editRule(defaultRule())
+	x := newRuleFields(b.UI, r.RoomRules.Custom[0].Rule)
+	got, problem, _ := x.read(r.RoomRules.Custom[0].Rule)
+	if problem != nil || got != r.RoomRules.Custom[0].Rule {
+		t.Errorf("the unchanged form reads as %+v", got)
+	}
+	x.name.Field.SetText("Quy chế mới")
+	x.date.Field.SetText("1/10/2026")
+	x.tie.Tap(1)
+	x.standIns.Tap(0)
+	x.form.Save = func() string {
+		next, _, _ := x.read(r.RoomRules.Custom[0].Rule)
+		b.Fake.SetRule(next, x.form.Callback(nil))
+		return ""
+	}
+	x.form.Open("", "save", x.objects()...)
+	x.form.Submit()
+	want := `rule "r-1" 2 Quy chế mới|Quyết định số 12/2026/QĐ-UBND|2026-10-01|members {1 2 true} {2 3 false} "lost" false`
+	if n := len(r.Calls); n == 0 || r.Calls[n-1] != want {
+		t.Errorf("calls = %q", r.Calls)
+	}
+}
+
+func TestRuleRequiresSource(t *testing.T) {
+	r := desktest.NewFake(desktest.DraftView())
+	b := suite.Show(t, r, desktest.Light, desktest.Wide)
+	before := len(r.Calls)
+	b.UI.editRule(defaultRule())
+	for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
+		if x.Label() == i18n.T("common.save") {
+			x.Tapped(nil)
+		}
+	}
+	if len(r.Calls) != before {
+		t.Error("a rule without a name was sent")
+	}
+}

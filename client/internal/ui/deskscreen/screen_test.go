@@ -1,0 +1,204 @@
+package deskscreen
+
+import (
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/storage"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/agenda"
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/uitest"
+)
+
+// The form has the earlier meeting's details with the date advanced. Documents are copied only on request.
+func TestCopyFromTheList(t *testing.T) {
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.from_earlier"))
+		b.TapCard("Phiên họp thường kỳ tháng 10")
+		if got := b.Field(0).Text(); got != "Phiên họp thường kỳ tháng 11" {
+			t.Errorf("title: %q", got)
+		}
+		b.TapIconButton(i18n.N("desk.copy_documents", 4))
+		b.Field(1).SetText("Phiên họp thường kỳ")
+		b.Press(i18n.T("desk.create"))
+		b.WantCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|true", "leave o", "open new")
+		if b.UI.editor == nil || b.UI.editor.Meeting.ID != "new" || b.Host.Stack.Depth() != 1 {
+			t.Errorf("the new meeting's editor is not open: %d pages", b.Host.Stack.Depth())
+		}
+	})
+}
+
+// The source editor stays open below the new one. Nothing can be copied until the source has loaded.
+func TestCopyThisMeeting(t *testing.T) {
+	meetingSuite.Run(t, desktest.PublishedView(), func(b harness) {
+		b.TapCard(i18n.T("desk.copy_this"))
+		b.Press(i18n.T("desk.create"))
+		b.WantCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|false", "open new")
+		b.UI.Back()
+		if b.UI.editor != b.UI.rootEditor {
+			t.Error("the source editor is not active after going back")
+		}
+		b.Fake.Calls = nil
+		b.TapCard(i18n.T("desk.copy_this"))
+		b.Fake.View.Exists = false
+		b.Host.Stack.Refresh()
+		b.Press(i18n.T("desk.create"))
+		b.WantCalls("open m")
+	})
+}
+
+// If nothing was copied, the form stays open. A partial copy is opened and shows the refusal.
+func TestRefusedCopy(t *testing.T) {
+	meetingSuite.Run(t, desktest.PublishedView(), func(b harness) {
+		b.TapCard(i18n.T("desk.copy_this"))
+		b.Fake.Code = "too_many"
+		b.Press(i18n.T("desk.create"))
+		if b.UI.editor.Meeting.ID != "new" || b.UI.editor.Meeting.RefusalCode != "too_many" {
+			t.Errorf("editor of %s shows refusal %q", b.UI.editor.Meeting.ID, b.UI.editor.Meeting.RefusalCode)
+		}
+	})
+}
+
+func TestRoomNameAutosaveAndUndo(t *testing.T) {
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		b.UI.room.OpenRoster()
+		b.Press(i18n.T("desk.name_room"))
+		b.Field(0).SetText("")
+		desktest.AdvanceTime(2 * form.AutosaveDelay)
+		b.Field(0).SetText("Phòng họp B")
+		b.UI.Close()
+		b.WantCalls("name room Phòng họp B")
+	})
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		was := b.Fake.Roster.Room
+		b.UI.room.OpenRoster()
+		b.Press(i18n.T("desk.name_room"))
+		b.Field(0).SetText("Phòng họp B")
+		b.Press(i18n.T("common.done"))
+		b.Fake.Pending[0]("")
+		b.UI.Undo()
+		b.Fake.Pending[1]("")
+		b.WantCalls("name room Phòng họp B", "name room "+was)
+	})
+}
+
+func TestNewMeetingByKeyboard(t *testing.T) {
+	uitest.RequireDesktop(t)
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.new_meeting"))
+		if b.Canvas.Focused() != b.Field(0).Focusable() {
+			t.Fatal("the first field does not have the focus")
+		}
+		for i, text := range []string{"Giao ban tuần 49", "Giao ban", "Phòng họp B", "30-11-2026", "8h30", "", "11:00"} {
+			if b.Canvas.Focused() != b.Field(i).Focusable() {
+				t.Fatalf("Tab does not lead to field %d", i)
+			}
+			test.Type(b.Canvas.Focused(), text)
+			b.Canvas.(interface{ FocusNext() }).FocusNext()
+		}
+		b.Canvas.Focus(b.Field(0).Focusable())
+		b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		b.WantCalls("create Giao ban tuần 49 08:30 - 11:00 · Thứ Hai, 30/11/2026", "open new")
+		if b.UI.editor == nil || b.Host.Stack.Depth() != 1 {
+			t.Errorf("the new meeting's editor is not open: %d pages", b.Host.Stack.Depth())
+		}
+	})
+}
+
+func TestResponseAfterCloseIsIgnored(t *testing.T) {
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		b.Press(i18n.T("desk.roster"))
+		b.Press(i18n.T("desk.name_room"))
+		b.Field(0).SetText("Phòng họp B")
+		b.Press(i18n.T("common.done"))
+		b.WantCalls("name room Phòng họp B")
+		b.UI.Close()
+		b.Fake.Pending[0]("")
+		if b.Host.Stack.Depth() != 2 {
+			t.Error("a response was handled after Close")
+		}
+	})
+}
+
+func TestOnlyOwnMeetingsAreListed(t *testing.T) {
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		if b.ShowsText("Không phải thư ký ở đây") {
+			t.Error("a meeting is listed that this person does not prepare")
+		}
+		b.TapCard("Phiên họp chuyên đề về đầu tư công")
+		if !b.UI.Back() {
+			t.Error("no way back to the list")
+		}
+		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/1.pdf")}) // no meeting is open any more
+		b.WantCalls("open n", "leave n")
+	})
+}
+
+func TestConnectionStateIsShown(t *testing.T) {
+	offline := desktest.DraftView()
+	offline.Status.Link = session.Offline
+	meetingSuite.Run(t, offline, func(b harness) {
+		if !b.ShowsText(i18n.T("desk.offline")) {
+			t.Error("no offline banner in the editor")
+		}
+	})
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		if b.ShowsText(i18n.T("desk.offline")) {
+			t.Error("offline banner while connected")
+		}
+		b.Fake.MeetingList.Status.Link = session.Offline
+		b.Fake.Roster.Status.Link = session.Offline
+		b.Host.Refresh()
+		if !b.ShowsText(i18n.T("desk.offline")) {
+			t.Error("no offline banner on the meeting list")
+		}
+		b.Press(i18n.T("desk.roster"))
+		if !b.ShowsText(i18n.T("desk.offline")) {
+			t.Error("no offline banner on the roster")
+		}
+	})
+}
+
+// showMaintenanceAlerts shows all maintenance alerts at once.
+func showMaintenanceAlerts(b harness) {
+	b.Fake.MeetingList.Upkeep = agenda.MaintenanceAlerts{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
+		Damaged: 2, Names: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, Ballots: true, Certificate: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), Lacks: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
+	b.Host.Refresh()
+}
+
+func showRecoverySheetAlert(b harness) {
+	b.Fake.MeetingList.Upkeep = agenda.MaintenanceAlerts{Recovery: "https://192.168.1.10:8443/recovery"}
+	b.Host.Refresh()
+}
+
+func TestHomeOpensRoomPages(t *testing.T) {
+	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+		for button, text := range map[string]string{"desk.roster": "desk.by_name", "lists.title": "lists.help", "rules.title": "rules.help"} {
+			b.Press(i18n.T(button))
+			if !b.ShowsText(i18n.T(text)) || !b.UI.Back() {
+				t.Errorf("%s does not open its page", button)
+			}
+		}
+	})
+}
+
+// The shortcuts and dropped files reach the editor. The shortcuts are ignored while a form covers it.
+func TestShortcutsAndDropsReachEditor(t *testing.T) {
+	meetingSuite.Run(t, desktest.DraftView(), func(b harness) {
+		b.TapIconButton(i18n.T("desk.down"))
+		b.Press(i18n.T("desk.add_item"))
+		b.UI.Undo()
+		b.WantCalls(`move i1 before "i3"`)
+		b.UI.Back()
+		b.UI.Undo()
+		b.UI.Redo()
+		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/a.pdf")})
+		b.WantCalls(`move i1 before "i3"`, `move i1 before "i2"`, `move i1 before "i3"`, "attach a.pdf to i1")
+	})
+}

@@ -1,0 +1,261 @@
+package serverstatus
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+	"phonghop/shared/text"
+)
+
+// Device problems. The values are i18n keys.
+const (
+	problemMissingDocuments = "machine.behind"
+	problemStorageFull      = "machine.full"
+	problemVersionMismatch  = "machine.other_version"
+)
+
+// problemAdvice maps each device problem to the i18n key of its remedy.
+var problemAdvice = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
+
+// deviceProblems returns the problems of a device: documents missing while it is online, full storage, or an app
+// version that differs from the server's. A browser always runs the server's version.
+func deviceProblems(server string, d protocol.DeviceState) (out []string) {
+	if d.Wipe != "" {
+		return nil
+	}
+	if d.Full {
+		out = append(out, problemStorageFull)
+	} else if d.Online && d.Ready < d.Documents {
+		out = append(out, problemMissingDocuments)
+	}
+	if !d.Browser && d.Program != "" && versionOf(d.Program) != versionOf(server) {
+		out = append(out, problemVersionMismatch)
+	}
+	return out
+}
+
+func hasProblems(server string, d protocol.DeviceState) bool {
+	return len(deviceProblems(server, d)) > 0
+}
+
+// devicesPage lists the devices of the room.
+type devicesPage struct {
+	status      *Screen
+	searchField *input.TextField
+	filter      *input.Choice
+	rows        *sortable.List
+	part        *pane.Component
+	footer      *pane.Component
+	limit       int // maximum rows listed, because measuring all texts is slow
+}
+
+// devicesPageSize is the number of devices listed initially and added by each "more".
+const devicesPageSize = 200
+
+// Filters of the device list.
+const (
+	filterAll = iota
+	filterOnline
+	filterProblems
+)
+
+func (s *Screen) openDevices() {
+	h := s.host
+	p := &devicesPage{status: s, limit: devicesPageSize, part: pane.NewFillComponent(), footer: pane.NewComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	p.searchField = input.NewTextField("", i18n.T("machine.find"))
+	p.searchField.OnCancelled = h.Back
+	reload := func() { p.limit = devicesPageSize; p.refresh() }
+	p.searchField.OnChanged = func(string) { reload() }
+	p.filter = input.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
+	p.rows.OnTap = s.openDevice
+	p.refresh()
+	h.Stack.Push(pane.Page{Object: p.part.Object(), Refresh: p.refresh})
+}
+
+func (p *devicesPage) refresh() bool {
+	s := p.status
+	names := s.namesByID()
+	found := p.filteredDevices(names)
+	rows := make([]sortable.Row, min(len(found), p.limit))
+	for i, d := range found[:len(rows)] {
+		rows[i] = sortable.Row{ID: d.ID, Card: s.deviceCard(d, names[meeting.PersonID(d.Person)])}
+	}
+	p.rows.SetRows(rows, false, true)
+	p.footer.Show([]any{len(found), len(rows), s.devices.state()}, func() fyne.CanvasObject {
+		rest := s.devices.placeholder(func() { s.fetchDevices(); s.host.Refresh() })
+		if len(rest) == 0 && len(found) == 0 {
+			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
+		}
+		if len(rows) < len(found) {
+			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.limit += devicesPageSize; p.refresh() }))
+		} else if more := s.devices.value.More; more > 0 {
+			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.Number(more)), widget.StyleSecondary))
+		}
+		if len(rest) == 0 {
+			return nil
+		}
+		return widget.Column(8, rest...)
+	})
+	if !p.part.Show(i18n.Current(), func() fyne.CanvasObject {
+		return pane.FormLayout(i18n.T("machine.devices"), s.host.Back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
+	}) {
+		p.part.Object().Refresh()
+	}
+	return true
+}
+
+// filteredDevices returns the devices that match the filter and whose own or user's name matches the search text.
+func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []protocol.DeviceState {
+	all := p.status.devices.value
+	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
+		return p.filter.Selected() == filterOnline && !d.Online || p.filter.Selected() == filterProblems && !hasProblems(all.Program, d)
+	})
+	return text.FilterByName(chosen, p.searchField.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
+}
+
+// namesByID returns the names of the people on the roster.
+func (s *Screen) namesByID() map[meeting.PersonID]string {
+	out := map[meeting.PersonID]string{}
+	for _, p := range s.service.People().People {
+		out[p.ID] = p.Name
+	}
+	return out
+}
+
+func deviceName(d protocol.DeviceState) string {
+	if d.Device.Name == "" {
+		return i18n.T("lost.unnamed")
+	}
+	return d.Device.Name
+}
+
+// deviceCard returns the list row of a device: its user and when it was last seen.
+func (s *Screen) deviceCard(d protocol.DeviceState, person string) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: deviceName(d), Subtitle: i18n.Join("\n", person, lastSeenText(d)), Chevron: true}
+	if d.Online {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.online"), widget.ChipLive))
+	}
+	for _, key := range deviceProblems(s.devices.value.Program, d) {
+		data.Chips = append(data.Chips, widget.NewChip(problemText(key, d), widget.ChipNotice))
+	}
+	return data
+}
+
+func problemText(key string, d protocol.DeviceState) string {
+	if key == problemMissingDocuments {
+		return i18n.N(key, d.Documents-d.Ready)
+	}
+	return i18n.T(key)
+}
+
+// lastSeenText describes when an offline device was last seen. It returns "" for a connected device.
+func lastSeenText(d protocol.DeviceState) string {
+	switch {
+	case d.Wipe == protocol.WipeAll:
+		return i18n.T("lost.reported")
+	case d.Wipe != "":
+		return i18n.T("lost.signed_out")
+	case d.Online:
+		return ""
+	case d.Seen.IsZero():
+		return i18n.T("machine.since", formatDateTime(d.Since))
+	}
+	return i18n.T("machine.seen", formatDateTime(d.Seen))
+}
+
+// openDevice shows the details and actions of one device.
+func (s *Screen) openDevice(id string) {
+	h := s.host
+	h.Push(func() (any, bool) {
+		d, ok := s.device(id)
+		return []any{d, s.devices.state()}, ok
+	}, func() fyne.CanvasObject {
+		d, _ := s.device(id)
+		p, _ := s.service.People().Person(meeting.PersonID(d.Person))
+		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(s.deviceDetails(d), widget.StyleSecondary)}
+		for _, key := range deviceProblems(s.devices.value.Program, d) {
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(problemAdvice[key])), "", nil))
+		}
+		if s.devices.refusalCode != "" {
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(s.devices.refusalCode), "", nil))
+		}
+		return pane.FormLayout(i18n.T("machine.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
+	})
+}
+
+func (s *Screen) device(id string) (protocol.DeviceState, bool) {
+	all := s.devices.value.Devices
+	at := slices.IndexFunc(all, func(d protocol.DeviceState) bool { return d.ID == id })
+	if at < 0 {
+		return protocol.DeviceState{}, false
+	}
+	return all[at], true
+}
+
+// deviceDetails returns the details of a device as multi-line text.
+func (s *Screen) deviceDetails(d protocol.DeviceState) string {
+	here := lastSeenText(d)
+	if d.Online {
+		here = i18n.T("machine.online")
+	}
+	system, program := "", ""
+	if key := "machine.system." + d.System; d.System != "" && i18n.Has(key) {
+		system = i18n.T(key)
+	}
+	if d.Browser {
+		program = i18n.T("machine.browser")
+	} else if d.Program != "" {
+		program = i18n.T("machine.app", versionOf(d.Program))
+	}
+	documents := ""
+	if d.Documents > 0 {
+		documents = i18n.T("machine.documents", i18n.Number(d.Ready), i18n.Number(d.Documents))
+	}
+	return i18n.Join("\n", here, i18n.JoinDots(system, program), documents, i18n.T("machine.since", formatDateTime(d.Since)))
+}
+
+// deviceButtons returns the sign-out and report-lost buttons with their explanations. Neither is offered for the
+// current device.
+func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
+	if d.Current {
+		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
+	}
+	if d.Wipe == protocol.WipeAll {
+		return nil
+	}
+	h, title := s.host, deviceName(d)
+	person := meeting.PersonID(d.Person)
+	var out []fyne.CanvasObject
+	if d.Wipe == "" {
+		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.Outlined, func() {
+			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), Help: i18n.T("machine.sign_out_help", name), Yes: i18n.T("signin.sign_out"), No: i18n.T("common.cancel")},
+				func() { s.service.SignOutDevice(person, d.ID, s.afterDeviceAction()) })
+		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
+	}
+	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.Danger, func() {
+		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), Help: i18n.T("lost.ask_help", name), Yes: i18n.T("lost.report"), No: i18n.T("common.cancel"), Destructive: true},
+			func() { s.service.ReportDeviceLost(person, d.ID, s.afterDeviceAction()) })
+	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
+}
+
+// afterDeviceAction returns a callback that reloads the devices after an action. "Not found" counts as success: the
+// device has signed out meanwhile.
+func (s *Screen) afterDeviceAction() func(code string) {
+	return s.host.Lifecycle.Callback(func(code string) {
+		if code == "" || code == protocol.CodeNotFound {
+			s.fetchDevices()
+		} else {
+			s.devices.refusalCode = code
+		}
+		s.host.Refresh()
+	})
+}

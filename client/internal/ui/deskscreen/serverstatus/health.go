@@ -1,0 +1,66 @@
+package serverstatus
+
+import (
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// buildHealth shows the overall health, then the errors and warnings, and then the other checks in one expandable row.
+func (s *Screen) buildHealth() []fyne.CanvasObject {
+	if !s.health.loaded {
+		return nil
+	}
+	by := map[string][]protocol.HealthCheck{}
+	for _, c := range s.health.value.Checks {
+		by[c.State] = append(by[c.State], c)
+	}
+	bad, warnings := by[protocol.CheckBad], by[protocol.CheckWarning]
+	var out []fyne.CanvasObject
+	switch {
+	case len(bad) > 0:
+		out = append(out, widget.NewText(i18n.N("machine.bad", len(bad)), widget.StyleHeading))
+	case len(warnings) > 0:
+		out = append(out, widget.NewText(i18n.N("machine.warning", len(warnings)), widget.StyleHeading))
+	default:
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("machine.well"), Subtitle: i18n.T("machine.checked", formatDateTime(s.health.value.Checked))}, nil))
+	}
+	for _, c := range bad {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join("\n", c.Summary, c.Advice), "", nil))
+	}
+	for _, c := range warnings {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Join("\n", c.Summary, c.Advice), "", nil))
+	}
+	good, unknown := by[protocol.CheckGood], by[protocol.CheckUnknown]
+	if len(good)+len(unknown) == 0 {
+		return out
+	}
+	var counts []string
+	if len(good) > 0 {
+		counts = append(counts, i18n.N("machine.good", len(good)))
+	}
+	if len(unknown) > 0 {
+		counts = append(counts, i18n.N("machine.unknown", len(unknown)))
+	}
+	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.JoinDots(counts...), Chevron: !s.expanded, Compact: true}, func() {
+		s.expanded = !s.expanded
+		s.host.Refresh()
+	}))
+	if s.expanded {
+		for _, c := range unknown {
+			out = append(out, healthCheckCard(c, widget.Badge{Icon: icons.Info}))
+		}
+		for _, c := range good {
+			out = append(out, healthCheckCard(c, widget.Badge{Done: true}))
+		}
+	}
+	return out
+}
+
+// healthCheckCard returns the card of a check that needs no action.
+func healthCheckCard(c protocol.HealthCheck, mark widget.Badge) fyne.CanvasObject {
+	return widget.NewCard(widget.CardData{Badge: mark, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
+}

@@ -1,0 +1,91 @@
+package serverstatus
+
+import (
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/protocol"
+)
+
+// openLog shows the server's warnings and errors as they were logged, for technical readers.
+func (s *Screen) openLog() {
+	h := s.host
+	rows := sortable.NewList(h.Lifecycle, nil)
+	part := pane.NewFillComponent()
+	copied := false
+	var only *input.Choice
+	refresh := func() bool {
+		lines := s.logLines(only.Selected() == 1)
+		cards := make([]sortable.Row, len(lines))
+		for i, l := range lines {
+			cards[i] = sortable.Row{ID: strconv.Itoa(i), Card: logEntryCard(l)}
+		}
+		rows.SetRows(cards, false, true)
+		if !part.Show([]any{s.log.state(), len(lines), copied}, func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.log.value.Since)), widget.StyleSecondary), only}
+			if len(lines) == 0 {
+				objects = append(objects, widget.NewText(i18n.T("machine.log_no_errors"), widget.StyleSecondary))
+			}
+			var notices []fyne.CanvasObject
+			if copied {
+				notices = append(notices, widget.NewBanner(widget.BannerNotice, i18n.T("machine.copied"), "", nil))
+			}
+			footer := pane.Footer(widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.copy"), widget.Outlined, func() {
+				input.CopyText(s.logText())
+				copied = true
+				h.Refresh()
+			}).WithIcon(icons.Copy)), notices...)
+			return pane.FormLayout(i18n.T("machine.log"), h.Back, footer, append(objects, rows)...)
+		}) {
+			part.Object().Refresh()
+		}
+		return true
+	}
+	only = input.NewChoice([]string{i18n.T("machine.log_all"), i18n.T("machine.log_errors")}, 0, func(int) { refresh() })
+	refresh()
+	h.Stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
+}
+
+func (s *Screen) logLines(errors bool) (out []protocol.LogEntry) {
+	for _, l := range s.log.value.Lines {
+		if l.Error || !errors {
+			out = append(out, l)
+		}
+	}
+	return out
+}
+
+func logEntryCard(l protocol.LogEntry) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Info}, Title: l.Message, Subtitle: i18n.Join("\n", formatDateTime(l.At), l.Details)}
+	if l.Error {
+		data.Badge.Icon = icons.TriangleAlert
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.error"), widget.ChipNotice))
+	}
+	if l.Count > 1 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.times", i18n.Number(l.Count)), widget.ChipNeutral))
+	}
+	return data
+}
+
+// logText returns the log as plain text, to be sent to support.
+func (s *Screen) logText() string {
+	var b strings.Builder
+	b.WriteString(s.devices.value.Program + "\n")
+	for _, l := range s.log.value.Lines {
+		kind := "warning"
+		if l.Error {
+			kind = "error"
+		}
+		b.WriteString(i18n.Join("  ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n")
+	}
+	return b.String()
+}

@@ -1,0 +1,216 @@
+// Package serverstatus is the administrator's screen with the server's health, its log and the room's devices. Screen is
+// the main type.
+package serverstatus
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/ui/deskscreen/signins"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// Service is implemented by admin.RoomAdminService.
+type Service interface {
+	signins.Service
+	ReportDeviceLost(person meeting.PersonID, device string, done func(code string))
+	AllDevices(done func(found protocol.AllDevices, code string))
+	HealthReport(language string, done func(found protocol.HealthReport, code string))
+	SignOutDevice(person meeting.PersonID, device string, done func(code string))
+	ServerLog(done func(found protocol.ServerLog, code string))
+}
+
+// asyncResult holds the result and the progress of a request to the server.
+type asyncResult[T any] struct {
+	value       T
+	loaded      bool
+	pending     bool
+	refusalCode string
+	requestSeq  int // used to ignore stale responses
+}
+
+func (a *asyncResult[T]) fetch(h *pane.Host, of func(done func(found T, code string))) {
+	a.requestSeq++
+	seq := a.requestSeq
+	a.pending, a.refusalCode = true, ""
+	of(func(found T, code string) {
+		h.Lifecycle.Post(func() {
+			if seq != a.requestSeq {
+				return
+			}
+			a.pending, a.refusalCode = false, code
+			if code == "" {
+				a.value, a.loaded = found, true
+			}
+			h.Refresh()
+		})
+	})
+}
+
+// state returns a value that changes with every request and response.
+func (a *asyncResult[T]) state() any { return []any{a.requestSeq, a.pending, a.refusalCode} }
+
+// placeholder returns an error banner with a retry button, or a loading message. It returns nil once the result has
+// loaded.
+func (a *asyncResult[T]) placeholder(again func()) []fyne.CanvasObject {
+	switch {
+	case a.refusalCode != "":
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(a.refusalCode), i18n.T("common.retry"), again)}
+	case !a.loaded:
+		return []fyne.CanvasObject{widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)}
+	}
+	return nil
+}
+
+// Screen shows the server's health and log and the room's devices. It is meant for occasional use by an
+// administrator.
+type Screen struct {
+	host           *pane.Host
+	service        Service
+	onLeave        func()
+	part           *pane.Component
+	health         asyncResult[protocol.HealthReport]
+	healthLanguage i18n.Language // language of the health report
+	expanded       bool          // passed checks are listed too
+	devices        asyncResult[protocol.AllDevices]
+	log            asyncResult[protocol.ServerLog]
+}
+
+// New creates the screen. onLeave is called when the user leaves; save is as for pane.Host.Save. The caller must call
+// Close, and must call all methods on the main goroutine.
+func New(service Service, onLeave func(), save func(name string, data []byte, done func(code string))) *Screen {
+	s := &Screen{service: service, onLeave: onLeave, part: pane.NewFillComponent()}
+	s.host = pane.NewHost(nil, s.Refresh)
+	s.host.Stack, s.host.Save = pane.NewStack(s.part.Object()), save
+	s.fetchAll()
+	s.Refresh()
+	return s
+}
+
+// Object returns the root object to put in the window.
+func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
+
+// Back closes the top page and reports whether there was one.
+func (s *Screen) Back() bool { return s.host.Stack.Escape() }
+
+// Close discards later responses.
+func (s *Screen) Close() { s.host.Close() }
+
+func (s *Screen) fetchAll() {
+	s.fetchHealth()
+	s.fetchDevices()
+	s.fetchLog()
+}
+
+func (s *Screen) fetchHealth() {
+	s.healthLanguage = i18n.Current()
+	s.health.fetch(s.host, func(done func(protocol.HealthReport, string)) {
+		s.service.HealthReport(string(s.healthLanguage), done)
+	})
+}
+
+func (s *Screen) fetchDevices() { s.devices.fetch(s.host, s.service.AllDevices) }
+
+func (s *Screen) fetchLog() { s.log.fetch(s.host, s.service.ServerLog) }
+
+// Refresh redraws what has changed. Call it after every change of models, language or theme.
+func (s *Screen) Refresh() {
+	if s.healthLanguage != i18n.Current() {
+		s.fetchHealth()
+	}
+	s.part.Show([]any{s.health.state(), s.expanded, s.devices.state(), s.log.state()}, s.build)
+	s.host.Stack.Refresh()
+}
+
+func (s *Screen) build() fyne.CanvasObject {
+	h := s.host
+	again := func() { s.fetchAll(); h.Refresh() }
+	objects := slices.Concat(s.placeholder(again), s.buildHealth(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), Chevron: true},
+			func() { signins.Open(h, s.service) }),
+	}, s.logCard())
+	if s.devices.loaded {
+		objects = append(objects, widget.NewText(i18n.T("machine.version", versionOf(s.devices.value.Program)), widget.StyleSecondary))
+	}
+	check := widget.NewButton(i18n.T("machine.check_again"), widget.Outlined, again).WithIcon(icons.RefreshCw)
+	if s.health.pending {
+		check = widget.NewButton(i18n.T("machine.checking"), widget.Outlined, func() {}).WithIcon(icons.RefreshCw)
+		check.Disable()
+	}
+	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.Flow(theme.Gap, check), objects...)
+}
+
+// placeholder returns at most one placeholder, because all three requests fail together when the server is
+// unreachable.
+func (s *Screen) placeholder(again func()) []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, rest := range [][]fyne.CanvasObject{s.log.placeholder(again), s.devices.placeholder(again), s.health.placeholder(again)} {
+		if len(rest) > 0 {
+			out = rest
+		}
+	}
+	return out
+}
+
+// devicesCard returns the card with the device counts, which opens the device list.
+func (s *Screen) devicesCard() []fyne.CanvasObject {
+	if !s.devices.loaded {
+		return nil
+	}
+	all := s.devices.value
+	online, signedIn, needAttention := 0, all.More, 0
+	for _, d := range all.Devices {
+		if d.Wipe == "" {
+			signedIn++
+		}
+		if d.Online {
+			online++
+		}
+		if hasProblems(all.Program, d) {
+			needAttention++
+		}
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("machine.devices"), Chevron: true,
+		Subtitle: i18n.T("machine.devices_now", i18n.Number(online), i18n.Number(signedIn))}
+	if needAttention > 0 {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.Number(needAttention)), widget.ChipNotice))
+	}
+	return []fyne.CanvasObject{widget.NewCard(data, s.openDevices)}
+}
+
+// logCard returns the card with the time of the server's last warning or error.
+func (s *Screen) logCard() []fyne.CanvasObject {
+	if !s.log.loaded {
+		return nil
+	}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("machine.log"), Chevron: true}
+	if lines := s.log.value.Lines; len(lines) == 0 {
+		data.Badge = widget.Badge{Done: true}
+		data.Subtitle = i18n.T("machine.log_none", formatDateTime(s.log.value.Since))
+		data.Chevron = false
+		return []fyne.CanvasObject{widget.NewCard(data, nil)}
+	}
+	data.Subtitle = i18n.T("machine.log_last", formatDateTime(s.log.value.Lines[0].At))
+	return []fyne.CanvasObject{widget.NewCard(data, s.openLog)}
+}
+
+// formatDateTime formats a time and date in the room's time zone.
+func formatDateTime(t time.Time) string {
+	t = t.In(workday.Zone)
+	return i18n.Clock(t) + ", " + i18n.Date(t)
+}
+
+// versionOf extracts the version from a program string such as "phonghop 1.0".
+func versionOf(program string) string {
+	return program[strings.LastIndexByte(program, ' ')+1:]
+}

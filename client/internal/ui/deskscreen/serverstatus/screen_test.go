@@ -1,0 +1,144 @@
+package serverstatus
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// fakeWithProblems returns a fake with one device of each kind and errors in the server log.
+func fakeWithProblems() *desktest.Fake {
+	r := desktest.NewFake(desktest.DraftView())
+	at := time.Date(2026, 12, 18, 0, 41, 0, 0, time.UTC)
+	device := func(id, person, name string, d protocol.DeviceState) protocol.DeviceState {
+		d.ID, d.Person, d.Device, d.Since = id, person, protocol.Device{ID: "device-" + id, Name: name}, at.Add(-50*time.Hour)
+		return d
+	}
+	r.RoomDevices = protocol.AllDevices{Program: "phonghop-server 1.2", Devices: []protocol.DeviceState{
+		device("d", "lan", "vp-may-03", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Current: true}, Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemWindows, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
+		device("c", "ha", "Máy tính bảng 12", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.1", System: protocol.SystemAndroid, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 11}}),
+		device("f", "minh", "Chrome", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemIOS, Browser: true, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
+		device("e", "hung", "", protocol.DeviceState{Seen: at.Add(-19 * 24 * time.Hour), Program: "phonghop 1.2", System: protocol.SystemLinux, DeviceReport: protocol.DeviceReport{Documents: 9, Ready: 4, Full: true}}),
+		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeAll}}),
+	}}
+	r.Log = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
+		{At: at.Add(-time.Hour), Error: true, Message: "no backup is made; the room goes on", Details: "folder: /media/backup · do: bring the disk or share back, or make the folder; the server looks for it every few minutes", Count: 3},
+		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken", Count: 1},
+	}}
+	check := func(state, says, do string) protocol.HealthCheck {
+		return protocol.HealthCheck{ID: says, State: state, Summary: says, Advice: do}
+	}
+	r.Health = protocol.HealthReport{Checked: at, Version: r.RoomDevices.Program, Checks: []protocol.HealthCheck{
+		check(protocol.CheckGood, "Máy chủ đang phục vụ ở cổng 8443.", ""),
+		check(protocol.CheckUnknown, "Không biết điểm phát Wi-Fi có tách các thiết bị khỏi nhau không.", "Thử vào phòng họp bằng một thiết bị khác."),
+		check(protocol.CheckWarning, "Ổ đĩa dữ liệu chỉ còn trống 812 MB.", "Dọn bớt tệp hoặc thay ổ đĩa lớn hơn."),
+		check(protocol.CheckBad, "Không tạo được bản sao lưu từ 16/12/2026: ổ đĩa sao lưu không có ở đó.", "Cắm lại ổ đĩa sao lưu."),
+		check(protocol.CheckGood, "Đồng hồ của máy chủ chạy đúng.", ""),
+		check(protocol.CheckGood, "Chứng chỉ còn hạn đến 02/12/2028.", ""),
+	}}
+	return r
+}
+
+// healthyFake returns a fake without any problems.
+func healthyFake() *desktest.Fake {
+	r := fakeWithProblems()
+	r.Health.Checks = slices.DeleteFunc(r.Health.Checks, func(c protocol.HealthCheck) bool {
+		return c.State == protocol.CheckBad || c.State == protocol.CheckWarning
+	})
+	r.RoomDevices.Devices = []protocol.DeviceState{r.RoomDevices.Devices[0], r.RoomDevices.Devices[2]}
+	r.Log.Lines = nil
+	return r
+}
+
+func TestDeviceProblems(t *testing.T) {
+	r := fakeWithProblems()
+	got := map[string][]string{}
+	for _, d := range r.RoomDevices.Devices {
+		got[d.ID] = deviceProblems(r.RoomDevices.Program, d)
+	}
+	for id, want := range map[string][]string{"a": nil, "c": {problemMissingDocuments, problemVersionMismatch}, "d": nil, "e": {problemStorageFull}, "f": nil} {
+		if !slices.Equal(got[id], want) {
+			t.Errorf("%s: %q, want %q", id, got[id], want)
+		}
+	}
+}
+
+// Signing out or reporting a device needs a confirmation. Neither is offered for the current device.
+func TestSignOutDevice(t *testing.T) {
+	r := fakeWithProblems()
+	suite.RunWith(t, r, desktest.Wide, func(b harness) {
+		b.TapCard(i18n.T("machine.devices"))
+		b.TapCard("vp-may-03")
+		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("machine.sign_out")) {
+			t.Error("the current device can be signed out")
+		}
+		b.Host.Back()
+		b.TapCard("Máy tính bảng 12")
+		b.Press(i18n.T("machine.sign_out"))
+		if !b.ShowsText(i18n.T("machine.sign_out_ask", "Máy tính bảng 12")) {
+			t.Error("no confirmation is shown")
+		}
+		b.Press(i18n.T("signin.sign_out"))
+		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
+		r.Pending[0]("")
+		b.WantCalls("all devices", "sign out ha c", "all devices")
+		if b.ShowsText("Máy tính bảng 12") {
+			t.Error("the signed-out device is still listed")
+		}
+		b.TapCard(i18n.T("lost.unnamed"))
+		b.Press(i18n.T("machine.lose"))
+		b.Press(i18n.T("lost.report"))
+		r.Pending[1]("storage_full")
+		if b.WantCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.ShowsText(i18n.Refusal("storage_full")) {
+			t.Error("the refusal is not shown")
+		}
+	})
+}
+
+func TestDeviceSearch(t *testing.T) {
+	suite.RunWith(t, fakeWithProblems(), desktest.Wide, func(b harness) {
+		b.TapCard(i18n.T("machine.devices"))
+		b.Field(0).SetText("ha")
+		if !b.ShowsText("Máy tính bảng 12") || b.ShowsText("vp-may-03") {
+			t.Error("a person's devices are not found by their name")
+		}
+		b.Field(0).SetText("")
+		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(filterAll)
+		if !b.ShowsText("vp-may-03") {
+			t.Error("clearing the search does not list all devices")
+		}
+	})
+}
+
+func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
+	r := fakeWithProblems()
+	one := r.RoomDevices.Devices[1]
+	r.RoomDevices.Devices = nil
+	for i := range 1000 {
+		one.ID, one.Device.Name, one.Person = fmt.Sprint("x", i), fmt.Sprint("Máy ", i), string(meeting.PersonID("ha"))
+		r.RoomDevices.Devices = append(r.RoomDevices.Devices, one)
+	}
+	suite.RunWith(t, r, desktest.Wide, func(b harness) {
+		b.TapCard(i18n.T("machine.devices"))
+		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n == 0 || n > 60 {
+			t.Errorf("%d rows are rendered", n)
+		}
+		b.Field(0).SetText("999")
+		if !b.ShowsText("Máy 999") {
+			t.Error("a device beyond the first page is not found")
+		}
+		b.Field(0).SetText("")
+		b.Press(i18n.T("sign_ins.more"))
+		if b.WantCalls("all devices"); !slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("sign_ins.more")) {
+			t.Error("the list ends early")
+		}
+	})
+}

@@ -1,0 +1,226 @@
+// Package signins is the page with a room's sign-in log, which can be filtered and exported. Open shows it.
+package signins
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/deskscreen/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/sortable"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
+)
+
+// Service is implemented by admin.RoomAdminService.
+type Service interface {
+	People() admin.PeopleView
+	SignIns(q admin.SignInQuery, done func(found protocol.SignInLog, code string))
+	SignInsCSV(q admin.SignInQuery, done func(data []byte, code string))
+}
+
+// signInDays lists the selectable periods, in days up to today; 0 means all.
+var signInDays = []int{1, 7, 30, 0}
+
+// signInLogPage shows the audit log of successful and refused sign-ins, with times and devices.
+type signInLogPage struct {
+	host        *pane.Host
+	service     Service
+	person      meeting.PersonID
+	days        *form.OptionGroup
+	refusedOnly *form.OptionGroup
+	rows        *sortable.List
+	header      *pane.Component // shows the result of the export
+	footer      *pane.Component
+	part        *pane.Component
+
+	records     []protocol.SignInRecord
+	cursor      int64
+	requestSeq  int // used to ignore stale responses
+	pending     bool
+	refusalCode string
+	saved       bool
+}
+
+// Open shows the sign-in log, initially for the last seven days.
+func Open(h *pane.Host, service Service) {
+	l := &signInLogPage{host: h, service: service, header: pane.NewComponent(), footer: pane.NewComponent(), part: pane.NewFillComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	l.days = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
+	l.refusedOnly = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
+	l.days.OnChange, l.refusedOnly.OnChange = l.reload, l.reload
+	l.fetchNext()
+	l.refresh()
+	h.Stack.Push(pane.Page{Object: l.part.Object(), Refresh: l.refresh})
+}
+
+func (l *signInLogPage) query() admin.SignInQuery {
+	q := admin.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.Chosen[0], Before: l.cursor}
+	if days := signInDays[l.days.Index()]; days > 0 {
+		q.From = l.host.Now().In(workday.Zone).AddDate(0, 0, 1-days).Format(time.DateOnly)
+	}
+	return q
+}
+
+// reload fetches the log again, starting from the newest record.
+func (l *signInLogPage) reload() {
+	l.records, l.cursor, l.saved = nil, 0, false
+	l.fetchNext()
+	l.refresh()
+}
+
+// fetchNext loads the next page of records.
+func (l *signInLogPage) fetchNext() {
+	l.requestSeq++
+	seq := l.requestSeq
+	l.pending, l.refusalCode = true, ""
+	l.service.SignIns(l.query(), func(found protocol.SignInLog, code string) {
+		l.host.Lifecycle.Post(func() {
+			if seq != l.requestSeq {
+				return
+			}
+			l.pending, l.refusalCode = false, code
+			if code == "" {
+				l.records, l.cursor = append(slices.Clip(l.records), found.SignIns...), found.Next
+			}
+			l.host.Stack.Refresh()
+		})
+	})
+}
+
+func (l *signInLogPage) refresh() bool {
+	cards := make([]sortable.Row, len(l.records))
+	for i, r := range l.records {
+		cards[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: signInRow(r)}
+	}
+	l.rows.SetRows(cards, false, true)
+	l.header.Show(l.saved, l.buildHeader)
+	l.footer.Show([]any{len(l.records), l.requestSeq, l.pending, l.refusalCode}, l.buildFooter)
+	whole := l.part.Show([]any{l.person, i18n.Current()}, func() fyne.CanvasObject {
+		of := i18n.T("sign_ins.everybody")
+		if p, ok := l.service.People().Person(l.person); ok {
+			of = p.Name
+		}
+		var footer fyne.CanvasObject
+		if l.host.Save != nil {
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("sign_ins.save"), widget.Outlined, l.export).WithIcon(icons.Download))
+		}
+		return pane.FormLayout(i18n.T("sign_ins.title"), l.host.Back, footer, widget.NewText(i18n.T("sign_ins.help"), widget.StyleSecondary),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: of, Chevron: true}, l.pickPerson), l.days.Object(i18n.T("sign_ins.days")), l.refusedOnly.Object(""), l.header.Object(), l.rows, l.footer.Object())
+	})
+	if !whole {
+		l.part.Object().Refresh()
+	}
+	return true
+}
+
+// pickPerson lets the user select whose sign-ins are shown.
+func (l *signInLogPage) pickPerson() {
+	h := l.host
+	p := deskui.NewPersonPicker(l.service.People().People, []meeting.PersonID{l.person})
+	p.OnPick = func(id meeting.PersonID) {
+		l.person = id
+		h.Back()
+		l.reload()
+	}
+	all := widget.NewButton(i18n.T("sign_ins.everybody"), widget.Outlined, func() { p.OnPick("") })
+	h.Stack.Push(p.Page(i18n.T("sign_ins.whose"), h.Back, all, i18n.T("desk.roster_empty")))
+}
+
+func (l *signInLogPage) buildHeader() fyne.CanvasObject {
+	if !l.saved {
+		return nil
+	}
+	return widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.saved"), "", nil)
+}
+
+// buildFooter builds the "more" button or a loading, error or empty message.
+func (l *signInLogPage) buildFooter() fyne.CanvasObject {
+	switch {
+	case l.refusalCode != "":
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.fetchNext(); l.refresh() })
+	case l.pending:
+		return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
+	case len(l.records) == 0:
+		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
+	case l.cursor > 0:
+		return widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { l.fetchNext(); l.refresh() })
+	}
+	return nil
+}
+
+// signInRow returns the card of one record: person, outcome, time and device.
+func signInRow(r protocol.SignInRecord) widget.CardData {
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: r.Name}
+	if r.Name == "" {
+		data.Title = i18n.T("sign_ins.nobody")
+	}
+	at := r.At.In(workday.Zone)
+	when := at.Format("15:04:05") + ", " + i18n.Date(at)
+	where := r.Device.Name
+	if r.From != "" {
+		where = i18n.JoinDots(where, i18n.T("sign_ins.from."+r.From))
+	}
+	if r.Unencrypted {
+		where = i18n.JoinDots(where, i18n.T("sign_ins.clear"))
+	}
+	switch r.What {
+	case protocol.SignInRefused:
+		data.Badge.Icon = icons.X
+		chip := i18n.T("sign_ins.did.refused")
+		if r.Times > 1 {
+			chip = i18n.T("sign_ins.refused_times", i18n.Number(r.Times))
+		}
+		data.Chips = append(data.Chips, widget.NewChip(chip, widget.ChipNotice))
+		where = i18n.JoinDots(i18n.T("sign_ins.code."+r.Code), where)
+	case protocol.SignedIn:
+	case protocol.SignedOut:
+		data.Badge.Icon = icons.LogOut
+		if r.By != "" {
+			where = i18n.JoinDots(where, i18n.T("sign_ins.done_by", r.By))
+		}
+		where = i18n.JoinDots(i18n.T("sign_ins.did."+r.What), where)
+	default:
+		data.Badge.Icon = icons.KeyRound
+		if r.By != "" { // otherwise the device itself did it
+			where = i18n.JoinDots(r.Device.Name, i18n.T("sign_ins.done_by", r.By))
+		}
+		where = i18n.JoinDots(i18n.T("sign_ins.did."+r.What), where)
+	}
+	if r.Times > 1 && r.What != protocol.SignInRefused {
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.Number(r.Times)), widget.ChipNotice))
+	}
+	if r.What == protocol.GuessingSeen && r.Name == "" {
+		data.Title, where = i18n.T("sign_ins.did.guessing"), ""
+	}
+	data.Subtitle = i18n.Join("\n", when, where)
+	return data
+}
+
+// export saves the log, with the current filters, as a table on the device.
+func (l *signInLogPage) export() {
+	q := l.query()
+	q.Before = 0
+	l.service.SignInsCSV(q, func(data []byte, code string) {
+		l.host.Lifecycle.Post(func() {
+			if code != "" {
+				l.refusalCode = code
+				l.host.Stack.Refresh()
+				return
+			}
+			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.Callback(func(code string) {
+				l.saved, l.refusalCode = code == "", code
+				l.host.Stack.Refresh()
+			}))
+		})
+	})
+}

@@ -1,0 +1,39 @@
+package signins
+
+import (
+	"testing"
+	"time"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
+)
+
+// showSignInLog shows the log with one record of each kind.
+func showSignInLog(b harness) {
+	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
+	tablet := protocol.Device{ID: "a", Name: "Máy tính bảng 12", Shared: true}
+	b.Host.Save = func(string, []byte, func(string)) {}
+	b.Host.Now = func() time.Time { return at }
+	b.Fake.SignInLog = protocol.SignInLog{Next: 4, SignIns: []protocol.SignInRecord{
+		{ID: 7, At: at, What: protocol.SignedIn, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.FromNetwork},
+		{ID: 6, At: at.Add(-time.Minute), What: protocol.PINRenewed, Person: "ha", Name: "Lê Thu Hà", By: "Trần Thu Vân", From: protocol.FromNetwork},
+		{ID: 5, At: at.Add(-time.Hour), What: protocol.SignInRefused, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.FromNetwork, Code: "wrong_pin", Times: 4},
+		{ID: 4, At: at.Add(-9 * time.Hour), What: protocol.SignInRefused, Device: protocol.Device{ID: "b", Name: "Chrome"}, From: protocol.FromOutside, Unencrypted: true, Code: "slow_down", Times: 1},
+	}}
+	Open(b.Host, b.UI)
+}
+
+type harness = desktest.Harness[Service]
+
+var suite = desktest.Suite[Service](func(f *desktest.Fake) (Service, *pane.Host) {
+	return f, desktest.NewHost(f)
+})
+
+func TestScreenshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	suite.Screenshot(t, "sign-ins", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, showSignInLog)
+	suite.Screenshot(t, "sign-ins-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Dark, showSignInLog)
+}

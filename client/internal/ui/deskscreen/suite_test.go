@@ -1,0 +1,30 @@
+package deskscreen
+
+import (
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/deskscreen/documents"
+	"phonghop/client/internal/ui/deskscreen/editor"
+	"phonghop/client/internal/ui/deskscreen/invitations"
+	"phonghop/client/internal/ui/deskscreen/meetingform"
+	"phonghop/client/internal/ui/deskscreen/participants"
+	"phonghop/client/internal/ui/deskscreen/roomadmin"
+	"phonghop/client/internal/ui/kit/pane"
+)
+
+type harness = desktest.Harness[*Screen]
+
+var homeSuite, meetingSuite = newSuite(""), newSuite("m")
+
+func newSuite(meeting string) desktest.Suite[*Screen] {
+	return func(f *desktest.Fake) (*Screen, *pane.Host) {
+		s := New(Services{Agenda: f, Device: f, Drafts: f, Rules: f,
+			Forms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
+			Room:  roomadmin.Services{Agenda: f, RoomAdmin: f},
+			Editor: editor.Services{Agenda: f, Chair: f, MeetingAdmin: f, RoomAdmin: f, Tasks: f,
+				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f},
+				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
+				Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}},
+			meeting, desktest.TwoFiles, Callbacks{})
+		return s, s.host
+	}
+}

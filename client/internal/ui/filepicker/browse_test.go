@@ -1,0 +1,22 @@
+package filepicker_test
+
+import (
+	"testing"
+
+	"phonghop/client/internal/ui/deskscreen/desktest"
+	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+)
+
+func TestScreenshots(t *testing.T) {
+	suite := desktest.Suite[*filepicker.Picker](func(f *desktest.Fake) (*filepicker.Picker, *pane.Host) {
+		host := desktest.NewHost(f)
+		return filepicker.New(host, desktest.FilesWithBrowser{}), host
+	})
+	show := func(b desktest.Harness[*filepicker.Picker]) {
+		b.UI.ShowFolder("/tai/lieu", map[int]bool{0: true, 2: true})
+	}
+	suite.Screenshot(t, "browse", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, show)
+	suite.Screenshot(t, "browse-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, show)
+}

@@ -1,0 +1,49 @@
+package filepicker
+
+import (
+	"io"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/dialog"
+	"fyne.io/fyne/v2/storage"
+
+	"phonghop/client/internal/feature/admin"
+)
+
+// Dialogs implements Files with Fyne dialogs on Window. In a web browser it uses the browser's file dialog.
+type Dialogs struct{ Window fyne.Window }
+
+// CanPickFolder implements Files.
+func (Dialogs) CanPickFolder() bool {
+	d := fyne.CurrentDevice()
+	return !d.IsMobile() && !d.IsBrowser()
+}
+
+// PickFolder implements Files.
+func (d Dialogs) PickFolder(chosen func([]admin.File)) {
+	open := dialog.NewFolderOpen(func(folder fyne.ListableURI, err error) {
+		if err != nil || folder == nil {
+			chosen(nil)
+			return
+		}
+		uris, err := folder.List()
+		if err != nil {
+			chosen(nil)
+			return
+		}
+		var files []admin.File
+		for _, u := range uris {
+			if IsSupported(u.Name()) {
+				files = append(files, FromURI(u))
+			}
+		}
+		chosen(files)
+	}, d.Window)
+	open.Resize(d.Window.Canvas().Size())
+	open.Show()
+}
+
+// FromURI returns the file that a URI refers to. Its size is -1 if unknown.
+func FromURI(u fyne.URI) admin.File {
+	return admin.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
+}

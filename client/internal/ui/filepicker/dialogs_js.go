@@ -1,0 +1,148 @@
+//go:build js
+
+package filepicker
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"syscall/js"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/mainthread"
+)
+
+// blobChunkSize is the number of bytes of a file read into memory at a time.
+const blobChunkSize = 1 << 20
+
+// Pick implements Files with the browser's file dialog, which allows multiple selection.
+func (d Dialogs) Pick(chosen func([]admin.File)) {
+	input := js.Global().Get("document").Call("createElement", "input")
+	input.Set("type", "file")
+	input.Set("multiple", true)
+	input.Set("accept", strings.Join(acceptedFileTypes(), ","))
+	var change, cancel js.Func
+	end := func(files []admin.File) {
+		change.Release()
+		cancel.Release()
+		mainthread.Do(func() { chosen(files) })
+	}
+	change = js.FuncOf(func(js.Value, []js.Value) any {
+		list := input.Get("files")
+		var files []admin.File
+		for i := range list.Length() {
+			files = append(files, blobFile(list.Index(i)))
+		}
+		end(files)
+		return nil
+	})
+	cancel = js.FuncOf(func(js.Value, []js.Value) any {
+		end(nil)
+		return nil
+	})
+	input.Call("addEventListener", "change", change)
+	input.Call("addEventListener", "cancel", cancel)
+	input.Call("click")
+}
+
+// acceptedFileTypes returns the file types for the dialog's accept attribute. HEIC is omitted on iPhone and iPad,
+// which then convert such photos to JPEG themselves.
+func acceptedFileTypes() []string {
+	all := append([]string{"application/pdf", ".pdf", ".zip"}, admin.ConvertibleExtensions...)
+	navigator := js.Global().Get("navigator")
+	if touch := navigator.Get("maxTouchPoints"); strings.HasPrefix(navigator.Get("vendor").String(), "Apple") && touch.Truthy() {
+		all = slices.DeleteFunc(all, func(ending string) bool { return ending == ".heic" || ending == ".heif" })
+	}
+	return all
+}
+
+func blobFile(blob js.Value) admin.File {
+	size := int64(blob.Get("size").Float())
+	return admin.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
+}
+
+// blobReader reads a JavaScript Blob in chunks, so that a large file is never entirely in memory.
+type blobReader struct {
+	blob   js.Value
+	offset int64
+	size   int64
+	chunk  []byte
+	closed bool
+}
+
+var errBlobRead = errors.New("browser cannot read the file")
+
+// ReadAt implements io.ReaderAt, which archives need. It blocks like Read.
+func (r *blobReader) ReadAt(p []byte, at int64) (n int, err error) {
+	for n < len(p) {
+		if from := at + int64(n) - r.offset + int64(len(r.chunk)); from < 0 || from >= int64(len(r.chunk)) {
+			if r.offset = at + int64(n); r.offset >= r.size {
+				r.chunk = nil
+				return n, io.EOF
+			}
+			if err := r.readChunk(); err != nil {
+				return n, err
+			}
+		}
+		n += copy(p[n:], r.chunk[at+int64(n)-r.offset+int64(len(r.chunk)):])
+	}
+	return n, nil
+}
+
+// Read implements io.Reader. It blocks on the browser, so it must not be called on the event goroutine.
+func (r *blobReader) Read(p []byte) (int, error) {
+	if r.closed {
+		return 0, io.ErrClosedPipe
+	}
+	if len(r.chunk) == 0 {
+		if r.offset >= r.size {
+			return 0, io.EOF
+		}
+		if err := r.readChunk(); err != nil {
+			return 0, err
+		}
+	}
+	n := copy(p, r.chunk)
+	r.chunk = r.chunk[n:]
+	return n, nil
+}
+
+func (r *blobReader) readChunk() error {
+	to := min(r.offset+blobChunkSize, r.size)
+	got := make(chan []byte, 1)
+	done := js.FuncOf(func(_ js.Value, args []js.Value) any {
+		array := js.Global().Get("Uint8Array").New(args[0])
+		b := make([]byte, array.Length())
+		js.CopyBytesToGo(b, array)
+		got <- b
+		return nil
+	})
+	defer done.Release()
+	failed := js.FuncOf(func(js.Value, []js.Value) any {
+		got <- nil
+		return nil
+	})
+	defer failed.Release()
+	r.blob.Call("slice", r.offset, to).Call("arrayBuffer").Call("then", done, failed)
+	b := <-got
+	if len(b) == 0 {
+		return errBlobRead
+	}
+	r.chunk, r.offset = b, r.offset+int64(len(b))
+	return nil
+}
+
+// Close implements io.Closer.
+func (r *blobReader) Close() error {
+	r.closed, r.chunk = true, nil
+	return nil
+}
+
+// Browser implements Files. It returns nil because web browsers have their own file dialog.
+func (Dialogs) Browser() FileBrowser { return nil }
+
+// fileSize returns -1, because the size of a URI is unknown in the browser.
+func fileSize(fyne.URI) int64 { return -1 }

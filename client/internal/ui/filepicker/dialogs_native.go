@@ -1,0 +1,46 @@
+//go:build !js
+
+package filepicker
+
+import (
+	"os"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/dialog"
+
+	"phonghop/client/internal/feature/admin"
+)
+
+// Pick implements Files. Fyne's dialog can select only one file.
+func (d Dialogs) Pick(chosen func([]admin.File)) {
+	open := dialog.NewFileOpen(func(r fyne.URIReadCloser, err error) {
+		if err != nil || r == nil {
+			chosen(nil)
+			return
+		}
+		uri := r.URI()
+		_ = r.Close() // the file is reopened for each upload attempt
+		chosen([]admin.File{FromURI(uri)})
+	}, d.Window)
+	open.SetFilter(supportedFileFilter{})
+	open.Resize(d.Window.Canvas().Size())
+	open.Show()
+}
+
+// supportedFileFilter limits the file dialog to supported files.
+type supportedFileFilter struct{}
+
+// Matches implements storage.FileFilter.
+func (supportedFileFilter) Matches(u fyne.URI) bool { return IsSupported(u.Name()) }
+
+// fileSize returns the size of a local file in bytes, or -1 if u is not a local file.
+func fileSize(u fyne.URI) int64 {
+	if u.Scheme() != "file" {
+		return -1
+	}
+	info, err := os.Stat(u.Path())
+	if err != nil {
+		return -1
+	}
+	return info.Size()
+}

@@ -1,0 +1,101 @@
+// Package filepicker lets the user choose documents on the device. Picker uses the system's dialog (Dialogs) or, on
+// desktops, a built-in chooser that can select several files. It also unpacks ZIP archives.
+package filepicker
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+)
+
+// Picker chooses files for one screen. Use it only on the main goroutine.
+type Picker struct {
+	Files Files
+	// LastFolder is the folder in which the built-in chooser opens next, or "" for the default.
+	LastFolder string
+	host       *pane.Host
+}
+
+// New creates a picker that opens its pages on host.
+func New(host *pane.Host, files Files) *Picker { return &Picker{Files: files, host: host} }
+
+// CanDrop reports whether files can be dropped on the window.
+func CanDrop() bool { return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser() }
+
+// PickFiles lets the user choose files. chosen is called with the selection, which may be empty, unless the user
+// leaves the page.
+func (fp *Picker) PickFiles(many bool, chosen func([]admin.File)) {
+	if b := fp.Files.Browser(); b != nil {
+		fp.browse(&browsePage{source: b, multiple: many, onChosen: chosen})
+		return
+	}
+	fp.Files.Pick(chosen)
+}
+
+// PickFolder is like PickFiles, but selects all files of a folder.
+func (fp *Picker) PickFolder(chosen func([]admin.File)) {
+	if b := fp.Files.Browser(); b != nil {
+		fp.browse(&browsePage{source: b, multiple: true, selectAll: true, onChosen: chosen})
+		return
+	}
+	fp.Files.PickFolder(chosen)
+}
+
+// MaxFiles limits the number of files accepted at once. File choosers do not apply it, so that the caller can report
+// how many files were left out.
+const MaxFiles = 1000
+
+// IsSupported reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
+func IsSupported(name string) bool {
+	return admin.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || admin.IsConvertible(name)
+}
+
+// UnpackArchives replaces archives by their contents and calls then with the files and the rejected names, unless the
+// screen was closed meanwhile. The last argument of then names an archive that cannot be opened and the reason.
+func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, then func(files []admin.File, rejected []string, problem string)) {
+	if !slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
+		then(files, rejected, "")
+		return
+	}
+	go func() {
+		var out []admin.File
+		problem := ""
+		for _, f := range files {
+			if !admin.IsZip(f.Name) {
+				out = append(out, f)
+				continue
+			}
+			inside, code := admin.ListZip(f)
+			if code != "" {
+				problem = f.Name + ": " + i18n.Refusal(code)
+			}
+			for _, one := range inside {
+				if IsSupported(one.Name) && !admin.IsZip(one.Name) {
+					out = append(out, one)
+				} else {
+					rejected = append(rejected, one.Name)
+				}
+			}
+		}
+		fp.host.Lifecycle.Post(func() { then(out, rejected, problem) })
+	}()
+}
+
+// Files lets the user choose files on the device. chosen is called on the main goroutine, with no files if the user
+// cancels.
+type Files interface {
+	// Pick selects one file, or several if the device's dialog supports that.
+	Pick(chosen func([]admin.File))
+	// PickFolder selects all supported files of a folder.
+	PickFolder(chosen func([]admin.File))
+	// CanPickFolder reports whether PickFolder is available.
+	CanPickFolder() bool
+	// Browser returns the source for the built-in file chooser, or nil if Pick should be used instead.
+	Browser() FileBrowser
+}

@@ -1,0 +1,134 @@
+package form
+
+import (
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/text"
+)
+
+var (
+	datePattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^(\d{1,2})\s*[/.\-]\s*(\d{1,2})(?:\s*[/.\-]\s*(\d{4}|\d{2}))?$`)
+	})
+	clockPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d{1,2})(?:\s*[:.hHgG]\s*(\d{2})?)?$`) })
+)
+
+// Date is a date without a time.
+type Date struct {
+	year  int
+	month time.Month
+	day   int
+}
+
+// relativeDays maps unaccented words such as "tomorrow" to an offset in days.
+var relativeDays = map[string]int{"hom qua": -1, "hom nay": 0, "nay": 0, "mai": 1, "ngay mai": 1, "ngay kia": 2, "yesterday": -1, "today": 0, "tomorrow": 1}
+
+// ParseDate parses a date in the usual Vietnamese forms: 23/11/2026, 23-11-26, 3.1, hôm nay. Without a year, it picks
+// the date nearest to now.
+func ParseDate(s string, now time.Time) (Date, bool) {
+	now = now.Local()
+	if ahead, ok := relativeDays[text.Fold(strings.Join(strings.Fields(s), " "))]; ok {
+		y, m, d := now.AddDate(0, 0, ahead).Date()
+		return Date{y, m, d}, true
+	}
+	m := datePattern().FindStringSubmatch(s)
+	if m == nil {
+		return Date{}, false
+	}
+	d, _ := strconv.Atoi(m[1])
+	mon, _ := strconv.Atoi(m[2])
+	if m[3] == "" {
+		return nearestDate(time.Month(mon), d, now)
+	}
+	y, _ := strconv.Atoi(m[3])
+	if y < 100 {
+		y += 2000
+	}
+	return ValidDate(y, time.Month(mon), d)
+}
+
+// ValidDate returns the date and whether it exists and lies in the years 2000 to 2199.
+func ValidDate(y int, m time.Month, d int) (Date, bool) {
+	t := time.Date(y, m, d, 12, 0, 0, 0, time.UTC)
+	if t.Day() != d || t.Month() != m || y < 2000 || y > 2199 {
+		return Date{}, false
+	}
+	return Date{y, m, d}, true
+}
+
+// nearestDate returns the date with the given month and day that is closest to now.
+func nearestDate(m time.Month, d int, now time.Time) (best Date, ok bool) {
+	least := time.Duration(math.MaxInt64)
+	for y := now.Year() - 1; y <= now.Year()+1; y++ {
+		if x, exists := ValidDate(y, m, d); exists {
+			if far := x.At(12 * 60).Sub(now).Abs(); far < least {
+				best, ok, least = x, true, far
+			}
+		}
+	}
+	return best, ok
+}
+
+// ParseClock parses a time of day in the usual Vietnamese forms (08:00, 8:00, 8h30, 8h, 8) and returns the minutes
+// since midnight.
+func ParseClock(s string) (int, bool) {
+	m := clockPattern().FindStringSubmatch(s)
+	if m == nil {
+		return 0, false
+	}
+	h, _ := strconv.Atoi(m[1])
+	minute := 0
+	if m[2] != "" {
+		minute, _ = strconv.Atoi(m[2])
+	}
+	return h*60 + minute, h < 24 && minute < 60
+}
+
+// At returns the local time that is the given number of minutes after midnight.
+func (d Date) At(minutes int) time.Time {
+	return time.Date(d.year, d.month, d.day, minutes/60, minutes%60, 0, 0, time.Local)
+}
+
+// AcceptDate makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
+func (f *Form) AcceptDate(in *Input) {
+	in.Validate = func(text string) string {
+		if _, ok := ParseDate(text, f.Now()); !ok {
+			return i18n.T("desk.date_bad")
+		}
+		return ""
+	}
+	in.Normalize = func(text string) string {
+		d, _ := ParseDate(text, f.Now())
+		return FormatDate(d.At(12 * 60))
+	}
+}
+
+// ValidateClock is an Input.Validate function for a time of day.
+func ValidateClock(s string) string {
+	if _, ok := ParseClock(s); !ok {
+		return i18n.T("desk.time_bad")
+	}
+	return ""
+}
+
+// FormatDate formats a local date for a field. It returns "" for the zero time.
+func FormatDate(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return i18n.ShortDate(t.Local())
+}
+
+// FormatClock formats a local time of day for a field. It returns "" for the zero time.
+func FormatClock(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return i18n.Clock(t.Local())
+}

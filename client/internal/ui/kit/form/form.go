@@ -1,0 +1,352 @@
+// Package form builds input pages. A Form holds text fields (Input) and radio buttons or check boxes (OptionGroup),
+// validates them, and saves them either on submit or automatically while the user types. The package also parses dates
+// and times as Vietnamese users type them, and merges concurrent edits (MergeField, Change).
+//
+// Tab moves to the next field, Enter saves and Escape leaves. Input is preserved when a command is refused, and is stored
+// on the device until it is saved. Use the package only on the main goroutine.
+package form
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Form is a page of input fields. It preserves the input until it is saved or deliberately discarded.
+type Form struct {
+	host    *pane.Host
+	inputs  []*Input
+	failure *pane.Component
+	// ExtraState returns the values of the non-text controls, for change detection. It may be nil.
+	ExtraState func() any
+	// Save is called when all fields are valid and returns the refusal code of its command.
+	Save         func() string
+	initialState []any
+	SubmitButton *widget.Button
+	// pinInput is the PIN field, or nil.
+	pinInput *Input
+	// Focused is the field that has, or last had, the focus.
+	Focused *Input
+	// OnModelChange is called after the models change, and OnClosed after the form is closed. Both may be nil.
+	OnModelChange, OnClosed func()
+	// Refresh lays out the page again, for example when an error appears or disappears.
+	Refresh func()
+	// Autosave is set on autosaving forms. It saves the valid changes and returns the refusal code.
+	Autosave func() string
+	// AutosaveAsync replaces autosave if the server must confirm. It reports whether there was anything to save; if
+	// so, it later calls done with the refusal code on the main goroutine.
+	AutosaveAsync func(done func(code string)) bool
+	// pending is set while an AutosaveAsync request is in flight; dirty, if there are newer changes to send after it.
+	// onSaved is called when saving has finished.
+	pending, dirty bool
+	onSaved        func(saved bool)
+	// CrossCheck reports whether the individually valid fields are consistent, and shows an error under a field if
+	// not. It may be nil.
+	CrossCheck func() bool
+	// changeSeq counts changes, so that only the timer of the latest change saves.
+	changeSeq int
+	Closed    bool
+	// draftKey is the key under which draft stores unsaved input on the device.
+	draftKey string
+	draft    *pane.Draft
+	// TextArea is an optional multi-line field in addition to inputs.
+	TextArea *input.TextField
+}
+
+// AutosaveDelay is how long typing must pause before a form autosaves.
+const AutosaveDelay = 800 * time.Millisecond
+
+// New creates a form. The about arguments form its draft key, which must be unique.
+func New(h *pane.Host, about ...string) *Form {
+	return &Form{host: h, failure: pane.NewComponent(), Refresh: func() {}, draftKey: "form/" + strings.Join(about, "/")}
+}
+
+// trackDraft stores unsaved input on the device, except for a PIN.
+func (f *Form) trackDraft() {
+	var fields []*input.TextField
+	for _, in := range f.inputs {
+		if in != f.pinInput {
+			fields = append(fields, in.Field)
+		}
+	}
+	if f.TextArea != nil {
+		fields = append(fields, f.TextArea)
+	}
+	if len(fields) > 0 {
+		f.draft = pane.NewDraft(f.host.Drafts, f.draftKey, fields...)
+	}
+}
+
+func (f *Form) state() []any {
+	out := make([]any, 0, len(f.inputs)+1)
+	for _, in := range f.inputs {
+		out = append(out, in.Field.Text())
+	}
+	if f.ExtraState != nil {
+		out = append(out, f.ExtraState())
+	}
+	return out
+}
+
+// validate checks all fields, shows the errors, focuses the first invalid field and reports whether all are valid.
+func (f *Form) validate() bool {
+	var first *Input
+	for _, in := range f.inputs {
+		message := in.ErrorText()
+		in.Field.SetError(message)
+		if message != "" && first == nil {
+			first = in
+		}
+	}
+	f.Refresh() // error messages change the layout
+	if first != nil {
+		pane.Focus(first.Field, first.Field.Focusable())
+	}
+	return first == nil
+}
+
+// ShowFieldError shows an error under a field and focuses it.
+func (f *Form) ShowFieldError(in *Input, message string) {
+	in.Field.SetError(message)
+	f.Refresh()
+	pane.Focus(in.Field, in.Field.Focusable())
+}
+
+// autosaves reports whether the form saves its fields automatically.
+func (f *Form) autosaves() bool { return f.Autosave != nil || f.AutosaveAsync != nil }
+
+// ScheduleAutosave saves an autosaving form once typing has paused.
+func (f *Form) ScheduleAutosave() {
+	if !f.autosaves() {
+		return
+	}
+	f.changeSeq++
+	seq := f.changeSeq
+	time.AfterFunc(AutosaveDelay, func() {
+		f.host.Lifecycle.Post(func() {
+			if f.changeSeq == seq && !f.Closed {
+				f.Flush()
+			}
+		})
+	})
+}
+
+// Flush saves an autosaving form now and shows any refusal. It returns false only if a synchronous save was refused.
+func (f *Form) Flush() bool {
+	if f.AutosaveAsync != nil {
+		f.sendNow()
+		return true
+	}
+	if f.Autosave == nil {
+		return true
+	}
+	f.changeSeq++
+	code := f.Autosave()
+	f.ShowRefusal(code)
+	f.clearDraftIfSaved(code)
+	return code == ""
+}
+
+// clearDraftIfSaved deletes the local draft after a successful autosave, unless a field is invalid and so was not
+// saved.
+func (f *Form) clearDraftIfSaved(code string) {
+	if code == "" && !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) {
+		f.draft.MarkSaved()
+	}
+}
+
+// sendNow sends the changes to the server, one request at a time.
+func (f *Form) sendNow() {
+	f.changeSeq++
+	if f.pending {
+		f.dirty = true
+		return
+	}
+	f.pending, f.dirty = true, false
+	if !f.AutosaveAsync(f.handleResponse) {
+		f.pending = false
+		f.finishSave(true)
+	}
+}
+
+// handleResponse handles the server's response to an autosave.
+func (f *Form) handleResponse(code string) {
+	f.pending = false
+	if f.Closed {
+		return
+	}
+	f.ShowRefusal(code)
+	if code == "" && f.dirty {
+		f.sendNow()
+		return
+	}
+	f.clearDraftIfSaved(code)
+	f.finishSave(code == "")
+	f.host.Refresh()
+}
+
+// finishSave enables the submit button and runs the onSaved callback.
+func (f *Form) finishSave(saved bool) {
+	then := f.onSaved
+	f.onSaved = nil
+	f.SubmitButton.SetEnabled(true)
+	if then != nil {
+		then(saved)
+	}
+}
+
+// whenSaved sends the changes and calls then with the outcome.
+func (f *Form) whenSaved(then func(saved bool)) {
+	f.onSaved = then
+	f.SubmitButton.SetEnabled(false)
+	f.sendNow()
+}
+
+// isValid reports whether all fields can be saved.
+func (f *Form) isValid() bool {
+	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) && (f.CrossCheck == nil || f.CrossCheck())
+}
+
+// saveAndClose closes an autosaving form once everything is saved.
+func (f *Form) saveAndClose() {
+	if !f.validate() || f.CrossCheck != nil && !f.CrossCheck() {
+		return
+	}
+	if f.AutosaveAsync != nil {
+		f.whenSaved(func(saved bool) {
+			if saved {
+				f.Close()
+			}
+		})
+		return
+	}
+	if f.Flush() {
+		f.Close()
+	}
+}
+
+// Submit validates and saves the form, as the submit button does.
+func (f *Form) Submit() {
+	if f.autosaves() {
+		f.saveAndClose()
+		return
+	}
+	if !f.SubmitButton.Enabled() || !f.validate() {
+		return
+	}
+	f.ShowRefusal("")
+	f.ShowRefusal(f.Save())
+}
+
+// ShowRefusal shows a refusal above the buttons; "" clears it.
+func (f *Form) ShowRefusal(code string) {
+	built := f.failure.Show(code, func() fyne.CanvasObject {
+		if code == "" {
+			return nil
+		}
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
+	})
+	if built {
+		f.Refresh()
+	}
+}
+
+// SetBusy disables the submit button while a request is in flight, to prevent a double submit.
+func (f *Form) SetBusy(on bool) { f.SubmitButton.SetEnabled(!on) }
+
+// Leave closes the form, asking first if input would be lost.
+func (f *Form) Leave() {
+	switch {
+	case f.AutosaveAsync != nil:
+		f.whenSaved(func(saved bool) { f.closeOrConfirm(saved) })
+	case f.Autosave != nil:
+		f.closeOrConfirm(f.Flush())
+	default:
+		f.closeOrConfirm(false)
+	}
+}
+
+// closeOrConfirm closes the form if nothing would be lost, and asks for confirmation otherwise.
+func (f *Form) closeOrConfirm(saved bool) {
+	if saved && f.isValid() || reflect.DeepEqual(f.initialState, f.state()) {
+		f.Close()
+		return
+	}
+	f.host.Confirm(widget.Confirmation{Title: i18n.T("desk.leave_ask"), Help: i18n.T("desk.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true},
+		f.Close)
+}
+
+// Close removes the form from the screen and deletes its draft.
+func (f *Form) Close() {
+	f.Closed = true
+	f.draft.Discard()
+	if f.host.OpenForm == f {
+		f.host.OpenForm = nil
+	}
+	f.host.Back()
+	if f.autosaves() {
+		f.host.Refresh()
+	}
+	if f.OnClosed != nil {
+		f.OnClosed()
+	}
+}
+
+// Open shows the form and, except on mobile devices, focuses its first field.
+func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
+	f.initialState = f.state()
+	f.SubmitButton = widget.NewButton(saveLabel, widget.Filled, f.Submit)
+	f.ShowRefusal("")
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.Leave), f.SubmitButton)
+	if f.autosaves() {
+		buttons = widget.Flow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
+	}
+	page := pane.Page{OnBack: f.Leave}
+	page.Object = pane.FormLayout(title, f.Leave, widget.Column(theme.Gap, f.failure.Object(), buttons), objects...)
+	f.Refresh = page.Object.Refresh
+	if f.OnModelChange != nil {
+		page.Refresh = func() bool { f.OnModelChange(); return true }
+	}
+	if len(f.inputs) > 0 && !fyne.CurrentDevice().IsMobile() {
+		page.Focus = f.inputs[0].Field.Focusable()
+	}
+	f.host.Stack.Push(page)
+	if f.autosaves() {
+		f.host.OpenForm = f
+	}
+	f.trackDraft()
+}
+
+// Callback marks a form busy and returns the callback for its request. On success the callback closes the form and
+// calls then; a refusal is shown on the form.
+func (f *Form) Callback(then func()) func(code string) {
+	f.SetBusy(true)
+	return f.host.Lifecycle.Callback(func(code string) {
+		f.SetBusy(false)
+		switch {
+		case code == "weak_pin" && f.pinInput != nil:
+			f.ShowFieldError(f.pinInput, i18n.Refusal(code)) // a banner would cover the field
+			return
+		case code != "":
+			f.ShowRefusal(code)
+			return
+		}
+		f.Close()
+		if then != nil {
+			then()
+		}
+		f.host.Refresh()
+	})
+}
+
+// Now returns the time against which the form parses dates.
+func (f *Form) Now() time.Time { return f.host.Now() }

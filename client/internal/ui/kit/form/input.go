@@ -1,0 +1,100 @@
+package form
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/text"
+)
+
+// Input is a single-line form field with its validation rules.
+type Input struct {
+	Field          *input.TextField
+	minLen, maxLen int // in characters
+	// Validate returns an error message for a non-empty text within the length limit, or "" if it is valid. It may be
+	// nil.
+	Validate func(string) string
+	// Normalize reformats a valid text when the focus moves to another field. It may be nil.
+	Normalize func(string) string
+	// Suggestions are shown below the field and refreshed by UpdateSuggestions. Both are nil if the field has none.
+	Suggestions       *pane.Component
+	UpdateSuggestions func()
+}
+
+// AddInput adds a field of at most limit characters. A required field must not be empty.
+func (f *Form) AddInput(label, hint, value string, required bool, limit int) *Input {
+	in := &Input{Field: input.NewTextField(label, hint), maxLen: limit}
+	if required {
+		in.minLen = 1
+	}
+	in.Field.SetText(value)
+	in.Field.OnSubmitted = func(string) { f.Submit() }
+	in.Field.OnCancelled = f.Leave
+	in.Field.OnChanged = func(string) { f.ScheduleAutosave() }
+	in.Field.OnFocus(func() { f.onFocus(in) })
+	f.inputs = append(f.inputs, in)
+	return in
+}
+
+// ValueOr returns the field's value if it is valid, and before otherwise.
+func (in *Input) ValueOr(before string) string {
+	if in.ErrorText() != "" {
+		return before
+	}
+	return in.Value()
+}
+
+// ApplyRemote shows another user's change to the field, unless this user has edited it.
+func (in *Input) ApplyRemote(base, now string) {
+	if now != base && in.Value() == base {
+		in.Field.SetText(now)
+	}
+}
+
+// Value returns the text without surrounding white space.
+func (in *Input) Value() string {
+	out, _ := text.CleanLine(in.Field.Text(), 0, in.maxLen)
+	return out
+}
+
+// ErrorText returns the validation message for the text, or "" if it is valid.
+func (in *Input) ErrorText() string {
+	out, ok := text.CleanLine(in.Field.Text(), 0, in.maxLen)
+	switch {
+	case !ok && len([]rune(in.Field.Text())) > in.maxLen:
+		return i18n.Refusal("too_long")
+	case !ok:
+		return i18n.Refusal("invalid")
+	case len(out) < in.minLen:
+		return i18n.T("desk.needed")
+	case in.Validate != nil && out != "":
+		return in.Validate(out)
+	}
+	return ""
+}
+
+// AddPINInput adds a PIN field. It is not masked, because the PIN must be passed on to its owner.
+func (f *Form) AddPINInput(value string) *Input {
+	in := f.AddInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, input.MaxPIN)
+	f.pinInput = in
+	in.Validate = func(text string) string {
+		if len(text) < input.MinPIN || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
+			return i18n.T("signin.pin_hint")
+		}
+		return ""
+	}
+	return in
+}
+
+// Object returns the field with its suggestions below it.
+func (in *Input) Object() fyne.CanvasObject {
+	if in.Suggestions == nil {
+		return in.Field
+	}
+	return widget.Column(0, in.Field, in.Suggestions.Object())
+}

@@ -1,0 +1,132 @@
+package form
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/text"
+)
+
+// MaxSuggestions limits the suggestions shown below a field.
+const MaxSuggestions = 4
+
+// Suggestion is a chip that fills in a field when tapped. It is not a Tab stop, so Tab goes straight to the next
+// field.
+type Suggestion struct {
+	fynewidget.BaseWidget
+	Chip  *widget.Chip
+	onTap func()
+}
+
+func newSuggestion(text string, take func()) *Suggestion {
+	s := &Suggestion{Chip: widget.NewChip(text, widget.ChipNeutral), onTap: take}
+	s.ExtendBaseWidget(s)
+	return s
+}
+
+// Tapped implements fyne.Tappable.
+func (s *Suggestion) Tapped(*fyne.PointEvent) { s.onTap() }
+
+// NaturalWidth returns the width needed to show the text on one line.
+func (s *Suggestion) NaturalWidth() float32 { return s.Chip.NaturalWidth() }
+
+// HeightFor implements widget.Wrapping.
+func (s *Suggestion) HeightFor(width float32) float32 {
+	return max(theme.Scaled(theme.MinTouchTarget), s.Chip.HeightFor(width))
+}
+
+// CreateRenderer implements fyne.Widget.
+func (s *Suggestion) CreateRenderer() fyne.WidgetRenderer { return suggestionRenderer{s} }
+
+type suggestionRenderer struct{ *Suggestion }
+
+func (r suggestionRenderer) Destroy() {}
+
+func (r suggestionRenderer) Objects() []fyne.CanvasObject { return []fyne.CanvasObject{r.Chip} }
+
+func (r suggestionRenderer) Refresh() { r.Chip.Refresh() }
+
+func (r suggestionRenderer) MinSize() fyne.Size {
+	return fyne.NewSize(r.Chip.MinSize().Width, r.HeightFor(max(r.Size().Width, r.Chip.MinSize().Width)))
+}
+
+func (r suggestionRenderer) Layout(size fyne.Size) {
+	h := r.Chip.HeightFor(size.Width)
+	r.Chip.Move(fyne.NewPos(0, (size.Height-h)/2))
+	r.Chip.Resize(fyne.NewSize(size.Width, h))
+}
+
+// Suggest makes a field offer entries of list while it has the focus. Any other text can still be typed.
+func (f *Form) Suggest(in *Input, list []string) {
+	in.Suggestions = pane.NewComponent()
+	show := func() {
+		var found []string
+		if f.Focused == in {
+			found = matchSuggestions(list, in.Field.Text())
+		}
+		built := in.Suggestions.Show(found, func() fyne.CanvasObject {
+			var chips []fyne.CanvasObject
+			for _, text := range found {
+				chips = append(chips, newSuggestion(text, func() {
+					in.Field.SetTextAndMoveToEnd(text)
+					pane.Focus(in.Field, in.Field.Focusable())
+				}))
+			}
+			if len(chips) == 0 {
+				return nil
+			}
+			return widget.Flow(8, chips...)
+		})
+		if built {
+			f.Refresh()
+		}
+	}
+	in.UpdateSuggestions = show
+	in.Field.OnChanged = func(string) {
+		show()
+		f.ScheduleAutosave()
+	}
+}
+
+// onFocus records the focused field, which is the only one that shows suggestions. On a focus change it normalises the
+// previous field and autosaves.
+func (f *Form) onFocus(in *Input) {
+	before := f.Focused
+	f.Focused = in
+	if before != in {
+		if before != nil && before.Normalize != nil && before.Value() != "" && before.ErrorText() == "" {
+			before.Field.SetText(before.Normalize(before.Value()))
+		}
+		f.Flush()
+	}
+	for _, x := range []*Input{before, in} {
+		if x != nil && x.UpdateSuggestions != nil {
+			x.UpdateSuggestions()
+		}
+	}
+}
+
+// matchSuggestions returns the first few entries that match the typed text by word prefixes. Entries that start with
+// the whole text come first. It returns nil if the text equals an entry.
+func matchSuggestions(list []string, typed string) []string {
+	typed = strings.TrimSpace(typed)
+	if slices.Contains(list, typed) {
+		return nil
+	}
+	var begins, holds []string
+	for _, s := range text.FilterByName(list, typed, func(s string) string { return s }) {
+		if strings.HasPrefix(text.Fold(s), text.Fold(typed)) {
+			begins = append(begins, s)
+		} else {
+			holds = append(holds, s)
+		}
+	}
+	all := append(begins, holds...)
+	return all[:min(len(all), MaxSuggestions)]
+}

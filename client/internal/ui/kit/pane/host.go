@@ -1,0 +1,62 @@
+package pane
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Host is what the pages of one screen share: the stack they are shown on, the screen's lifecycle, and access to the
+// device. It lets a screen be split into packages that do not know each other. Use it only on the main goroutine.
+type Host struct {
+	// Stack must be set before the first page is opened.
+	Stack     *Stack
+	Lifecycle *Lifecycle
+	// Refresh updates the whole screen from its models.
+	Refresh func()
+	// Drafts stores unsaved form input. It may be nil if the screen has no forms.
+	Drafts DraftStore
+	// Save lets the user save a file on the device. done receives the refusal code on any goroutine, unless the user
+	// cancels. Save is nil if the device cannot save files.
+	Save func(name string, data []byte, done func(code string))
+	// Now returns the device's current time.
+	Now func() time.Time
+	// OpenForm is the open autosaving form, or nil.
+	OpenForm interface{ Flush() bool }
+}
+
+// NewHost creates the host of a screen that is updated by refresh. The caller must call Close.
+func NewHost(drafts DraftStore, refresh func()) *Host {
+	return &Host{Lifecycle: NewLifecycle(), Refresh: refresh, Drafts: drafts, Now: time.Now}
+}
+
+// Close saves the valid input of an open autosaving form and ends the lifecycle.
+func (h *Host) Close() {
+	if h.OpenForm != nil {
+		h.OpenForm.Flush()
+	}
+	h.Lifecycle.End()
+}
+
+// Push opens a page; see Stack.PushModel.
+func (h *Host) Push(model func() (any, bool), build func() fyne.CanvasObject) {
+	h.Stack.PushModel(model, build)
+}
+
+// Back closes the top page.
+func (h *Host) Back() { h.Stack.Back() }
+
+// Confirm shows a confirmation dialog and calls yes if the user agrees.
+func (h *Host) Confirm(q widget.Confirmation, yes func()) {
+	if c := Canvas(h.Stack.Object()); c != nil {
+		widget.NewConfirmDialog(q, yes).ShowOn(c)
+	}
+}
+
+// MaxUndoSteps limits the length of the undo history.
+const MaxUndoSteps = 200
+
+// NoticeDuration is how long the notice about the last step and its undo button stay visible.
+const NoticeDuration = 10 * time.Second

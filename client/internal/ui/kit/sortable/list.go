@@ -1,0 +1,458 @@
+// Package sortable provides List, a virtualised list of cards that the user can reorder, and the functions that compute
+// where a moved row goes (Target, StepTarget, PositionOf).
+package sortable
+
+import (
+	"cmp"
+	"image/color"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/driver/desktop"
+	fynewidget "fyne.io/fyne/v2/widget"
+
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// Row is a row of a List.
+type Row struct {
+	ID    string
+	Level int // 0, or 1 for a child of the previous level-0 row
+	Card  widget.CardData
+}
+
+// List is a list of one or two levels that the user can reorder by dragging a grip or with Alt and the arrow
+// keys. It is virtualised: only rows in or near the viewport have widgets.
+type List struct {
+	fynewidget.BaseWidget
+	// OnTap is called with the ID of a tapped row and may be nil. OnMove is called with the new position of a row.
+	OnTap  func(id string)
+	OnMove func(id string, to Target)
+	// pageScroll is the enclosing scroll container when the list is on its own page; findScroll returns it elsewhere.
+	// It is nil until known.
+	pageScroll *widget.Scroll
+	findScroll func() *widget.Scroll
+	lifecycle  *pane.Lifecycle
+	// reorderable allows moving rows, nested allows two levels, and KeepParent stops rows from changing level or
+	// parent.
+	reorderable, Nested, KeepParent bool
+
+	rows          []Row
+	heights       map[string]rowHeight // cache of measured rows
+	offsets       []float32            // top of each row, then the bottom of the last
+	width         float32              // width for which offsets were computed
+	scale         float32
+	rendered      map[string]*rowWidgets
+	dropIndicator *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
+	drag          *dragState
+}
+
+// rowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part of a
+// list.
+type rowHeight struct {
+	row          Row
+	width, scale float32
+	height       float32
+}
+
+// rowWidgets holds the widgets of a rendered row.
+type rowWidgets struct {
+	grip *widget.DragHandle
+	card *widget.Card
+	row  Row
+}
+
+// dragState describes the drag in progress.
+type dragState struct {
+	id            string
+	start         fyne.Position // initial pointer position on the canvas
+	pointer       fyne.Position
+	target        Target
+	ok            bool
+	autoScrolling bool
+}
+
+const (
+	rowGap           = 10 // at 100 % scale
+	levelIndent      = 32 // at 100 % scale
+	gripWidth        = 40
+	autoScrollMargin = 56 // a drag this close to the viewport's edge scrolls the list
+)
+
+// NewList creates an empty list. findScroll may be nil if the list is directly on a pane.FormLayout page.
+func NewList(lifecycle *pane.Lifecycle, findScroll func() *widget.Scroll) *List {
+	l := &List{lifecycle: lifecycle, findScroll: findScroll, rendered: map[string]*rowWidgets{}, dropIndicator: canvas.NewRectangle(color.Transparent)}
+	l.ExtendBaseWidget(l)
+	return l
+}
+
+// InScroll is called by the page to pass in the enclosing scroll container.
+func (l *List) InScroll(s *widget.Scroll) {
+	l.pageScroll = s
+	s.OnScrolled = func(fyne.Position) { l.UpdateVisibleRows() }
+}
+
+// Scroll returns the enclosing scroll container, or nil if it is not known yet.
+func (l *List) Scroll() *widget.Scroll {
+	if l.findScroll == nil {
+		return l.pageScroll
+	}
+	return cmp.Or(l.findScroll(), l.pageScroll)
+}
+
+// SetRows replaces the rows. Rows that remain keep their focus and any press in progress.
+func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {
+	l.rows, l.reorderable, l.KeepParent, l.offsets = rows, reorderable, keepParent, nil
+	if l.drag != nil && !l.hasRow(l.drag.id) {
+		l.cancelDrag()
+	}
+	l.Refresh()
+}
+
+func (l *List) hasRow(id string) bool {
+	for _, r := range l.rows {
+		if r.ID == id {
+			return true
+		}
+	}
+	return false
+}
+
+// Nodes returns the ID and level of each row.
+func (l *List) Nodes() []Node {
+	out := make([]Node, len(l.rows))
+	for i, r := range l.rows {
+		out[i] = Node{r.ID, r.Level}
+	}
+	return out
+}
+
+// cardX returns the x offset of a row's card.
+func (l *List) cardX(r Row) float32 {
+	x := theme.Scaled(levelIndent) * float32(r.Level)
+	if l.reorderable {
+		x += theme.Scaled(gripWidth)
+	}
+	return x
+}
+
+// measure computes the row offsets for a width.
+func (l *List) measure(width float32) {
+	if l.offsets != nil && l.width == width && l.scale == theme.Scale() {
+		return
+	}
+	l.width, l.scale = width, theme.Scale()
+	l.offsets = make([]float32, 0, len(l.rows)+1)
+	y := float32(0)
+	old := l.heights
+	l.heights = make(map[string]rowHeight, len(l.rows))
+	for _, r := range l.rows {
+		l.offsets = append(l.offsets, y)
+		h, wide := old[r.ID], max(width-l.cardX(r), 1)
+		if h.width != wide || h.scale != l.scale || !sameLayout(h.row, r) {
+			h = rowHeight{r, wide, l.scale, r.Card.HeightFor(wide)}
+		}
+		l.heights[r.ID] = h
+		y += h.height + theme.Scaled(rowGap)
+	}
+	l.offsets = append(l.offsets, max(y-theme.Scaled(rowGap), 0))
+}
+
+// HeightFor implements widget.Wrapping.
+func (l *List) HeightFor(width float32) float32 {
+	l.measure(width)
+	return l.offsets[len(l.rows)]
+}
+
+// visibleRange returns the visible vertical range, in list coordinates.
+func (l *List) visibleRange() (from, to float32) {
+	s := l.Scroll()
+	if s == nil || s.Size().Height <= 0 {
+		return 0, 1200
+	}
+	// Use the offset rather than the current position: a scroll container notifies before its content moves.
+	d := fyne.CurrentApp().Driver()
+	from = s.Offset.Y - (d.AbsolutePositionForObject(l).Y - d.AbsolutePositionForObject(s.Content).Y)
+	return from, from + s.Size().Height
+}
+
+// UpdateVisibleRows creates and releases row widgets to match the viewport. Call it after scrolling.
+func (l *List) UpdateVisibleRows() {
+	if l.offsets == nil || l.width <= 0 {
+		return
+	}
+	from, to := l.visibleRange()
+	room := (to - from) / 2
+	keep := map[string]bool{}
+	for i, r := range l.rows {
+		held := l.drag != nil && l.drag.id == r.ID // keep the dragged row, because its grip delivers the drag events
+		if !held && (l.offsets[i+1] < from-room || l.offsets[i] > to+room) {
+			continue
+		}
+		keep[r.ID] = true
+		l.layoutRow(i, r)
+	}
+	for id, w := range l.rendered {
+		if !keep[id] && !l.hasFocus(w) {
+			delete(l.rendered, id)
+		}
+	}
+}
+
+// hasFocus reports whether a row has the keyboard focus. Such a row is not released.
+func (l *List) hasFocus(w *rowWidgets) bool {
+	c := pane.Canvas(l)
+	return c != nil && l.hasRow(w.row.ID) && (c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.grip))
+}
+
+func (l *List) layoutRow(i int, r Row) {
+	w, ok := l.rendered[r.ID]
+	if !ok {
+		w = l.newRowWidgets(r)
+		l.rendered[r.ID] = w
+	} else if !sameAppearance(w.row, r) {
+		w.card.Set(r.Card)
+	}
+	w.row = r
+	x := l.cardX(r)
+	h := l.heights[r.ID].height
+	w.card.Move(fyne.NewPos(x, l.offsets[i]))
+	w.card.Resize(fyne.NewSize(l.width-x, h))
+	w.grip.Hidden = !l.reorderable
+	w.grip.Move(fyne.NewPos(x-theme.Scaled(gripWidth), l.offsets[i]))
+	w.grip.Resize(fyne.NewSize(theme.Scaled(gripWidth), h))
+}
+
+func (l *List) newRowWidgets(r Row) *rowWidgets {
+	w := &rowWidgets{grip: widget.NewDragHandle(), card: widget.NewCard(r.Card, nil)}
+	if l.OnTap != nil {
+		w.card.OnTapped = func() { l.OnTap(r.ID) }
+	}
+	keys := func(s fyne.Shortcut) bool { return l.handleShortcut(r.ID, s) }
+	w.card.OnShortcut, w.grip.OnShortcut = keys, keys
+	w.card.OnFocus(func() { l.reveal(w.card) })
+	w.grip.OnFocus(func() { l.reveal(w.grip) })
+	w.grip.OnDrag = func(at fyne.Position) { l.dragTo(r.ID, at) }
+	w.grip.OnDrop = l.drop
+	w.grip.OnCancel = l.cancelDrag
+	return w
+}
+
+func (l *List) reveal(o fyne.CanvasObject) {
+	if s := l.Scroll(); s != nil && l.drag == nil {
+		s.KeepVisible(o)
+	}
+}
+
+// sameAppearance reports whether two rows look the same.
+func sameAppearance(a, b Row) bool {
+	return a.ID == b.ID && a.Level == b.Level && a.Card.Badge == b.Card.Badge && a.Card.Selected == b.Card.Selected && sameLayout(a, b)
+}
+
+// sameLayout reports whether two rows need the same space.
+func sameLayout(a, b Row) bool {
+	if a.Card.Title != b.Card.Title || a.Card.Subtitle != b.Card.Subtitle || a.Card.Compact != b.Card.Compact || a.Card.Chevron != b.Card.Chevron ||
+		(a.Card.Badge == widget.Badge{}) != (b.Card.Badge == widget.Badge{}) || len(a.Card.Chips) != len(b.Card.Chips) {
+		return false
+	}
+	for i, c := range a.Card.Chips {
+		if !c.Same(b.Card.Chips[i]) {
+			return false
+		}
+	}
+	return true
+}
+
+// handleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
+func (l *List) handleShortcut(id string, s fyne.Shortcut) bool {
+	key, ok := s.(*desktop.CustomShortcut)
+	if !ok || key.Modifier != fyne.KeyModifierAlt || !l.reorderable {
+		return false
+	}
+	dir, ok := map[fyne.KeyName]Direction{fyne.KeyUp: Up, fyne.KeyDown: Down, fyne.KeyRight: Indent, fyne.KeyLeft: Outdent}[key.KeyName]
+	if !ok || !l.Nested && (dir == Indent || dir == Outdent) {
+		return false
+	}
+	if to, ok := StepTarget(l.Nodes(), id, dir, l.KeepParent); ok {
+		l.OnMove(id, to)
+	}
+	return true
+}
+
+// dragTo handles a pointer move: it updates the drop target and starts auto-scrolling if needed.
+func (l *List) dragTo(id string, at fyne.Position) {
+	if l.drag == nil {
+		l.drag = &dragState{id: id, start: at}
+	}
+	l.drag.pointer = at
+	l.updateDropTarget()
+	if step := l.autoScrollStep(); step != 0 && !l.drag.autoScrolling {
+		l.drag.autoScrolling = true
+		l.autoScroll(l.drag)
+	}
+}
+
+// updateDropTarget computes where the dragged row would be dropped and marks that position.
+func (l *List) updateDropTarget() {
+	rows := l.Nodes()
+	block, rest := splitSubtree(rows, l.drag.id)
+	y := l.drag.pointer.Y - fyne.CurrentApp().Driver().AbsolutePositionForObject(l).Y
+	at, index := 0, 0
+	moving := map[string]bool{}
+	for _, b := range block {
+		moving[b.ID] = true
+	}
+	for i, r := range l.rows {
+		if moving[r.ID] {
+			continue
+		}
+		if y > (l.offsets[i]+l.offsets[i+1])/2 {
+			at = index + 1
+		}
+		index++
+	}
+	level := block[0].Level
+	if l.Nested {
+		switch across := l.drag.pointer.X - l.drag.start.X; {
+		case across > theme.Scaled(levelIndent):
+			level = 1
+		case across < -theme.Scaled(levelIndent):
+			level = 0
+		}
+	}
+	l.drag.target, l.drag.ok = findDropTarget(rows, l.drag.id, at, level, l.KeepParent)
+	l.drawDropIndicator(rest)
+}
+
+// drawDropIndicator draws a line at the drop target.
+func (l *List) drawDropIndicator(rest []Node) {
+	to := l.drag.target
+	y := l.offsets[len(l.rows)]
+	if to.index < len(rest) {
+		for i, r := range l.rows {
+			if r.ID == rest[to.index].ID {
+				y = l.offsets[i]
+			}
+		}
+	}
+	x := theme.Scaled(gripWidth) + theme.Scaled(levelIndent)*float32(to.level)
+	thick := theme.Scaled(4)
+	l.dropIndicator.FillColor, l.dropIndicator.CornerRadius = color.Transparent, thick/2
+	if l.drag.ok {
+		l.dropIndicator.FillColor = theme.Color(theme.Accent)
+	}
+	l.dropIndicator.Move(fyne.NewPos(x, max(y-theme.Scaled(rowGap)/2-thick/2, 0)))
+	l.dropIndicator.Resize(fyne.NewSize(max(l.width-x, 1), thick))
+	l.dropIndicator.Refresh()
+}
+
+// autoScrollStep returns the distance to scroll per tick while the pointer is near an edge; negative is up.
+func (l *List) autoScrollStep() float32 {
+	s := l.Scroll()
+	if s == nil {
+		return 0
+	}
+	top := fyne.CurrentApp().Driver().AbsolutePositionForObject(s).Y
+	zone := theme.Scaled(autoScrollMargin)
+	y := l.drag.pointer.Y - top
+	switch {
+	case y < zone:
+		return -max(zone-y, 4) / 4
+	case y > s.Size().Height-zone:
+		return max(y-s.Size().Height+zone, 4) / 4
+	}
+	return 0
+}
+
+// autoScroll keeps scrolling while the pointer stays near an edge.
+func (l *List) autoScroll(d *dragState) {
+	time.AfterFunc(16*time.Millisecond, func() {
+		l.lifecycle.Post(func() {
+			if l.drag != d {
+				return
+			}
+			s, step := l.Scroll(), l.autoScrollStep()
+			if s == nil || step == 0 {
+				d.autoScrolling = false
+				return
+			}
+			before := s.Offset.Y
+			s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -step)})
+			if s.Offset.Y == before { // reached the end
+				d.autoScrolling = false
+				return
+			}
+			l.updateDropTarget()
+			l.autoScroll(d)
+		})
+	})
+}
+
+// drop moves the dragged row to the drop target.
+func (l *List) drop() {
+	d := l.drag
+	l.cancelDrag()
+	if d != nil && d.ok {
+		if now := PositionOf(l.Nodes(), d.id); now.Parent != d.target.Parent || now.Before != d.target.Before {
+			l.OnMove(d.id, d.target)
+		}
+	}
+}
+
+// cancelDrag ends a drag without moving the row.
+func (l *List) cancelDrag() {
+	l.drag = nil
+	l.dropIndicator.FillColor = color.Transparent
+	l.dropIndicator.Refresh()
+}
+
+// Move implements fyne.CanvasObject. Moving the list changes which rows are visible.
+func (l *List) Move(p fyne.Position) {
+	l.BaseWidget.Move(p)
+	l.UpdateVisibleRows()
+}
+
+// CreateRenderer implements fyne.Widget.
+func (l *List) CreateRenderer() fyne.WidgetRenderer { return &listRenderer{l} }
+
+type listRenderer struct{ l *List }
+
+func (r *listRenderer) Destroy() {}
+
+func (r *listRenderer) MinSize() fyne.Size {
+	w := r.l.Size().Width
+	if w <= 0 {
+		return fyne.NewSize(200, 0) // the parent asks for the height once the width is known
+	}
+	return fyne.NewSize(200, r.l.HeightFor(w))
+}
+
+// Parts returns the rendered rows in list order, which is the Tab order.
+func (l *List) Parts() []fyne.CanvasObject {
+	var out []fyne.CanvasObject
+	for _, row := range l.rows {
+		if w, ok := l.rendered[row.ID]; ok {
+			out = append(out, w.grip, w.card)
+		}
+	}
+	return out
+}
+
+func (r *listRenderer) Objects() []fyne.CanvasObject {
+	return append(r.l.Parts(), r.l.dropIndicator)
+}
+
+func (r *listRenderer) Layout(size fyne.Size) {
+	r.l.measure(size.Width)
+	r.l.UpdateVisibleRows()
+}
+
+func (r *listRenderer) Refresh() {
+	if w := r.l.Size().Width; w > 0 {
+		r.Layout(r.l.Size())
+	}
+	canvas.Refresh(r.l)
+}
