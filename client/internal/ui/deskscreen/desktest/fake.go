@@ -36,7 +36,7 @@ type Fake struct {
 	Health        protocol.HealthReport
 	PageImage     []byte // page image of a submission
 	Emails        protocol.Invitations
-	// Directory holds the people of other rooms, or nil if there are none. searches records the queries.
+	// Directory holds the people of other rooms, or nil if there are none. Searches records the queries.
 	Directory   []protocol.DirectoryPerson
 	Searches    []string
 	ContactList map[meeting.PersonID]roster.Contact

@@ -9,11 +9,11 @@ import (
 // that still hold this user's values, so later changes by others are preserved.
 type FormEdit[F any] struct {
 	Session *Session
-	// Current returns the stored value, or false if it was removed. set sends the differences.
+	// Current returns the stored value, or false if it was removed. Set sends the differences.
 	Current func() (F, bool)
 	Set     func(now, want F) string
 	// Merge applies the differences between from and to onto now; with ifUnchanged, only to fields in which now still
-	// equals from. equal compares two values.
+	// equals from. Equal compares two values.
 	Merge func(now, from, to F, ifUnchanged bool) F
 	Equal func(a, b F) bool
 	// Describe returns the description of the undo step.

@@ -14,7 +14,7 @@ import (
 type Step struct {
 	// Description is shown to the user, for example "Đã xóa nội dung 3".
 	Description string
-	Undo, Redo  func() string // undo is nil for an irreversible step, which also blocks undoing earlier steps
+	Undo, Redo  func() string // Undo is nil for an irreversible step, which also blocks undoing earlier steps
 }
 
 // History holds the steps of one meeting, oldest first.

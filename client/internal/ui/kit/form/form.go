@@ -42,7 +42,7 @@ type Form struct {
 	Refresh func()
 	// Autosave is set on autosaving forms. It saves the valid changes and returns the refusal code.
 	Autosave func() string
-	// AutosaveAsync replaces autosave if the server must confirm. It reports whether there was anything to save; if
+	// AutosaveAsync replaces Autosave if the server must confirm. It reports whether there was anything to save; if
 	// so, it later calls done with the refusal code on the main goroutine.
 	AutosaveAsync func(done func(code string)) bool
 	// pending is set while an AutosaveAsync request is in flight; dirty, if there are newer changes to send after it.

@@ -36,7 +36,7 @@ type List struct {
 	pageScroll *widget.Scroll
 	findScroll func() *widget.Scroll
 	lifecycle  *pane.Lifecycle
-	// reorderable allows moving rows, nested allows two levels, and KeepParent stops rows from changing level or
+	// reorderable allows moving rows, Nested allows two levels, and KeepParent stops rows from changing level or
 	// parent.
 	reorderable, Nested, KeepParent bool
 

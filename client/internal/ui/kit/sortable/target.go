@@ -6,7 +6,7 @@ type Node struct {
 	Level int
 }
 
-// Target is the destination of a moved row: under parent ("" for the top level) and before the sibling before (""
+// Target is the destination of a moved row: under Parent ("" for the top level) and before the sibling Before (""
 // for the end). index is the position among the remaining rows, and level is the row's new level.
 type Target struct {
 	Parent, Before string
