@@ -22,7 +22,6 @@ import (
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/document"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/engine/memlog"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/internal/privatenotes"
@@ -30,6 +29,8 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
+	"phonghop/server/internal/store/storetest/memlog"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/server/internal/web"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
@@ -92,13 +93,13 @@ func People() []roster.Person {
 // New starts a server that stops when the test ends.
 func New(t testing.TB) *Room {
 	t.Helper()
-	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), account.NewMemoryStore(), document.NewMemoryStore(), privatenotes.NewMemoryStore(), audit.NewMemoryStore(), mailqueue.NewMemoryStore(), kvstore.NewMemoryStore())
+	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), memstore.NewAccounts(), memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
 
 // NewSibling starts another room that shares this one's accounts and sessions.
 func (r *Room) NewSibling() *Room {
 	r.t.Helper()
-	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, document.NewMemoryStore(), privatenotes.NewMemoryStore(), audit.NewMemoryStore(), mailqueue.NewMemoryStore(), kvstore.NewMemoryStore())
+	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
 
 // Port returns the server's port.
@@ -268,8 +269,8 @@ func (r *Room) Log() *memlog.Log {
 }
 
 // AccountStore returns the in-memory store of PINs and sessions, for fault injection.
-func (r *Room) AccountStore() *account.MemoryStore {
-	s, ok := r.deps.Accounts.(*account.MemoryStore)
+func (r *Room) AccountStore() *memstore.Accounts {
+	s, ok := r.deps.Accounts.(*memstore.Accounts)
 	if !ok {
 		r.t.Fatal("the room has no in-memory account store")
 	}

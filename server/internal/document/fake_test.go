@@ -101,10 +101,13 @@ func (f *fakeRenderer) callOrder() []string {
 	return append([]string(nil), f.calls...)
 }
 
+// NewTestStore returns an empty in-memory Store. TestMain sets it, because importing memstore here would be a cycle.
+var NewTestStore func() Store
+
 type fixture struct {
 	*Service
 	fake  *fakeRenderer
-	store *MemoryStore
+	store Store
 	blobs *blob.Store
 }
 
@@ -115,7 +118,7 @@ func newService(t testing.TB, change func(*Config)) fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	fake, store := newFakeRenderer(), NewMemoryStore()
+	fake, store := newFakeRenderer(), NewTestStore()
 	config := Config{Store: store, Blobs: blobs, Renderer: fake, CacheDir: t.TempDir(), PrerenderPages: -1}
 	if change != nil {
 		change(&config)
@@ -129,13 +132,10 @@ func newService(t testing.TB, change func(*Config)) fixture {
 			t.Error(err)
 		}
 	})
-	if given, ok := config.Store.(*MemoryStore); ok {
-		store = given
-	}
 	if given, ok := config.Renderer.(*fakeRenderer); ok {
 		fake = given
 	}
-	return fixture{Service: s, fake: fake, store: store, blobs: blobs}
+	return fixture{Service: s, fake: fake, store: config.Store, blobs: blobs}
 }
 
 func (f fixture) upload(t testing.TB, content string) Document {

@@ -18,12 +18,14 @@ import (
 	"phonghop/server/internal/document/pdf"
 	"phonghop/server/internal/document/pdf/pdftest"
 	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
+	document.NewTestStore = func() document.Store { return memstore.NewDocuments() }
 	os.Exit(m.Run())
 }
 
@@ -38,7 +40,7 @@ func newPdfiumService(t testing.TB) *document.Service {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := document.New(document.Config{Store: document.NewMemoryStore(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()})
+	s, err := document.New(document.Config{Store: memstore.NewDocuments(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -182,7 +182,7 @@ func TestBackgroundSkipsBadPages(t *testing.T) {
 
 func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	t.Parallel()
-	store := NewMemoryStore()
+	store := NewTestStore()
 	s := newService(t, func(c *Config) { c.Store = store })
 	doc := s.upload(t, "4 pages")
 	if err := s.WaitIdle(t.Context()); err != nil {
@@ -191,10 +191,16 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	store.mu.Lock()
-	delete(store.texts[doc.Hash], 3)
-	delete(store.texts[doc.Hash], 4)
-	store.mu.Unlock()
+	// Keep the text of pages 1 and 2 only, as if the server had stopped during extraction.
+	ctx := t.Context()
+	record, err := store.Document(ctx, doc.Hash)
+	err = errors.Join(err, store.DeleteDocument(ctx, doc.Hash), store.PutDocument(ctx, record))
+	for page := 1; page <= 2; page++ {
+		err = errors.Join(err, store.PutText(ctx, doc.Hash, page, Text{RendererVersion: RendererVersion}))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 	again := newService(t, func(c *Config) { c.Store, c.Blobs = store, s.blobs })
 	if err := again.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
@@ -207,7 +213,7 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 // Outdated text is extracted again at startup or on request. A page that is now unreadable keeps its old text.
 func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	t.Parallel()
-	store := NewMemoryStore()
+	store := NewTestStore()
 	s := newService(t, func(c *Config) { c.Store = store })
 	doc := s.upload(t, "4 pages")
 	if err := errors.Join(s.WaitIdle(t.Context()), s.Close()); err != nil {
@@ -215,10 +221,10 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	}
 	previous := Text{Lines: []Line{{Words: []Word{{Text: "th"}, {Text: "nh"}}}}, RendererVersion: 1}
 	age := func(pages ...int) {
-		store.mu.Lock()
-		defer store.mu.Unlock()
 		for _, page := range pages {
-			store.texts[doc.Hash][page] = previous
+			if err := store.PutText(t.Context(), doc.Hash, page, previous); err != nil {
+				t.Fatal(err)
+			}
 		}
 	}
 	age(2, 3)

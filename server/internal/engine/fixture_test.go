@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/engine/memlog"
+	"phonghop/server/internal/store/storetest/memlog"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"

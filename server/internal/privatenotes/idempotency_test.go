@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -12,7 +13,7 @@ import (
 func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
 	for name, restart := range map[string]bool{"at once": false, "after a restart": true} {
 		t.Run(name, func(t *testing.T) {
-			store := privatenotes.NewMemoryStore()
+			store := memstore.NewNotes()
 			s := newService(store)
 			clearing := privatenotes.Command{
 				BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "k-clear",
@@ -46,7 +47,7 @@ func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
 
 // Two positions are saved and the earlier one is compacted. When both commands are repeated, the later position stays.
 func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
-	store := privatenotes.NewMemoryStore()
+	store := memstore.NewNotes()
 	s := newService(store)
 	savePosition(t, s, "k1", "d", 5)
 	savePosition(t, s, "k2", "d", 9)
@@ -61,7 +62,7 @@ func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
 
 // A command does not run before a delayed earlier one.
 func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
-	s := newService(privatenotes.NewMemoryStore())
+	s := newService(memstore.NewNotes())
 	savePage := func(id, after string, page int) error {
 		_, err := s.Submit(t.Context(), privatenotes.Command{
 			BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, After: after,

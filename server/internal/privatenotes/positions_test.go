@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
@@ -34,7 +35,7 @@ func lastPage(t testing.TB, s *privatenotes.Service, document string) int {
 
 // Compaction keeps the log small without changing the state. Clients cannot resume across compacted entries.
 func TestPositionsAreCompacted(t *testing.T) {
-	store := privatenotes.NewMemoryStore()
+	store := memstore.NewNotes()
 	s := newService(store)
 	const turns = 2600
 	for n := range turns {
@@ -74,8 +75,8 @@ func TestPositionsAreCompacted(t *testing.T) {
 }
 
 // noSnapshotStore ignores all snapshots.
-type noSnapshotStore struct{ *privatenotes.MemoryStore }
+type noSnapshotStore struct{ *memstore.Notes }
 
 func (b noSnapshotStore) Load(ctx context.Context, book privatenotes.BookID, reducer int) (privatenotes.Saved, error) {
-	return b.MemoryStore.Load(ctx, book, reducer+1000)
+	return b.Notes.Load(ctx, book, reducer+1000)
 }

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/privatenotes"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -85,7 +86,7 @@ func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, at prot
 
 // A note that cannot be stored is neither applied nor sent, and may be submitted again.
 func TestFailedWriteIsNotBroadcast(t *testing.T) {
-	store := privatenotes.NewMemoryStore()
+	store := memstore.NewNotes()
 	s := newService(store)
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
@@ -109,7 +110,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 }
 
 func TestResume(t *testing.T) {
-	store := privatenotes.NewMemoryStore()
+	store := memstore.NewNotes()
 	s := newService(store)
 	const all = 1100 // more than one snapshot interval and the resume limit
 	for n := range all {
@@ -140,7 +141,7 @@ func TestResume(t *testing.T) {
 
 // A few events can exceed the message size limit. Sending them would disconnect the client on every reconnect.
 func TestMissedNotesFitIntoAMessage(t *testing.T) {
-	s := newService(privatenotes.NewMemoryStore())
+	s := newService(memstore.NewNotes())
 	var points []ink.Point
 	for i := range ink.MaxPoints {
 		points = append(points, ink.Point{X: float64(i * 7919 % 397), Y: float64(i * 7907 % 397), Millis: i * 100})
@@ -172,7 +173,7 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 
 // A repeated command runs once and gets the same result, even after a restart or after its stroke was erased.
 func TestCommandsAreIdempotent(t *testing.T) {
-	store := privatenotes.NewMemoryStore()
+	store := memstore.NewNotes()
 	s := newService(store)
 	erase := privatenotes.Command{BookID: privatenotes.BookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
 		Payload: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
@@ -197,7 +198,7 @@ func TestCommandsAreIdempotent(t *testing.T) {
 }
 
 func TestUnsubscribe(t *testing.T) {
-	s := newService(privatenotes.NewMemoryStore())
+	s := newService(memstore.NewNotes())
 	disconnected, unsubscribed, stays := &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}, &fakeSubscriber{person: "an"}
 	for _, r := range []*fakeSubscriber{disconnected, unsubscribed, stays} {
 		subscribe(t, s, r, protocol.Position{})
@@ -224,19 +225,19 @@ func TestUnsubscribe(t *testing.T) {
 
 // loadCountingStore counts the calls to Load.
 type loadCountingStore struct {
-	*privatenotes.MemoryStore
+	*memstore.Notes
 	loads *int
 }
 
 func (c loadCountingStore) Load(ctx context.Context, book privatenotes.BookID, reducer int) (privatenotes.Saved, error) {
 	*c.loads++
-	return c.MemoryStore.Load(ctx, book, reducer)
+	return c.Notes.Load(ctx, book, reducer)
 }
 
 func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 	const people = 1000
 	loads := 0
-	s := newService(loadCountingStore{privatenotes.NewMemoryStore(), &loads})
+	s := newService(loadCountingStore{memstore.NewNotes(), &loads})
 	subscribeAll := func(name string) (all []*fakeSubscriber) {
 		for i := range people {
 			all = append(all, &fakeSubscriber{person: fmt.Sprint(name, i)})
@@ -259,7 +260,7 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 }
 
 func TestConcurrentNotebooks(t *testing.T) {
-	store := privatenotes.NewMemoryStore()
+	store := memstore.NewNotes()
 	s := newService(store)
 	var wait sync.WaitGroup
 	for w := range 8 {

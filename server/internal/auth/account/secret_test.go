@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/protocol"
 )
 
 func TestValidateSecret(t *testing.T) {
@@ -187,24 +186,5 @@ func BenchmarkHash(b *testing.B) {
 	}
 	for b.Loop() {
 		h.dummy.matches("493817")
-	}
-}
-
-func BenchmarkAuthenticate(b *testing.B) {
-	s, err := New(Config{Store: NewMemoryStore(), Params: HashParams{Memory: 64, Passes: 1}})
-	if err != nil {
-		b.Fatal(err)
-	}
-	if err := s.SetSecret(b.Context(), "p1", "493817"); err != nil {
-		b.Fatal(err)
-	}
-	token, _, err := s.SignIn(b.Context(), "p1", "493817", protocol.Device{ID: "d1"}, "10.0.0.1")
-	if err != nil {
-		b.Fatal(err)
-	}
-	for b.Loop() {
-		if _, err := s.Authenticate(b.Context(), token); err != nil {
-			b.Fatal(err)
-		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -40,7 +41,7 @@ type fixture struct {
 
 func newFixture(t *testing.T, people ...roster.PersonID) *fixture {
 	t.Helper()
-	return newFixtureWithStore(t, account.NewMemoryStore(), fastParams, people...)
+	return newFixtureWithStore(t, memstore.NewAccounts(), fastParams, people...)
 }
 
 func newFixtureWithStore(t *testing.T, store account.Store, params account.HashParams, people ...roster.PersonID) *fixture {
@@ -402,11 +403,11 @@ func TestParamsCanBeRaised(t *testing.T) {
 
 func TestParamsOutOfBounds(t *testing.T) {
 	for _, p := range []account.HashParams{{Memory: 1 << 30}, {Passes: 1000}, {Threads: 200}, {Memory: 4, Threads: 1}} {
-		if _, err := account.New(account.Config{Store: account.NewMemoryStore(), Params: p}); err == nil {
+		if _, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: p}); err == nil {
 			t.Errorf("%+v was accepted", p)
 		}
 	}
-	if _, err := account.New(account.Config{Store: account.NewMemoryStore(), Rand: io.LimitReader(strings.NewReader("x"), 1)}); err == nil {
+	if _, err := account.New(account.Config{Store: memstore.NewAccounts(), Rand: io.LimitReader(strings.NewReader("x"), 1)}); err == nil {
 		t.Error("started without randomness")
 	}
 }
@@ -475,9 +476,28 @@ func (noLookupStore) Session(context.Context, account.Hash) (account.Record, err
 }
 
 func TestNewSessionIsCached(t *testing.T) {
-	fx := newFixtureWithStore(t, noLookupStore{account.NewMemoryStore()}, fastParams, "an")
+	fx := newFixtureWithStore(t, noLookupStore{memstore.NewAccounts()}, fastParams, "an")
 	token, _ := fx.signIn("an")
 	if _, err := fx.Authenticate(t.Context(), token); err != nil {
 		t.Error(err)
+	}
+}
+
+func BenchmarkAuthenticate(b *testing.B) {
+	s, err := account.New(account.Config{Store: memstore.NewAccounts(), Params: account.HashParams{Memory: 64, Passes: 1}})
+	if err != nil {
+		b.Fatal(err)
+	}
+	if err := s.SetSecret(b.Context(), "p1", "493817"); err != nil {
+		b.Fatal(err)
+	}
+	token, _, err := s.SignIn(b.Context(), "p1", "493817", protocol.Device{ID: "d1"}, "10.0.0.1")
+	if err != nil {
+		b.Fatal(err)
+	}
+	for b.Loop() {
+		if _, err := s.Authenticate(b.Context(), token); err != nil {
+			b.Fatal(err)
+		}
 	}
 }

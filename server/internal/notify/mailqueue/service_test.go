@@ -15,6 +15,7 @@ import (
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -30,7 +31,7 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	o := &fixture{t: t, mail: &smtptest.Server{RcptReplies: map[string]string{}}, store: mailqueue.NewMemoryStore()}
+	o := &fixture{t: t, mail: &smtptest.Server{RcptReplies: map[string]string{}}, store: memstore.NewMailQueue()}
 	o.start()
 	t.Cleanup(func() { o.stop() })
 	return o

@@ -6,6 +6,9 @@ import (
 	"phonghop/server/internal/auth/account"
 )
 
+// SessionColumns lists the columns of a SessionRow.
+const SessionColumns = `token, name, person, device, device_name, shared, started, expires, wipe`
+
 // SessionRow is the database row of a session.
 type SessionRow struct {
 	token            []byte
@@ -13,8 +16,7 @@ type SessionRow struct {
 	record           account.Record
 }
 
-// Fields returns the scan destinations: token hash, ID, person, device ID, device name, shared, started, expires and
-// wipe.
+// Fields returns the scan destinations for SessionColumns.
 func (s *SessionRow) Fields() []any {
 	r := &s.record
 	return []any{&s.token, &r.ID, &r.Person, &r.Device.ID, &r.Device.Name, &r.Device.Shared, &s.started, &s.expires, &r.Wipe}
@@ -25,12 +27,4 @@ func (s *SessionRow) Record() account.Record {
 	copy(s.record.Hash[:], s.token)
 	s.record.Started, s.record.Expires = time.UnixMilli(s.started).UTC(), time.UnixMilli(s.expires).UTC()
 	return s.record
-}
-
-// SessionRecords converts session rows to records.
-func SessionRecords(found []SessionRow) (out []account.Record) {
-	for i := range found {
-		out = append(out, found[i].Record())
-	}
-	return out
 }

@@ -4,9 +4,6 @@ package kvstore
 
 import (
 	"context"
-	"slices"
-	"strings"
-	"sync"
 	"time"
 )
 
@@ -36,52 +33,4 @@ type Store interface {
 	Put(ctx context.Context, f File) error
 	// Delete removes a file. A missing file is not an error.
 	Delete(ctx context.Context, name string) error
-}
-
-// MemoryStore is an in-memory Store for tests.
-type MemoryStore struct {
-	mu    sync.Mutex
-	files map[string]File
-}
-
-// NewMemoryStore returns an empty store.
-func NewMemoryStore() *MemoryStore { return &MemoryStore{files: map[string]File{}} }
-
-// List implements Store.
-func (m *MemoryStore) List(_ context.Context, prefix string) (out []File, err error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for name, f := range m.files {
-		if strings.HasPrefix(name, prefix) {
-			f.Data = nil
-			out = append(out, f)
-		}
-	}
-	slices.SortFunc(out, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
-	return out, nil
-}
-
-// Open implements Store.
-func (m *MemoryStore) Open(_ context.Context, name string) (File, bool, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	f, ok := m.files[name]
-	return f, ok, nil
-}
-
-// Put implements Store.
-func (m *MemoryStore) Put(_ context.Context, f File) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	f.Data = slices.Clone(f.Data)
-	m.files[f.Name] = f
-	return nil
-}
-
-// Delete implements Store.
-func (m *MemoryStore) Delete(_ context.Context, name string) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	delete(m.files, name)
-	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/vote/ballotbox"
 	"phonghop/server/internal/vote/keyring"
 )
@@ -316,7 +317,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if len(b.Poll) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
-		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, nonNilBytes(b.ballots)); err != nil {
+		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.NonNil(b.ballots)); err != nil {
 			return err
 		}
 		_, err = tx.Exec(ctx, `DELETE FROM ballot_claim WHERE vote = $1`, vote)
@@ -387,7 +388,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, all []b
 	}
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, b.Public, nonNilBytes(b.Poll), int(layout), len(all), list)
+			b.Vote, b.Public, sqlcommon.NonNil(b.Poll), int(layout), len(all), list)
 		return err
 	})
 }

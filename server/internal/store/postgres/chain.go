@@ -12,6 +12,7 @@ import (
 
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // VerifyChains verifies the hash chains of a room's event log and audit log. It can run while a server uses the
@@ -28,7 +29,7 @@ func VerifyChains(ctx context.Context, url, room string, seen []string, inspect 
 		if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
 			return fmt.Errorf("read the log: %w", err)
 		}
-		if out.SignIns, err = verifyAuditLog(ctx, tx, seen); err != nil {
+		if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, seen); err != nil {
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {
@@ -118,21 +119,5 @@ func verifyEvents(ctx context.Context, tx pgx.Tx, seen []string) (codec.ChainRep
 	v := codec.NewVerifier(seen)
 	rows, _ := tx.Query(ctx, `SELECT e.id, coalesce(o.name, ''), coalesce(s.name, ''), e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
 		FROM entry e LEFT JOIN stream s ON s.id = e.stream LEFT JOIN owner o ON o.id = s.owner ORDER BY e.id`)
-	return v.Finish(forEachRow(rows, (*codec.EventRow).Fields, v.AddEvent))
-}
-
-func verifyAuditLog(ctx context.Context, tx pgx.Tx, seen []string) (codec.ChainReport, error) {
-	v := codec.NewVerifier(seen)
-	var before string
-	err := tx.QueryRow(ctx, `SELECT coalesce((SELECT value FROM setting WHERE name = $1), '')`, settingAuditChainStart).Scan(&before)
-	if err != nil {
-		return codec.ChainReport{}, err
-	}
-	hash, err := hex.DecodeString(before)
-	if err != nil {
-		return codec.ChainReport{}, err
-	}
-	v.StartAfter(hash)
-	rows, _ := tx.Query(ctx, `SELECT id, at, person, refused, body, hash FROM sign_in ORDER BY id`)
-	return v.Finish(forEachRow(rows, (*codec.AuditRow).Fields, v.AddAuditRow))
+	return v.Finish(sqlcommon.ForEach(rows, (*codec.EventRow).Fields, v.AddEvent))
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // ownershipCheckInterval is how often an idle server checks that it still owns the room. Otherwise its clients would
@@ -38,6 +39,8 @@ type Room struct {
 
 // DB is an open database. It is safe for concurrent use.
 type DB struct {
+	sqlcommon.Stores
+
 	room          Room
 	read          *reader
 	fencingToken  string // identifies this server's ownership of the room
@@ -82,6 +85,7 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		config.MaxConns, config.MaxConnIdleTime = maxClusterReaders, time.Minute
 	}
 	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, checkInterval: ownershipCheckInterval, jobs: make(chan *job), quit: make(chan struct{}), writerDone: make(chan struct{}), lost: make(chan error, 1)}
+	db.Stores = sqlcommon.NewStores(backend{db})
 	db.shutdownCtx, db.beginShutdown = context.WithCancel(context.Background())
 	if err := db.waitUntilReachable(ctx, config.ConnConfig); err != nil {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
@@ -96,7 +100,7 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
 	go w.run()
-	if err := db.initIDs(ctx, w.instance); err != nil {
+	if err := db.initSettings(ctx, w.instance); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 	}
 	if r.Shared != nil {
@@ -105,6 +109,31 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		}
 	}
 	return db, nil
+}
+
+// settingInstance is the name of the setting that holds the last instanceFingerprint.
+const settingInstance = "place"
+
+// initSettings gives a new database its room ID and first epoch, and starts a new epoch if the instance fingerprint has
+// changed.
+func (db *DB) initSettings(ctx context.Context, instance string) error {
+	var previous string
+	err := db.submit(ctx, func(c *txn) error {
+		if err := sqlcommon.InitSettings(c); err != nil {
+			return err
+		}
+		if _, err := c.Exec(`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, settingInstance, instance); err != nil {
+			return err
+		}
+		return c.tx.QueryRow(c.ctx, `SELECT value FROM setting WHERE name = $1`, settingInstance).Scan(&previous)
+	})
+	if err != nil || previous == instance {
+		return err
+	}
+	if _, err := db.Log().RenewEpoch(ctx); err != nil {
+		return err
+	}
+	return db.SetSetting(ctx, settingInstance, instance)
 }
 
 // setReadOnly makes a pooled connection read-only, with one snapshot per transaction.

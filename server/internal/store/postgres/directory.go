@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -60,7 +61,7 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 		WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' <> $3
 		AND `+noIDConflictSQL+` ORDER BY p.words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindProjector, protocol.MaxDirectory)
 	var out []protocol.DirectoryPerson
-	err := forEachRow(rows, func(r *row) []any { return []any{&r.known, &r.room} }, func(r row) error {
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.known, &r.room} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room}
 		err := json.Unmarshal([]byte(r.known), &found.Person)
 		found.Person.Admin = false // the admin role is per room
@@ -78,7 +79,7 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
 	rows, _ := c.pool.Query(ctx, `SELECT p.body FROM member m JOIN person p ON p.id = m.person WHERE m.room = $1 AND p.room <> $1 AND p.body <> ''`, c.room)
 	var out []roster.Person
-	err := forEachRow(rows, func(s *string) []any { return []any{s} }, func(s string) error {
+	err := sqlcommon.ForEach(rows, func(s *string) []any { return []any{s} }, func(s string) error {
 		var p roster.Person
 		err := json.Unmarshal([]byte(s), &p)
 		out = append(out, p)

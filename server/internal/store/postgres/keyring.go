@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/vote/keyring"
 )
 
@@ -50,11 +51,11 @@ func (b *KeyExchange) Announce(ctx context.Context, me keyring.Node) (servers []
 	batch.Queue(`DELETE FROM keyring_server WHERE at < now() - interval '1 minute'`)
 	batch.Queue(`INSERT INTO keyring_server (id, public) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public = excluded.public, at = now()`, me.ID, me.Public)
 	batch.Queue(`SELECT id, public FROM keyring_server WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
-		servers, err = collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.Public} })
+		servers, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.Public} })
 		return err
 	})
 	batch.Queue(`SELECT key, server, closed FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
-		copies, err = collect(rows, func(c *keyring.KeyCopy) []any { return []any{&c.Key, &c.NodeID, &c.Ciphertext} })
+		copies, err = sqlcommon.Collect(rows, func(c *keyring.KeyCopy) []any { return []any{&c.Key, &c.NodeID, &c.Ciphertext} })
 		return err
 	})
 	return servers, copies, b.conn.SendBatch(ctx, &batch).Close()
@@ -64,7 +65,7 @@ func (b *KeyExchange) Announce(ctx context.Context, me keyring.Node) (servers []
 func (b *KeyExchange) Put(ctx context.Context, all []keyring.KeyCopy) error {
 	return b.applyAndNotify(ctx, all, func(batch *pgx.Batch, c keyring.KeyCopy) {
 		batch.Queue(`INSERT INTO keyring_copy (key, server, closed) SELECT $1, id, $3 FROM keyring_server WHERE id = $2
-			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.Key, c.NodeID, nonNilBytes(c.Ciphertext))
+			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.Key, c.NodeID, sqlcommon.NonNil(c.Ciphertext))
 	})
 }
 

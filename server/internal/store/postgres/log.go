@@ -13,14 +13,18 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // Log implements engine.Log. In addition to that contract, it rejects a second receipt for the same command with
 // engine.ErrConflict, and rejects snapshots that are ahead of their stream. Entries are never deleted.
-type Log struct{ db *DB }
+type Log struct {
+	sqlcommon.Log
+	db *DB
+}
 
 // Log returns the event log of the room and its meetings.
-func (db *DB) Log() *Log { return &Log{db} }
+func (db *DB) Log() *Log { return &Log{sqlcommon.NewLog(backend{db}), db} }
 
 // Append implements engine.Log.
 func (l *Log) Append(ctx context.Context, b engine.Batch) error {
@@ -59,7 +63,7 @@ func (c *txn) queueBatch(out *pgx.Batch, b engine.Batch) error {
 	}
 	if s := b.Summary; s != nil {
 		out.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
-			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), nonNilBytes(s.Body))
+			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.Meeting, s.Changed.UnixMilli(), sqlcommon.NonNil(s.Body))
 		if shared := c.w.db.room.Shared; shared != nil {
 			return shared.queueIndexUpdate(out, *s)
 		}
@@ -107,7 +111,7 @@ func (c *txn) queueEntry(out *pgx.Batch, owner string, e engine.Entry) error {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
 	last := &c.w.tail
-	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: nonNilBytes(e.Body)}
+	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
 	last.hash = line.ComputeHash(last.hash, &last.hasher)
 	last.id++
 	s.seq++
@@ -193,11 +197,11 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadR
 // readSaved reads and closes the results of the queries of Load.
 func readSaved(answers pgx.BatchResults) (saved engine.LoadResult, err error) {
 	rows, _ := answers.Query() // rows carries the error
-	saved.Snapshots, err = collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+	saved.Snapshots, err = sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err == nil {
 		rows, _ = answers.Query()
-		saved.Entries, err = collect(rows, func(e *engine.Entry) []any {
-			return []any{&e.Stream, &e.Seq, &e.Command, (*millis)(&e.At), &e.By, &e.For, &e.Body}
+		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.Entry) []any {
+			return []any{&e.Stream, &e.Seq, &e.Command, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
 		})
 	}
 	if err == nil {
@@ -228,26 +232,6 @@ const lastTimeSQL = `
 	CROSS JOIN LATERAL (SELECT at FROM entry WHERE stream = s.id ORDER BY seq DESC LIMIT 1) e
 	WHERE o.name = $1`
 
-// Receipt implements engine.Log.
-func (l *Log) Receipt(ctx context.Context, owner string, k engine.CommandKey) (engine.Receipt, bool, error) {
-	var answer string
-	err := l.db.read.QueryRow(ctx, `
-		SELECT positions FROM receipt
-		WHERE owner = (SELECT id FROM owner WHERE name = $1) AND person = $2 AND client = $3 AND command = $4`,
-		owner, k.Person, k.Client, k.Command).Scan(&answer)
-	if errors.Is(err, pgx.ErrNoRows) {
-		return engine.Receipt{}, false, nil
-	}
-	r := engine.Receipt{CommandKey: k}
-	if err == nil {
-		err = codec.DecodeReceipt(answer, &r)
-	}
-	if err != nil {
-		return engine.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.mapError(err))
-	}
-	return r, true, nil
-}
-
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
 	rows, _ := l.db.read.Query(ctx, `SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
@@ -276,7 +260,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 			}
 			out.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
 				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-				of.id, int64(s.Seq), reducer, nonNilBytes(s.State))
+				of.id, int64(s.Seq), reducer, sqlcommon.NonNil(s.State))
 		}
 		return c.tx.SendBatch(c.ctx, &out).Close()
 	})
@@ -285,21 +269,3 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 	}
 	return nil
 }
-
-// Summaries implements engine.Log. They are ordered by the meetings' ids.
-func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
-	rows, _ := l.db.read.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
-	out, err := collect(rows, func(s *engine.Summary) []any { return []any{&s.Meeting, (*millis)(&s.Changed), &s.Body} })
-	if err != nil {
-		return nil, fmt.Errorf("list the meetings: %w", l.db.mapError(err))
-	}
-	return out, nil
-}
-
-// Epoch implements engine.Log.
-func (l *Log) Epoch(ctx context.Context) (string, error) {
-	return l.db.requiredSetting(ctx, settingEpoch)
-}
-
-// RenewEpoch implements engine.Log.
-func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.startNewEpoch(ctx) }

@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/protocol"
 )
 
@@ -70,9 +71,9 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 		WHERE r.id <> '' AND l.people && ARRAY(SELECT person FROM met) AND EXISTS (SELECT FROM met WHERE room = l.room AND person = ANY(l.people))
 		ORDER BY l.room, l.meeting`, c.room)
 	var out []RemoteMeeting
-	err := forEachRow(rows, func(r *row) []any {
+	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		at := &r.Room
-		return []any{&at.ID, &at.Name, &at.Port, &at.Host, &at.Fingerprint, &r.Summary.Meeting, (*millis)(&r.Changed), &r.Body, &r.People}
+		return []any{&at.ID, &at.Name, &at.Port, &at.Host, &at.Fingerprint, &r.Summary.Meeting, (*sqlcommon.Millis)(&r.Changed), &r.Body, &r.People}
 	}, func(r row) (err error) {
 		r.RemoteMeeting.Meeting, err = engine.ParseListing(r.Summary)
 		out = append(out, r.RemoteMeeting)

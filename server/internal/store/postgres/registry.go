@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"phonghop/server/internal/cluster"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // registrySchema holds the tables that all nodes and rooms share.
@@ -112,11 +113,11 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.V
 		return nil
 	})
 	batch.Queue(`SELECT address, run, beats, ending, lease FROM server ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
-		v.Members, err = collect(rows, func(m *cluster.Member) []any { return []any{&m.Address, &m.Run, &m.Heartbeats, &m.Draining, &m.Lease} })
+		v.Members, err = sqlcommon.Collect(rows, func(m *cluster.Member) []any { return []any{&m.Address, &m.Run, &m.Heartbeats, &m.Draining, &m.Lease} })
 		return err
 	})
 	batch.Queue(`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`).Query(func(rows pgx.Rows) (err error) {
-		v.Rooms, err = collect(rows, func(r *cluster.Room) []any { return []any{&r.Name, &r.Port, &r.Host, &r.Owner, &r.Term, &r.Lease} })
+		v.Rooms, err = sqlcommon.Collect(rows, func(r *cluster.Room) []any { return []any{&r.Name, &r.Port, &r.Host, &r.Owner, &r.Term, &r.Lease} })
 		return err
 	})
 	batch.Queue(`SELECT value FROM setting WHERE name = 'secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.Secret) })

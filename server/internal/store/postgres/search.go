@@ -8,7 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )
 
@@ -65,7 +65,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
 			FROM unnest($3::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN page_text f ON f.document = d.id
 			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $4`, append(args, hashes, skip)...)
-		places, err := collect(rows, func(p *place) []any { return []any{&p.document, &p.number} })
+		places, err := sqlcommon.Collect(rows, func(p *place) []any { return []any{&p.document, &p.number} })
 		if err != nil {
 			return err
 		}
@@ -78,7 +78,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 				FROM unnest($1::bigint[], $2::integer[]) WITH ORDINALITY wanted (document, number, place)
 				JOIN page p ON p.document = wanted.document AND p.number = wanted.number JOIN document d ON d.id = p.document
 				ORDER BY wanted.place`, documents, numbers)
-			more, err := eachMatch(rows, found)
+			more, err := sqlcommon.ForEachMatch(rows, found)
 			if err != nil || !more {
 				return err
 			}
@@ -91,27 +91,6 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 	return nil
 }
 
-// eachMatch calls found for each row and reports whether found wants more.
-func eachMatch(rows pgx.Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
-	defer rows.Close()
-	for rows.Next() {
-		var hash string
-		var page int
-		var words []byte
-		if err := rows.Scan(&hash, &page, &words); err != nil {
-			return false, err
-		}
-		read, err := codec.DecodePageText(words)
-		if err != nil {
-			return false, err
-		}
-		if !found(hash, page, read) {
-			return false, nil
-		}
-	}
-	return true, rows.Err()
-}
-
 // SearchAll implements document.Store. No page is read.
 func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
 	condition, args := matchCondition(q)
@@ -121,7 +100,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 	}
 	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, count(*) FROM page_text f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
 	out := map[string]int{}
-	err := forEachRow(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error { out[r.hash] = r.pages; return nil })
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error { out[r.hash] = r.pages; return nil })
 	if err != nil {
 		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
 	}
@@ -137,7 +116,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	rows, _ := d.db.read.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank)
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
 	out := make(map[string]document.Coverage, len(hashes))
-	err := forEachRow(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} }, func(r row) error { out[r.hash] = r.Coverage; return nil })
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} }, func(r row) error { out[r.hash] = r.Coverage; return nil })
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/codec"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -163,7 +164,7 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (ou
 		all.Queue(`SELECT have_person($1, $2, $3, $4)`, c.room, p.ID, known, found)
 		all.Queue(`INSERT INTO secret SELECT * FROM `+from+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
 		all.Queue(`INSERT INTO contact SELECT * FROM `+from+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
-		all.Queue(`INSERT INTO session (`+sessionColumns+`, rooms) SELECT `+sessionColumns+`, ARRAY[$2] FROM `+from+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
+		all.Queue(`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+from+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
 		return tx.SendBatch(ctx, &all).Close()
 	})
 	return ours, err

@@ -6,9 +6,11 @@ import (
 	"fmt"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -58,7 +60,9 @@ func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (ou
 
 // SwapState implements account.Store.
 func (a SharedAccounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
-	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error { return swapState(ctx, tx, person, old, state) })
+	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
+		return requireAffected(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
+	})
 	if err != nil {
 		return fmt.Errorf("save the account's state: %w", err)
 	}
@@ -126,7 +130,7 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret
 		if err != nil {
 			return nil, err
 		}
-		err = requireAffected(tx.Exec(ctx, `INSERT INTO session (`+sessionColumns+`, rooms)
+		err = requireAffected(tx.Exec(ctx, `INSERT INTO session (`+codec.SessionColumns+`, rooms)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '', ARRAY[$10] FROM secret WHERE person = $8 AND hash = $9`,
 			r.Hash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.Started.UnixMilli(), r.Expires.UnixMilli(), r.Person, secret, a.room))
 		if err != nil {
@@ -145,7 +149,7 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.Record, secret
 func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
 	var s codec.SessionRow
 	var here bool
-	const find = `SELECT ` + sessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
+	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token = $1`
 	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.Fields(), &here)...)
 	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!here || s.Record().Wipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
@@ -168,18 +172,18 @@ func (a SharedAccounts) Session(ctx context.Context, token account.Hash) (accoun
 
 // Sessions implements account.Store.
 func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
-	rows, _ := a.pool.Query(ctx, `SELECT `+sessionColumns+` FROM session WHERE person = $1 AND (wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
-	found, err := collect(rows, (*codec.SessionRow).Fields)
+	rows, _ := a.pool.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 AND (wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
+	sessions, err := sqlcommon.CollectSessions(rows)
 	if err != nil {
 		return nil, fmt.Errorf("list the sessions: %w", mapPgError(err))
 	}
-	return codec.SessionRecords(found), nil
+	return sessions, nil
 }
 
 // EndSession implements account.Store. A session with a pending wipe is removed for this room only; other rooms that
 // the device used still have it.
 func (a SharedAccounts) EndSession(ctx context.Context, token account.Hash) (account.Record, error) {
-	return singleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+	return sqlcommon.SingleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token = $1 AND (wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
 		if err == nil {
 			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token = $1 AND (wipe = '' OR rooms = '{}')`, token[:])
@@ -190,7 +194,7 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.Hash) (acc
 
 // WipeSession implements account.Store.
 func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
-	return singleSession(a.updateSessions(ctx, "lose a session", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
+	return sqlcommon.SingleSession(a.updateSessions(ctx, "lose a session", person, func(ctx context.Context, tx pgx.Tx) ([]account.Record, error) {
 		return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND name = $3`, protocol.WipeAll, person, sanitizeText(id))
 	}))
 }
@@ -215,4 +219,31 @@ func (a SharedAccounts) updateSessions(ctx context.Context, op string, person ro
 		return nil, fmt.Errorf("%s: %w", op, err)
 	}
 	return ended, nil
+}
+
+// swapSecret replaces the secret if it still equals old, and adds step to its generation.
+func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, step int) error {
+	return requireAffected(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, step))
+}
+
+// requireAffected returns account.ErrConflict if a conditional statement affected no row.
+func requireAffected(done pgconn.CommandTag, err error) error {
+	if err == nil && done.RowsAffected() == 0 {
+		err = account.ErrConflict
+	}
+	return err
+}
+
+// endSessions ends all sessions of a person except keep, and returns their previous state. The rows stay, flagged for
+// a wipe, so that the devices can be notified.
+func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keep account.Hash) ([]account.Record, error) {
+	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keep[:])
+}
+
+// modifySessions runs an UPDATE or DELETE on sessions and returns their previous state, oldest first. This works
+// because all parts of a statement see the same snapshot.
+func modifySessions(ctx context.Context, tx pgx.Tx, change string, args ...any) ([]account.Record, error) {
+	rows, _ := tx.Query(ctx, `WITH gone AS (`+change+` RETURNING id)
+		SELECT `+codec.SessionColumns+` FROM session WHERE id IN (SELECT id FROM gone) ORDER BY id`, args...)
+	return sqlcommon.CollectSessions(rows)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/domain/roster"
 )
 
@@ -42,5 +43,5 @@ func (o sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 func (o sharedMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
 	rows, _ := o.c.pool.Query(ctx, `SELECT person, mail, phone FROM contact c
 		WHERE EXISTS (SELECT FROM member WHERE person = c.person AND room = $1)`, o.c.room)
-	return collectContacts(rows)
+	return sqlcommon.CollectContacts(mappedRows{rows, mapPgError})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // queueTask queues the upsert of a task's row.
@@ -15,7 +16,7 @@ func queueTask(out *pgx.Batch, t engine.TaskRow) {
 	out.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), nonNilBytes(t.Body))
+		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), append([]string{}, t.People...), sqlcommon.NonNil(t.Body))
 }
 
 // Tasks implements engine.Log.
@@ -27,11 +28,11 @@ func (l *Log) Tasks(ctx context.Context, of engine.TaskFilter) ([]engine.TaskRow
 	return out, nil
 }
 
-func queryTasks(ctx context.Context, db rowsQuerier, of engine.TaskFilter) ([]engine.TaskRow, error) {
+func queryTasks(ctx context.Context, db queryable, of engine.TaskFilter) ([]engine.TaskRow, error) {
 	query, args := tasksQuery(of)
 	rows, _ := db.Query(ctx, query, args...)
-	return collect(rows, func(t *engine.TaskRow) []any {
-		return []any{&t.Task, &t.Root, &t.Assigner, &t.Meeting, &t.Due, &t.Finished, (*millis)(&t.Changed), &t.People, &t.Body}
+	return sqlcommon.Collect(rows, func(t *engine.TaskRow) []any {
+		return []any{&t.Task, &t.Root, &t.Assigner, &t.Meeting, &t.Due, &t.Finished, (*sqlcommon.Millis)(&t.Changed), &t.People, &t.Body}
 	})
 }
 

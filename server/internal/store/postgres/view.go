@@ -9,16 +9,17 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/vote/ballotbox"
 )
 
 // newView reads a room inside tx. name is the room's name in a cluster, otherwise "".
 func newView(ctx context.Context, tx pgx.Tx, name string, chains codec.ChainReports) codec.View {
 	return codec.View{
-		Chains: chains, Query: newQuery(ctx, tx),
+		Chains: chains, Query: sqlcommon.QueryFunc(querier{ctx, tx}.Query),
 		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
 			rows, _ := tx.Query(ctx, loadSnapshotsSQL, owner, reducer)
-			return collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
+			return sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 		},
 		Tasks: func() ([]engine.TaskRow, error) { return queryTasks(ctx, tx, engine.TaskFilter{}) },
 		BadIndexes: func() ([]string, error) {

@@ -7,6 +7,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestAccounts(t *testing.T) {
@@ -18,7 +19,7 @@ func TestAccounts(t *testing.T) {
 
 func TestAccountsInMemory(t *testing.T) {
 	storetest.RunAccountStoreTests(t, func(*testing.T) func() account.Store {
-		s := account.NewMemoryStore()
+		s := memstore.NewAccounts()
 		return func() account.Store { return s }
 	})
 }

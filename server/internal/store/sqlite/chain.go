@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 const allEventsSQL = `SELECT e.id, o.name, s.name, e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
@@ -24,19 +25,15 @@ func (w *writer) resumeChain(ctx context.Context) error {
 		return err
 	}
 	return w.update(ctx, func(c *txn) error {
-		rows, err := c.db.QueryContext(ctx, allEventsSQL)
-		if err != nil {
-			return err
-		}
 		last := int64(0)
-		err = forEachRow(rows, (*codec.EventRow).Fields, func(e codec.EventRow) error {
+		err := sqlcommon.ForEach(c.Query(allEventsSQL), (*codec.EventRow).Fields, func(e codec.EventRow) error {
 			last, c.lastHash = e.ID, e.ComputeHash(c.lastHash, &w.hasher)
 			return nil
 		})
 		if err != nil || last == 0 {
 			return err
 		}
-		_, err = c.exec(`UPDATE entry SET hash = ? WHERE id = ?`, c.lastHash[:], last)
+		_, err = c.Exec(`UPDATE entry SET hash = ? WHERE id = ?`, c.lastHash[:], last)
 		return err
 	})
 }

@@ -109,7 +109,7 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 }
 
 // checkpoint runs wal_checkpoint and returns the number of frames in the WAL and how many of them are checkpointed.
-func checkpoint(ctx context.Context, db querier, mode string) (frames, moved int, err error) {
+func checkpoint(ctx context.Context, db queryable, mode string) (frames, moved int, err error) {
 	var busy int
 	err = db.QueryRowContext(ctx, "PRAGMA wal_checkpoint("+mode+")").Scan(&busy, &frames, &moved)
 	if errors.Is(err, context.Canceled) {

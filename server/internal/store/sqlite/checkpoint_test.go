@@ -20,7 +20,7 @@ func TestBackgroundCheckpoint(t *testing.T) {
 	write := func(size int) {
 		t.Helper()
 		err := db.update(t.Context(), func(c *txn) error {
-			_, err := c.exec(`INSERT OR REPLACE INTO setting (name, value) VALUES ('x', hex(zeroblob(?)))`, size/2)
+			_, err := c.Exec(`INSERT OR REPLACE INTO setting (name, value) VALUES ('x', hex(zeroblob(?)))`, size/2)
 			return err
 		})
 		if err != nil {

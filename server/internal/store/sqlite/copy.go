@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -74,7 +75,7 @@ func Inspect(ctx context.Context, path string) (c Contents, err error) {
 	var last int64
 	var hasOriginals bool // the table is missing in old databases
 	err = db.QueryRowContext(ctx, `SELECT value, ifnull((SELECT at FROM entry ORDER BY id DESC LIMIT 1), 0),
-		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, settingRoom).Scan(&c.Room, &last, &hasOriginals)
+		EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'original') FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&c.Room, &last, &hasOriginals)
 	if err != nil {
 		return c, fmt.Errorf("inspect %s: %w", path, err)
 	}
@@ -85,11 +86,7 @@ func Inspect(ctx context.Context, path string) (c Contents, err error) {
 	if hasOriginals {
 		query += ` UNION SELECT hash FROM original`
 	}
-	rows, err := db.QueryContext(ctx, query)
-	if err == nil {
-		c.Documents, err = collectStrings(rows)
-	}
-	if err != nil {
+	if c.Documents, err = collectStrings(queryRows(ctx, db, query)); err != nil {
 		return c, fmt.Errorf("list the documents of %s: %w", path, err)
 	}
 	return c, nil
@@ -107,18 +104,17 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 		return "", fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	rows, err := db.QueryContext(ctx, `SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = ? ORDER BY e.seq`, protocol.RoomStream)
+	bodies, err := collectStrings(queryRows(ctx, db, `SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = ? ORDER BY e.seq`, protocol.RoomStream))
 	if err != nil {
 		return "", fmt.Errorf("read the room's name: %w", err)
 	}
-	bodies, err := collectStrings(rows)
 	for _, body := range bodies {
 		event, _ := roster.DecodeEvent([]byte(body)) // an event that cannot be decoded is not a name
 		if named, ok := event.(roster.RoomNamed); ok {
 			name = named.Name
 		}
 	}
-	return name, err
+	return name, nil
 }
 
 // RevokeAllSessions invalidates every session token and calendar-feed address. Sessions that were already ended with
@@ -126,10 +122,10 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 // served, because the account service caches sessions.
 func (db *DB) RevokeAllSessions(ctx context.Context) error {
 	err := db.update(ctx, func(c *txn) error {
-		if _, err := c.exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
+		if _, err := c.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {
 			return err
 		}
-		_, err := c.exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
+		_, err := c.Exec(`DELETE FROM drawer WHERE name GLOB 'calendar/*'`)
 		return err
 	})
 	if err != nil {

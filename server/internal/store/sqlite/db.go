@@ -20,6 +20,8 @@ import (
 	"sync"
 
 	"modernc.org/sqlite"
+
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // FileName is the name of the database file in the data directory. While it is open, the -wal and -shm files next to
@@ -40,6 +42,8 @@ var ErrClosed = errors.New("the database is closed")
 
 // DB is an open database. It is safe for concurrent use.
 type DB struct {
+	sqlcommon.Stores
+
 	path   string
 	lock   *dirLock
 	read   *sql.DB
@@ -80,7 +84,7 @@ func Open(ctx context.Context, dir string) (*DB, error) {
 	}
 	db.lock = lock
 	if !same {
-		if _, err := db.startNewEpoch(ctx); err != nil {
+		if _, err := db.Log().RenewEpoch(ctx); err != nil {
 			return nil, errors.Join(err, db.Close())
 		}
 	}
@@ -104,6 +108,7 @@ func open(ctx context.Context, dir string, all bool) (*DB, error) {
 	}
 	write.SetMaxOpenConns(1)
 	db := &DB{path: path, write: write, writer: make(chan *writer, 1)}
+	db.Stores = sqlcommon.NewStores(backend{db})
 	db.deferredCheck.pending = !all
 	if err := db.prepare(ctx, path); err != nil {
 		if db.read != nil {
@@ -152,8 +157,8 @@ func (db *DB) prepare(ctx context.Context, path string) error {
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, wrapDiskFull(err))
 	}
-	if err := db.initIDs(ctx, w); err != nil {
-		return fmt.Errorf("initialize room ID in %s: %w", path, errors.Join(err, w.close()))
+	if err := w.update(ctx, func(c *txn) error { return sqlcommon.InitSettings(c) }); err != nil {
+		return fmt.Errorf("initialize room ID in %s: %w", path, errors.Join(wrapDiskFull(err), w.close()))
 	}
 	db.writer <- w
 	db.startCheckpointer()

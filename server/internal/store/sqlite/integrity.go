@@ -35,11 +35,7 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	} else if frames == 0 && file.Size() < pages*size {
 		return fmt.Errorf("%w: the file has %d bytes of %d", ErrDamaged, file.Size(), pages*size)
 	}
-	rows, err := db.QueryContext(ctx, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%' AND name NOT IN (`+largeTables+`)`)
-	if err != nil {
-		return wrapCorrupt(err)
-	}
-	tables, err := collectStrings(rows)
+	tables, err := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%' AND name NOT IN (`+largeTables+`)`))
 	if err != nil {
 		return wrapCorrupt(err)
 	}

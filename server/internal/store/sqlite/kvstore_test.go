@@ -5,6 +5,7 @@ import (
 
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestKVStore(t *testing.T) {
@@ -16,7 +17,7 @@ func TestKVStore(t *testing.T) {
 
 func TestKVStoreInMemory(t *testing.T) {
 	storetest.RunKVStoreTests(t, func(*testing.T) func() kvstore.Store {
-		s := kvstore.NewMemoryStore()
+		s := memstore.NewKVStore()
 		return func() kvstore.Store { return s }
 	})
 }

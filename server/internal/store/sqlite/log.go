@@ -3,12 +3,12 @@ package sqlite
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"time"
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // Log implements engine.Log. In addition to that contract, it rejects a second receipt for the same command with
@@ -16,10 +16,13 @@ import (
 //
 // Log entries are never deleted. A command takes about 250 bytes for its receipt, plus 120 bytes and the body for each
 // entry.
-type Log struct{ db *DB }
+type Log struct {
+	sqlcommon.Log
+	db *DB
+}
 
 // Log returns the event log of the room and its meetings.
-func (db *DB) Log() *Log { return &Log{db} }
+func (db *DB) Log() *Log { return &Log{sqlcommon.NewLog(backend{db}), db} }
 
 // Append implements engine.Log.
 func (l *Log) Append(ctx context.Context, b engine.Batch) error {
@@ -46,7 +49,7 @@ func (c *txn) appendBatch(b engine.Batch) error {
 			return err
 		}
 	}
-	if err := c.insertReceipts(b.Owner, b.Receipts); err != nil {
+	if err := c.AddReceipts(b.Owner, b.Receipts); err != nil {
 		return err
 	}
 	for _, t := range b.Tasks {
@@ -55,7 +58,7 @@ func (c *txn) appendBatch(b engine.Batch) error {
 		}
 	}
 	if s := b.Summary; s != nil {
-		_, err := c.execStmt(c.w.putSummary, s.Meeting, s.Changed.UnixMilli(), nonNilBytes(s.Body))
+		_, err := c.execStmt(c.w.putSummary, s.Meeting, s.Changed.UnixMilli(), sqlcommon.NonNil(s.Body))
 		return err
 	}
 	return nil
@@ -73,7 +76,7 @@ func (c *txn) appendEntry(owner string, e engine.Entry) error {
 	if e.Seq != last+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
 	}
-	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: nonNilBytes(e.Body)}
+	line := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.Command, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
 	hash := line.ComputeHash(c.lastHash, &c.w.hasher)
 	_, err = c.execStmt(c.w.addEntry, stream, line.Seq, line.Command, line.At, line.By, line.For, line.Body, hash[:])
 	if err != nil {
@@ -84,7 +87,8 @@ func (c *txn) appendEntry(owner string, e engine.Entry) error {
 	return nil
 }
 
-func (c *txn) insertReceipts(owner string, all []engine.Receipt) error {
+// AddReceipts implements sqlcommon.Tx.
+func (c *txn) AddReceipts(owner string, all []engine.Receipt) error {
 	if len(all) == 0 {
 		return nil
 	}
@@ -119,7 +123,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducer int) (engine.LoadR
 		if saved.Entries, err = queryEntries(ctx, tx, owner, reducer); err != nil {
 			return err
 		}
-		var last sql.Null[millis]
+		var last sql.Null[sqlcommon.Millis]
 		err = tx.QueryRowContext(ctx, lastTimeSQL, owner).Scan(&last)
 		saved.Last = time.Time(last.V)
 		return err
@@ -145,33 +149,9 @@ const loadEntriesSQL = `
 	WHERE o.name = ? ORDER BY e.id`
 
 func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Entry, error) {
-	rows, err := tx.QueryContext(ctx, loadEntriesSQL, reducer, owner)
-	if err != nil {
-		return nil, err
-	}
-	return collect(rows, func(e *engine.Entry) []any {
-		return []any{&e.Stream, &e.Seq, &e.Command, (*millis)(&e.At), &e.By, &e.For, &e.Body}
+	return sqlcommon.Collect(queryRows(ctx, tx, loadEntriesSQL, reducer, owner), func(e *engine.Entry) []any {
+		return []any{&e.Stream, &e.Seq, &e.Command, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
 	})
-}
-
-// Receipt implements engine.Log.
-func (l *Log) Receipt(ctx context.Context, owner string, k engine.CommandKey) (engine.Receipt, bool, error) {
-	var answer string
-	err := l.db.read.QueryRowContext(ctx, `
-		SELECT positions FROM receipt
-		WHERE owner = (SELECT id FROM owner WHERE name = ?) AND person = ? AND client = ? AND command = ?`,
-		owner, k.Person, k.Client, k.Command).Scan(&answer)
-	if errors.Is(err, sql.ErrNoRows) {
-		return engine.Receipt{}, false, nil
-	}
-	r := engine.Receipt{CommandKey: k}
-	if err == nil {
-		err = codec.DecodeReceipt(answer, &r)
-	}
-	if err != nil {
-		return engine.Receipt{}, false, fmt.Errorf("receipt of %s: %w", owner, l.db.mapError(err))
-	}
-	return r, true, nil
 }
 
 // findAttachedSQL must use the index on document hashes; a test checks its query plan.
@@ -183,55 +163,9 @@ const findAttachedSQL = `
 
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
-	rows, err := l.db.read.QueryContext(ctx, findAttachedSQL, hash)
-	var out []string
-	if err == nil {
-		out, err = collectStrings(rows)
-	}
+	out, err := collectStrings(queryRows(ctx, l.db.read, findAttachedSQL, hash))
 	if err != nil {
-		return nil, fmt.Errorf("find meetings that use a document: %w", l.db.mapError(err))
+		return nil, fmt.Errorf("find meetings that use a document: %w", err)
 	}
 	return out, nil
-}
-
-// Summaries implements engine.Log. They are ordered by the meetings' ids.
-func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
-	rows, err := l.db.read.QueryContext(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
-	var out []engine.Summary
-	if err == nil {
-		out, err = collect(rows, func(s *engine.Summary) []any { return []any{&s.Meeting, (*millis)(&s.Changed), &s.Body} })
-	}
-	if err != nil {
-		return nil, fmt.Errorf("list the meetings: %w", l.db.mapError(err))
-	}
-	return out, nil
-}
-
-// Epoch implements engine.Log.
-func (l *Log) Epoch(ctx context.Context) (string, error) {
-	return l.db.requiredSetting(ctx, settingEpoch)
-}
-
-// RenewEpoch implements engine.Log.
-func (l *Log) RenewEpoch(ctx context.Context) (string, error) { return l.db.startNewEpoch(ctx) }
-
-// millis scans a time stored as Unix milliseconds.
-type millis time.Time
-
-// Scan implements sql.Scanner.
-func (m *millis) Scan(v any) error {
-	n, ok := v.(int64)
-	if !ok {
-		return fmt.Errorf("unexpected type %T for a time column", v)
-	}
-	*m = millis(time.UnixMilli(n).UTC())
-	return nil
-}
-
-// nonNilBytes converts nil to an empty slice, because nil is stored as NULL.
-func nonNilBytes(b []byte) []byte {
-	if b == nil {
-		return []byte{}
-	}
-	return b
 }

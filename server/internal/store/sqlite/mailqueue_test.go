@@ -5,6 +5,7 @@ import (
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestMailQueue(t *testing.T) {
@@ -16,7 +17,7 @@ func TestMailQueue(t *testing.T) {
 
 func TestMailQueueInMemory(t *testing.T) {
 	storetest.RunMailQueueStoreTests(t, func(*testing.T) func() mailqueue.Store {
-		s := mailqueue.NewMemoryStore()
+		s := memstore.NewMailQueue()
 		return func() mailqueue.Store { return s }
 	})
 }

@@ -73,11 +73,7 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
-	rows, listErr := db.QueryContext(ctx, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%'`)
-	if listErr != nil {
-		return err
-	}
-	tables, listErr := collectStrings(rows)
+	tables, listErr := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'page_text%'`))
 	if listErr != nil || len(tables) == 0 {
 		return err
 	}
@@ -94,13 +90,9 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 // runIntegrityCheck runs PRAGMA integrity_check. The argument is a table name, or the maximum number of errors to
 // report for the whole database.
 func runIntegrityCheck(ctx context.Context, db *sql.DB, what string) error {
-	rows, err := db.QueryContext(ctx, "PRAGMA integrity_check("+what+")")
+	found, err := collectStrings(queryRows(ctx, db, "PRAGMA integrity_check("+what+")"))
 	if err != nil {
-		return wrapCorrupt(err)
-	}
-	found, err := collectStrings(rows)
-	if err != nil {
-		return wrapCorrupt(err)
+		return err
 	}
 	if len(found) == 1 && found[0] == "ok" {
 		return nil
@@ -113,39 +105,6 @@ func wrapCorrupt(err error) error {
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
 	return err
-}
-
-// collectStrings reads all rows of a single text column and closes rows.
-func collectStrings(rows *sql.Rows) ([]string, error) {
-	return collect(rows, func(s *string) []any { return []any{s} })
-}
-
-// collect reads all rows and closes them. fields returns the scan destinations for one row.
-func collect[T any](rows *sql.Rows, fields func(*T) []any) (out []T, err error) {
-	err = forEachRow(rows, fields, func(v T) error { out = append(out, v); return nil })
-	if err != nil {
-		return nil, err
-	}
-	return out, nil
-}
-
-// forEachRow calls do for each row and closes rows.
-func forEachRow[T any](rows *sql.Rows, fields func(*T) []any, do func(T) error) (err error) {
-	defer func() {
-		if e := rows.Close(); err == nil {
-			err = e
-		}
-	}()
-	for rows.Next() {
-		var v T
-		if err := rows.Scan(fields(&v)...); err != nil {
-			return err
-		}
-		if err := do(v); err != nil {
-			return err
-		}
-	}
-	return rows.Err()
 }
 
 // migrate applies the pending migrations, each in its own transaction.

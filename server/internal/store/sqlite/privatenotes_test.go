@@ -5,6 +5,7 @@ import (
 
 	"phonghop/server/internal/privatenotes"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func TestNotes(t *testing.T) {
@@ -16,7 +17,7 @@ func TestNotes(t *testing.T) {
 
 func TestNotesInMemory(t *testing.T) {
 	storetest.RunNotesStoreTests(t, func(*testing.T) func() privatenotes.Store {
-		s := privatenotes.NewMemoryStore()
+		s := memstore.NewNotes()
 		return func() privatenotes.Store { return s }
 	})
 }

@@ -2,17 +2,15 @@ package sqlite
 
 import (
 	"context"
-	"database/sql"
 	"database/sql/driver"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"sync"
 
 	"modernc.org/sqlite"
 
 	"phonghop/server/internal/document"
-	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )
 
@@ -35,11 +33,11 @@ var registerSearchFuncs = sync.OnceFunc(func() {
 
 // indexPage replaces the search index entry of a page.
 func (c *txn) indexPage(hash string, page int, words string) error {
-	if _, err := c.exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || words == "" {
+	if _, err := c.Exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || words == "" {
 		return err
 	}
 	exact, folded := text.Index(words)
-	_, err := c.exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
+	_, err := c.Exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
 	return err
 }
 
@@ -50,7 +48,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 	if err != nil {
 		return fmt.Errorf("search: %w", err)
 	}
-	rows, err := d.db.read.QueryContext(ctx, `
+	rows := queryRows(ctx, d.db.read, `
 		SELECT d.hash, p.number, p.words
 		FROM json_each(?) wanted
 		CROSS JOIN document d ON d.hash = wanted.value
@@ -58,11 +56,8 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 		CROSS JOIN page p ON p.document = d.id AND p.number = f.rowid & 1048575
 		WHERE f.page_text MATCH ?
 		LIMIT -1 OFFSET ?`, string(list), matchExpr(q), skip)
-	if err == nil {
-		err = eachMatch(rows, found)
-	}
-	if err != nil {
-		return fmt.Errorf("search: %w", d.db.mapError(err))
+	if _, err := sqlcommon.ForEachMatch(rows, found); err != nil {
+		return fmt.Errorf("search: %w", err)
 	}
 	return nil
 }
@@ -82,42 +77,19 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		hash  string
 		pages int
 	}
-	rows, err := d.db.read.QueryContext(ctx, `
+	rows := queryRows(ctx, d.db.read, `
 		SELECT d.hash, found.pages
 		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM page_text WHERE page_text MATCH ? GROUP BY 1) found
 		CROSS JOIN document d ON d.id = found.document`, matchExpr(q))
-	var all []row
-	if err == nil {
-		all, err = collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
-	}
+	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
 	if err != nil {
-		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
+		return nil, fmt.Errorf("search: %w", err)
 	}
 	out := make(map[string]int, len(all))
 	for _, r := range all {
 		out[r.hash] = r.pages
 	}
 	return out, nil
-}
-
-func eachMatch(rows *sql.Rows, found func(hash string, page int, text document.Text) bool) (err error) {
-	defer func() { err = errors.Join(err, rows.Close()) }()
-	for rows.Next() {
-		var hash string
-		var page int
-		var words []byte
-		if err := rows.Scan(&hash, &page, &words); err != nil {
-			return err
-		}
-		read, err := codec.DecodePageText(words)
-		if err != nil {
-			return err
-		}
-		if !found(hash, page, read) {
-			return nil
-		}
-	}
-	return rows.Err()
 }
 
 // Coverage implements document.Store.
@@ -130,17 +102,14 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		hash string
 		document.Coverage
 	}
-	rows, err := d.db.read.QueryContext(ctx, `
+	rows := queryRows(ctx, d.db.read, `
 		SELECT d.hash, d.pages,
 			(SELECT count(*) FROM page WHERE document = d.id),
 			(SELECT count(*) FROM page INDEXED BY page_blank WHERE document = d.id AND text = '')
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
-	var all []row
-	if err == nil {
-		all, err = collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} })
-	}
+	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.Pages, &r.Read, &r.Blank} })
 	if err != nil {
-		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
+		return nil, fmt.Errorf("count pages: %w", err)
 	}
 	out := make(map[string]document.Coverage, len(all))
 	for _, r := range all {

@@ -7,6 +7,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/shared/protocol"
 )
 
@@ -19,7 +20,7 @@ func TestAuditLog(t *testing.T) {
 
 func TestAuditLogInMemory(t *testing.T) {
 	storetest.SignIns(t, func(*testing.T) func() audit.Store {
-		s := audit.NewMemoryStore()
+		s := memstore.NewAuditLog()
 		return func() audit.Store { return s }
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // snapshotChunkSize is the number of snapshot bytes written per transaction, so that other commits wait for at most
@@ -14,23 +15,17 @@ const snapshotChunkSize = 256 << 10
 
 func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducer int) ([]engine.Snapshot, error) {
 	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
-	rows, err := tx.QueryContext(ctx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducer)
+	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer = ? ORDER BY s.id`, owner, reducer)
+	all, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err != nil {
 		return nil, err
 	}
-	all, err := collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
-	if err != nil {
-		return nil, err
-	}
-	rows, err = tx.QueryContext(ctx, `SELECT s.name, t.state`+from+`
+	rows = queryRows(ctx, tx, `SELECT s.name, t.state`+from+`
 		JOIN snapshot_part t ON t.stream = p.stream AND t.reducer = p.reducer AND t.seq = p.seq
 		WHERE o.name = ? AND p.reducer = ? ORDER BY s.id, t.part`, owner, reducer)
-	if err != nil {
-		return all, ignoreMissingTable(err)
-	}
-	parts, err := collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
+	parts, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
 	if err != nil || len(parts) == 0 {
-		return all, err
+		return all, ignoreMissingTable(err)
 	}
 	before := map[string][]byte{}
 	for _, p := range parts {
@@ -57,7 +52,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducer int, all 
 				if err != nil {
 					return err
 				}
-				_, err = c.exec(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
+				_, err = c.Exec(`INSERT OR REPLACE INTO snapshot_part (stream, reducer, seq, part, state) VALUES (?, ?, ?, ?, ?)`,
 					stream, reducer, int64(s.Seq), part, s.State[:snapshotChunkSize])
 				return err
 			})
@@ -102,10 +97,10 @@ func (c *txn) finishSnapshot(owner string, reducer int, s engine.Snapshot, befor
 	if err != nil {
 		return err
 	}
-	if _, err := c.exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducer, int64(s.Seq), before); err != nil {
+	if _, err := c.Exec(`DELETE FROM snapshot_part WHERE stream = ? AND ((reducer, seq) != (?, ?) OR part >= ?)`, stream, reducer, int64(s.Seq), before); err != nil {
 		return err
 	}
-	_, err = c.exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
-		stream, int64(s.Seq), reducer, nonNilBytes(s.State))
+	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
+		stream, int64(s.Seq), reducer, sqlcommon.NonNil(s.State))
 	return err
 }

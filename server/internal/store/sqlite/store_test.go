@@ -8,6 +8,7 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memstore"
 )
 
 func openAt(t testing.TB, dir string) *sqlite.DB {
@@ -55,7 +56,7 @@ func TestDocuments(t *testing.T) {
 
 func TestDocumentsInMemory(t *testing.T) {
 	storetest.RunDocumentStoreTests(t, func(*testing.T) func() document.Store {
-		s := document.NewMemoryStore()
+		s := memstore.NewDocuments()
 		return func() document.Store { return s }
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // saveTask inserts or updates a task's row and its index of people.
@@ -16,18 +17,18 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 	if err := c.db.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.Task).Scan(&was); err != nil {
 		return err
 	}
-	_, err := c.exec(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+	_, err := c.Exec(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), people, nonNilBytes(t.Body))
+		t.Task, t.Root, t.Assigner, t.Meeting, t.Due, t.Finished, t.Changed.UnixMilli(), people, sqlcommon.NonNil(t.Body))
 	if err != nil || was == people {
 		return err
 	}
-	if _, err := c.exec(`DELETE FROM task_person WHERE task = ?`, t.Task); err != nil {
+	if _, err := c.Exec(`DELETE FROM task_person WHERE task = ?`, t.Task); err != nil {
 		return err
 	}
 	for _, who := range t.People {
-		if _, err := c.exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, who, t.Task); err != nil {
+		if _, err := c.Exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, who, t.Task); err != nil {
 			return err
 		}
 	}
@@ -38,28 +39,25 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 func (l *Log) Tasks(ctx context.Context, of engine.TaskFilter) ([]engine.TaskRow, error) {
 	out, err := queryTasks(ctx, l.db.read, of)
 	if err != nil {
-		return nil, fmt.Errorf("list tasks: %w", l.db.mapError(err))
+		return nil, fmt.Errorf("list tasks: %w", err)
 	}
 	return out, nil
 }
 
-func queryTasks(ctx context.Context, db rowsQuerier, of engine.TaskFilter) ([]engine.TaskRow, error) {
+func queryTasks(ctx context.Context, db queryable, of engine.TaskFilter) ([]engine.TaskRow, error) {
 	query, args := tasksQuery(of)
 	type row struct {
 		engine.TaskRow
 		people string
 	}
-	rows, err := db.QueryContext(ctx, query, args...)
 	var out []engine.TaskRow
-	if err == nil {
-		err = forEachRow(rows, func(r *row) []any {
-			return []any{&r.Task, &r.Root, &r.Assigner, &r.Meeting, &r.Due, &r.Finished, (*millis)(&r.Changed), &r.people, &r.Body}
-		}, func(r row) error {
-			r.People = strings.Fields(r.people)
-			out = append(out, r.TaskRow)
-			return nil
-		})
-	}
+	err := sqlcommon.ForEach(queryRows(ctx, db, query, args...), func(r *row) []any {
+		return []any{&r.Task, &r.Root, &r.Assigner, &r.Meeting, &r.Due, &r.Finished, (*sqlcommon.Millis)(&r.Changed), &r.people, &r.Body}
+	}, func(r row) error {
+		r.People = strings.Fields(r.people)
+		out = append(out, r.TaskRow)
+		return nil
+	})
 	// Sort here: a table scan reads sequentially, which an index scan would not.
 	slices.SortFunc(out, func(a, b engine.TaskRow) int { return strings.Compare(a.Task, b.Task) })
 	return out, err

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/store/codec"
+	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/server/internal/vote/ballotbox"
 )
 
@@ -50,7 +51,7 @@ func VerifyChains(ctx context.Context, path string, seen []string, inspect ...fu
 	if out.Events, err = verifyEvents(ctx, tx, seen); err != nil {
 		return out, fmt.Errorf("read the log: %w", wrapCorrupt(err))
 	}
-	if out.SignIns, err = verifyAuditLog(ctx, tx, seen); err != nil {
+	if out.SignIns, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, seen); err != nil {
 		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
 	}
 	for _, f := range inspect {
@@ -72,7 +73,7 @@ func ignoreMissingTable(err error) error {
 
 func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.View {
 	query := func(query string, args []any, row func(codec.Scan) error) error {
-		return ignoreMissingTable(newQuery(ctx, tx)(query, args, row))
+		return ignoreMissingTable(sqlcommon.QueryFunc(querier{ctx, tx}.Query)(query, args, row))
 	}
 	return codec.View{
 		Chains: chains, Query: query,
@@ -106,9 +107,5 @@ const badTaskPeople = `
 
 func verifyEvents(ctx context.Context, tx *sql.Tx, seen []string) (codec.ChainReport, error) {
 	v := codec.NewVerifier(seen)
-	rows, err := tx.QueryContext(ctx, allEventsSQL)
-	if err == nil {
-		err = forEachRow(rows, (*codec.EventRow).Fields, v.AddEvent)
-	}
-	return v.Finish(err)
+	return v.Finish(sqlcommon.ForEach(queryRows(ctx, tx, allEventsSQL), (*codec.EventRow).Fields, v.AddEvent))
 }

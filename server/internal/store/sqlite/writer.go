@@ -201,11 +201,6 @@ func (c *txn) queryID(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
 	return id, err == nil, err
 }
 
-// exec executes an unprepared statement.
-func (c *txn) exec(text string, args ...any) (sql.Result, error) {
-	return c.db.ExecContext(c.ctx, text, args...)
-}
-
 // ownerID returns the row ID of an owner, inserting it if needed.
 func (c *txn) ownerID(name string) (int64, error) {
 	return cachedID(&c.owners, c.w.owners, name, func() (int64, error) {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 func appendRoom(t *testing.T, db *DB, seq uint64) {
@@ -140,11 +141,8 @@ func TestQueryPlans(t *testing.T) {
 		text               string
 	}
 	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastTimeSQL: {"room"}, findAttachedSQL: {strings.Repeat("a", 64)}} {
-		rows, err := db.read.Query("EXPLAIN QUERY PLAN "+query, values...)
-		if err != nil {
-			t.Fatal(err)
-		}
-		plan, err := collect(rows, func(l *line) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
+		rows := queryRows(t.Context(), db.read, "EXPLAIN QUERY PLAN "+query, values...)
+		plan, err := sqlcommon.Collect(rows, func(l *line) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
 		if err != nil {
 			t.Fatal(err)
 		}

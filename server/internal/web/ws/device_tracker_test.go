@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/store/kvstore"
+	"phonghop/server/internal/store/storetest/memstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 )
@@ -68,7 +69,7 @@ func TestDeviceSaveTimesOut(t *testing.T) {
 
 // Device records are bounded, saved infrequently, and survive a restart.
 func TestDevicesAreRemembered(t *testing.T) {
-	store := kvstore.NewMemoryStore()
+	store := memstore.NewKVStore()
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 	clock := func() time.Time { return now }
 	h := NewDeviceTracker(store, clock)

@@ -1,4 +1,4 @@
-package audit
+package memstore
 
 import (
 	"context"
@@ -6,21 +6,22 @@ import (
 	"strconv"
 	"sync"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/shared/protocol"
 )
 
-// MemoryStore is an in-memory Store for tests.
-type MemoryStore struct {
+// AuditLog is an in-memory audit.Store.
+type AuditLog struct {
 	mu      sync.Mutex
 	entries []protocol.SignInRecord
 	last    int64
 }
 
-// NewMemoryStore returns an empty store.
-func NewMemoryStore() *MemoryStore { return &MemoryStore{} }
+// NewAuditLog returns an empty store.
+func NewAuditLog() *AuditLog { return &AuditLog{} }
 
-// Add implements Store.
-func (m *MemoryStore) Add(_ context.Context, entries ...protocol.SignInRecord) error {
+// Add implements audit.Store.
+func (m *AuditLog) Add(_ context.Context, entries ...protocol.SignInRecord) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, l := range entries {
@@ -29,32 +30,32 @@ func (m *MemoryStore) Add(_ context.Context, entries ...protocol.SignInRecord) e
 		m.entries = append(m.entries, l)
 	}
 	newest := m.entries[len(m.entries)-1].At
-	for m.entries[0].At.Before(newest.Add(-Retention)) {
+	for m.entries[0].At.Before(newest.Add(-audit.Retention)) {
 		m.entries = m.entries[1:]
 	}
 	return nil
 }
 
-// Find implements Store.
-func (m *MemoryStore) Find(_ context.Context, q Query) ([]protocol.SignInRecord, error) {
+// Find implements audit.Store.
+func (m *AuditLog) Find(_ context.Context, q audit.Query) ([]protocol.SignInRecord, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var out []protocol.SignInRecord
 	for _, l := range slices.Backward(m.entries) {
-		if len(out) < q.Limit && (q.Before == 0 || l.ID < q.Before) && q.matches(l) {
+		if len(out) < q.Limit && (q.Before == 0 || l.ID < q.Before) && matchesQuery(q, l) {
 			out = append(out, l)
 		}
 	}
 	return out, nil
 }
 
-func (q Query) matches(l protocol.SignInRecord) bool {
+func matchesQuery(q audit.Query, l protocol.SignInRecord) bool {
 	return (q.Person == "" || l.Person == q.Person) && (!q.Refused || l.What == protocol.SignInRefused) &&
 		(q.From.IsZero() || !l.At.Before(q.From)) && (q.Until.IsZero() || l.At.Before(q.Until))
 }
 
-// Head implements Store.
-func (m *MemoryStore) Head(context.Context) (string, error) {
+// Head implements audit.Store.
+func (m *AuditLog) Head(context.Context) (string, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.last == 0 {

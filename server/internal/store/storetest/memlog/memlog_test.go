@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/engine/memlog"
 	"phonghop/server/internal/store/storetest"
+	"phonghop/server/internal/store/storetest/memlog"
 )
 
 func TestLog(t *testing.T) {

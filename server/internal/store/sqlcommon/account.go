@@ -1,0 +1,178 @@
+package sqlcommon
+
+import (
+	"context"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/store/codec"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Accounts implements account.Store. Its errors contain no personal data.
+type Accounts struct{ db Backend }
+
+// Accounts returns the store for password hashes and sessions.
+func (s Stores) Accounts() *Accounts { return &Accounts{s.db} }
+
+// Secret implements account.Store.
+func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, error) {
+	var secret string
+	found, err := scanOptional(a.db.Query(ctx, `SELECT hash FROM secret WHERE person = $1`, person), &secret)
+	if err != nil {
+		return "", wrap("read secret", err)
+	}
+	if !found {
+		return "", account.ErrNoSecret
+	}
+	return secret, nil
+}
+
+// Account implements account.Store.
+func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
+	found, err := scanOptional(a.db.Query(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person), &out.Generation, &out.State)
+	if err == nil && !found {
+		return out, account.ErrNoSecret
+	}
+	return out, wrap("read account", err)
+}
+
+// SwapState implements account.Store.
+func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
+	return wrap("save account state", a.db.Update(ctx, func(tx Tx) error {
+		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old)
+	}))
+}
+
+// SetSecret implements account.Store.
+func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
+	return a.updateSessions(ctx, "set secret", func(tx Tx) ([]account.Record, error) {
+		_, err := tx.Exec(`INSERT INTO secret (person, hash) VALUES ($1, $2)
+			ON CONFLICT (person) DO UPDATE SET hash = excluded.hash, generation = secret.generation + 1`, person, secret)
+		if err != nil {
+			return nil, err
+		}
+		return endSessions(tx, person, account.Hash{})
+	})
+}
+
+// ChangeSecret implements account.Store.
+func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
+	return a.updateSessions(ctx, "change secret", func(tx Tx) ([]account.Record, error) {
+		err := execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, old)
+		if err != nil {
+			return nil, err
+		}
+		return endSessions(tx, person, keep)
+	})
+}
+
+// RehashSecret implements account.Store.
+func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, old, secret string) error {
+	return wrap("rehash secret", a.db.Update(ctx, func(tx Tx) error {
+		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, old)
+	}))
+}
+
+// RemoveSecret implements account.Store.
+func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
+	return a.updateSessions(ctx, "remove secret", func(tx Tx) ([]account.Record, error) {
+		if _, err := tx.Exec(`DELETE FROM secret WHERE person = $1`, person); err != nil {
+			return nil, err
+		}
+		return endSessions(tx, person, account.Hash{})
+	})
+}
+
+// AddSession implements account.Store.
+func (a *Accounts) AddSession(ctx context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
+	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.Record, error) {
+		_, err := tx.Exec(`DELETE FROM session WHERE expires <= $1 AND (wipe = '' OR expires <= $2)`,
+			r.Started.UnixMilli(), r.Started.Add(-account.WipeRetention).UnixMilli())
+		if err != nil {
+			return nil, err
+		}
+		err = execOrFail(tx, account.ErrConflict, `INSERT INTO session (`+codec.SessionColumns+`)
+			SELECT $1, $2, person, $3, $4, $5, $6, $7, '' FROM secret WHERE person = $8 AND hash = $9`,
+			r.Hash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.Started.UnixMilli(), r.Expires.UnixMilli(), r.Person, secret)
+		if err != nil {
+			return nil, err
+		}
+		const active = `person = $1 AND wipe = ''`
+		return modifySessions(tx, `DELETE FROM session`, active+` AND id NOT IN (SELECT id FROM session WHERE `+active+` ORDER BY id DESC LIMIT $2)`, r.Person, limit)
+	})
+}
+
+// Session implements account.Store.
+func (a *Accounts) Session(ctx context.Context, token account.Hash) (account.Record, error) {
+	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE token = $1`, token[:]))
+	return SingleSession(sessions, wrap("read session", err))
+}
+
+// Sessions implements account.Store.
+func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.Record, error) {
+	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 ORDER BY id DESC`, person))
+	return sessions, wrap("list sessions", err)
+}
+
+// EndSession implements account.Store.
+func (a *Accounts) EndSession(ctx context.Context, token account.Hash) (account.Record, error) {
+	return SingleSession(a.updateSessions(ctx, "end session", func(tx Tx) ([]account.Record, error) {
+		return modifySessions(tx, `DELETE FROM session`, `token = $1`, token[:])
+	}))
+}
+
+// WipeSession implements account.Store.
+func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.Record, error) {
+	return SingleSession(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.Record, error) {
+		return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeAll+`'`, `person = $1 AND name = $2`, person, a.db.SanitizeText(id))
+	}))
+}
+
+// updateSessions runs f in a write transaction and returns the sessions that f ended.
+func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(Tx) ([]account.Record, error)) (ended []account.Record, err error) {
+	err = a.db.Update(ctx, func(tx Tx) (err error) {
+		ended, err = f(tx)
+		return err
+	})
+	if err != nil {
+		return nil, wrap(operation, err)
+	}
+	return ended, nil
+}
+
+// endSessions ends all sessions of a person except keep, and returns their previous state. The rows stay, flagged for
+// a wipe, so that the devices can be notified.
+func endSessions(tx Tx, person roster.PersonID, keep account.Hash) ([]account.Record, error) {
+	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeSynced+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keep[:])
+}
+
+// modifySessions runs an UPDATE or DELETE on the sessions that match condition, and returns their previous state,
+// oldest first.
+func modifySessions(tx Tx, change, condition string, args ...any) ([]account.Record, error) {
+	sessions, err := CollectSessions(tx.Query(`SELECT `+codec.SessionColumns+` FROM session WHERE `+condition+` ORDER BY id`, args...))
+	if err == nil && len(sessions) > 0 {
+		_, err = tx.Exec(change+` WHERE `+condition, args...)
+	}
+	return sessions, err
+}
+
+// CollectSessions reads rows of codec.SessionColumns and closes them.
+func CollectSessions(rows Rows) (sessions []account.Record, err error) {
+	found, err := Collect(rows, (*codec.SessionRow).Fields)
+	for i := range found {
+		sessions = append(sessions, found[i].Record())
+	}
+	return sessions, err
+}
+
+// SingleSession returns the first of sessions, or account.ErrNoSession if there is none. It passes err through.
+func SingleSession(sessions []account.Record, err error) (account.Record, error) {
+	if err != nil {
+		return account.Record{}, err
+	}
+	if len(sessions) == 0 {
+		return account.Record{}, account.ErrNoSession
+	}
+	return sessions[0], nil
+}

@@ -1,0 +1,142 @@
+package sqlcommon
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"phonghop/server/internal/document"
+	"phonghop/server/internal/store/codec"
+)
+
+// Documents implements the methods of document.Store that are the same in both databases.
+type Documents struct{ db Backend }
+
+// NewDocuments returns the shared part of the document store of db.
+func NewDocuments(db Backend) Documents { return Documents{db} }
+
+// PutDocument implements document.Store.
+func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
+	info, err := json.Marshal(r.Info)
+	if err == nil {
+		err = updateRecords(ctx, d.db, codec.DocumentRecord(r.Hash), nil, statement(`
+			INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
+			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
+			r.Hash, r.Bytes, r.Info.Pages(), info))
+	}
+	return wrap("save document "+r.Hash, err)
+}
+
+// Document implements document.Store.
+func (d Documents) Document(ctx context.Context, hash string) (document.Record, error) {
+	r := document.Record{Hash: hash}
+	var info []byte
+	err := scanOrFail(d.db.Query(ctx, `SELECT bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.Bytes, &info)
+	if err == nil {
+		err = json.Unmarshal(info, &r.Info)
+	}
+	if err != nil {
+		return document.Record{}, wrap("document "+hash, err)
+	}
+	return r, nil
+}
+
+// PutUploader implements document.Store.
+func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
+	return wrap("record uploader of "+hash, d.db.Update(ctx, func(tx Tx) error {
+		return execOrFail(tx, document.ErrNotFound, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
+			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash)
+	}))
+}
+
+// PutOriginal implements document.Store.
+func (d Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
+	return wrap("record original file of "+hash, updateRecords(ctx, d.db, codec.DocumentRecord(hash), document.ErrNotFound, statement(`
+		INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
+		ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`,
+		o.Hash, d.db.SanitizeText(o.Name), o.Bytes, hash)))
+}
+
+// Original implements document.Store.
+func (d Documents) Original(ctx context.Context, hash string) (o document.Original, err error) {
+	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = $1`, hash)
+	if err := scanOrFail(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.Bytes); err != nil {
+		return document.Original{}, wrap("look up original file of "+hash, err)
+	}
+	return o, nil
+}
+
+// ConvertedFrom implements document.Store.
+func (d Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
+	rows := d.db.Query(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original)
+	if err := scanOrFail(rows, document.ErrNotFound, &hash); err != nil {
+		return "", wrap("look up document converted from "+original, err)
+	}
+	return hash, nil
+}
+
+// DeleteDocument implements document.Store. The deletion cascades to the document's pages.
+func (d Documents) DeleteDocument(ctx context.Context, hash string) error {
+	return wrap("delete document "+hash, updateRecords(ctx, d.db, codec.DocumentRecords(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
+}
+
+// Text implements document.Store.
+func (d Documents) Text(ctx context.Context, hash string, page int) (text document.Text, err error) {
+	var encoded []byte
+	var rendererVersion int
+	rows := d.db.Query(ctx, `SELECT p.words, p.edition FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`, hash, page)
+	if err = scanOrFail(rows, document.ErrNotFound, &encoded, &rendererVersion); err == nil {
+		text, err = codec.DecodePageText(encoded)
+	}
+	if err != nil {
+		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, err)
+	}
+	text.RendererVersion = rendererVersion
+	return text, nil
+}
+
+// ListPendingText implements document.Store. The documents are in hash order.
+func (d Documents) ListPendingText(ctx context.Context) ([]document.PendingText, error) {
+	pending, err := Collect(d.db.Query(ctx, `
+		SELECT d.hash, CASE
+			WHEN NOT EXISTS (SELECT 1 FROM page WHERE document = d.id AND number = 1) THEN 1
+			ELSE (SELECT min(p.number) + 1 FROM page p WHERE p.document = d.id AND NOT EXISTS
+				(SELECT 1 FROM page q WHERE q.document = p.document AND q.number = p.number + 1))
+			END
+		FROM document d
+		WHERE (SELECT count(*) FROM page WHERE document = d.id AND number <= d.pages) < d.pages
+		ORDER BY d.hash`), pendingTextFields)
+	return pending, wrap("list documents with missing text", err)
+}
+
+// ListOutdatedText implements document.Store.
+func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([]document.PendingText, error) {
+	outdated, err := Collect(d.db.Query(ctx, `
+		SELECT d.hash, min(p.number) FROM page p JOIN document d ON d.id = p.document
+		WHERE p.edition < $1 GROUP BY d.id ORDER BY d.id DESC`, rendererVersion), pendingTextFields)
+	return outdated, wrap("list documents with outdated text", err)
+}
+
+func pendingTextFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }
+
+// ForEachMatch calls found for each row of document hash, page number and encoded page text, until found returns
+// false. It closes rows and reports whether found wants more.
+func ForEachMatch(rows Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
+	defer rows.Close()
+	for rows.Next() {
+		var hash string
+		var page int
+		var encoded []byte
+		if err := rows.Scan(&hash, &page, &encoded); err != nil {
+			return false, err
+		}
+		text, err := codec.DecodePageText(encoded)
+		if err != nil {
+			return false, err
+		}
+		if !found(hash, page, text) {
+			return false, nil
+		}
+	}
+	return true, rows.Err()
+}

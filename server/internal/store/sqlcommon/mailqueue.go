@@ -1,0 +1,143 @@
+package sqlcommon
+
+import (
+	"context"
+	"encoding/json"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/roster"
+)
+
+// MailQueue implements mailqueue.Store. The table letter has one row per e-mail: its column about holds the metadata,
+// and its column said holds the mail server's reply.
+type MailQueue struct{ db Backend }
+
+// MailQueue returns the store for outgoing e-mail.
+func (s Stores) MailQueue() *MailQueue { return &MailQueue{s.db} }
+
+// clearAttachmentsSQL clears the attachments of mailings that have no pending e-mail.
+const clearAttachmentsSQL = `UPDATE mailing SET files = '' WHERE files <> '' AND id NOT IN (SELECT mailing FROM letter WHERE state = 'waiting')`
+
+// Add implements mailqueue.Store.
+func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
+	files, err := json.Marshal(m.Files)
+	if err != nil {
+		return err
+	}
+	return wrap("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
+		var rowID int64
+		inserted, err := scanOptional(tx.Query(`INSERT INTO mailing (name, meeting, at, until, files) VALUES ($1, $2, $3, $4, $5)
+			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.Meeting, m.At.UnixMilli(), m.Expires.UnixMilli(), string(files)), &rowID)
+		if !inserted {
+			return err // nil if the mailing is already queued
+		}
+		var batch []Statement
+		for _, email := range m.Emails {
+			body, err := json.Marshal(email)
+			if err != nil {
+				return err
+			}
+			batch = append(batch,
+				statement(`UPDATE letter SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
+					AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.At.UnixMilli(), email.Person, m.Meeting),
+				statement(`INSERT INTO letter (mailing, person, address, state, at, about, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
+					rowID, email.Person, email.To.Address, m.At.UnixMilli(), string(email.Metadata), string(body)))
+		}
+		return tx.ExecBatch(append(batch, statement(clearAttachmentsSQL)))
+	}))
+}
+
+// ListPending implements mailqueue.Store.
+func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error) {
+	type row struct {
+		mailqueue.Mailing
+		files, metadata, body string // JSON
+	}
+	rows := q.db.Query(ctx, `SELECT m.name, m.meeting, m.at, m.until, m.files, l.about, l.body
+		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
+	var out []mailqueue.Mailing
+	err := ForEach(rows, func(r *row) []any {
+		return []any{&r.ID, &r.Meeting, (*Millis)(&r.At), (*Millis)(&r.Expires), &r.files, &r.metadata, &r.body}
+	}, func(r row) error {
+		if len(out) == 0 || out[len(out)-1].ID != r.ID {
+			if err := json.Unmarshal([]byte(r.files), &r.Files); err != nil {
+				return err
+			}
+			out = append(out, r.Mailing)
+		}
+		var email mailqueue.Email
+		err := json.Unmarshal([]byte(r.body), &email)
+		email.Metadata = json.RawMessage(r.metadata)
+		mailing := &out[len(out)-1]
+		mailing.Emails = append(mailing.Emails, email)
+		return err
+	})
+	if err != nil {
+		return nil, wrap("read pending e-mails", err)
+	}
+	return out, nil
+}
+
+// IsPending implements mailqueue.Store.
+func (q *MailQueue) IsPending(ctx context.Context, mailing string, person roster.PersonID) (bool, error) {
+	pending, err := scanOptional(q.db.Query(ctx, `SELECT 1 FROM letter l JOIN mailing m ON m.id = l.mailing
+		WHERE m.name = $1 AND l.person = $2 AND l.state = 'waiting'`, mailing, person), new(int))
+	return pending, wrap("check for pending e-mail", err)
+}
+
+// SaveOutcome implements mailqueue.Store.
+func (q *MailQueue) SaveOutcome(ctx context.Context, d mailqueue.Delivery) error {
+	return wrap("save e-mail delivery status", q.db.Update(ctx, func(tx Tx) error {
+		return tx.ExecBatch([]Statement{
+			statement(`UPDATE letter SET state = $1, at = $2, code = $3, said = $4, body = ''
+				WHERE (state = 'waiting' OR state = 'replaced' AND $1 = 'sent') AND person = $5 AND mailing = (SELECT id FROM mailing WHERE name = $6)`,
+				string(d.State), d.At.UnixMilli(), d.Code, q.db.SanitizeText(d.ServerReply), d.Person, d.Mailing),
+			statement(clearAttachmentsSQL),
+		})
+	}))
+}
+
+// Deliveries implements mailqueue.Store.
+func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue.Delivery, error) {
+	rows := q.db.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.said, l.about
+		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
+	deliveries, err := Collect(rows, func(d *mailqueue.Delivery) []any {
+		return []any{&d.Mailing, &d.Person, &d.Address, &d.State, (*Millis)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
+	})
+	return deliveries, wrap("read e-mail delivery status", err)
+}
+
+// SetContact implements mailqueue.Store.
+func (q *MailQueue) SetContact(ctx context.Context, person roster.PersonID, contact roster.Contact) error {
+	return wrap("save contact details", q.db.Update(ctx, func(tx Tx) error {
+		if contact == (roster.Contact{}) {
+			_, err := tx.Exec(`DELETE FROM contact WHERE person = $1`, person)
+			return err
+		}
+		_, err := tx.Exec(`INSERT INTO contact (person, mail, phone) VALUES ($1, $2, $3)
+			ON CONFLICT (person) DO UPDATE SET mail = excluded.mail, phone = excluded.phone`, person, contact.Mail, contact.Phone)
+		return err
+	}))
+}
+
+// Contacts implements mailqueue.Store.
+func (q *MailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
+	return CollectContacts(q.db.Query(ctx, `SELECT person, mail, phone FROM contact`))
+}
+
+// CollectContacts reads rows of person ID, e-mail address and phone number, and closes them.
+func CollectContacts(rows Rows) (map[roster.PersonID]roster.Contact, error) {
+	type row struct {
+		person roster.PersonID
+		roster.Contact
+	}
+	out := map[roster.PersonID]roster.Contact{}
+	err := ForEach(rows, func(r *row) []any { return []any{&r.person, &r.Mail, &r.Phone} }, func(r row) error {
+		out[r.person] = r.Contact
+		return nil
+	})
+	if err != nil {
+		return nil, wrap("read contact details", err)
+	}
+	return out, nil
+}

@@ -1,0 +1,228 @@
+package memstore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"phonghop/server/internal/auth/account"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// errDuplicateToken means that two sessions have the same token.
+var errDuplicateToken = errors.New("a session with this token already exists")
+
+// Accounts is an in-memory account.Store.
+type Accounts struct {
+	mu       sync.Mutex
+	secrets  map[roster.PersonID]string
+	accounts map[roster.PersonID]account.Account
+	sessions []account.Record // the oldest first
+	fail     error            // returned by the next RemoveSecret
+}
+
+// NewAccounts returns an empty store.
+func NewAccounts() *Accounts {
+	return &Accounts{secrets: map[roster.PersonID]string{}, accounts: map[roster.PersonID]account.Account{}}
+}
+
+// FailNext makes the next RemoveSecret return an error, wrapped, and change
+// nothing.
+func (m *Accounts) FailNext(err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.fail = err
+}
+
+// Secret implements account.Store.
+func (m *Accounts) Secret(_ context.Context, person roster.PersonID) (string, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	s, ok := m.secrets[person]
+	if !ok {
+		return "", account.ErrNoSecret
+	}
+	return s, nil
+}
+
+// SetSecret implements account.Store.
+func (m *Accounts) SetSecret(_ context.Context, person roster.PersonID, secret string) ([]account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.replace(person, secret)
+	return m.revokeSessions(person, account.Hash{}), nil
+}
+
+func (m *Accounts) replace(person roster.PersonID, secret string) {
+	a, exists := m.accounts[person]
+	if exists {
+		a.Generation++
+	}
+	m.secrets[person], m.accounts[person] = secret, a
+}
+
+// Account implements account.Store.
+func (m *Accounts) Account(_ context.Context, person roster.PersonID) (account.Account, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	a, ok := m.accounts[person]
+	if !ok {
+		return a, account.ErrNoSecret
+	}
+	return a, nil
+}
+
+// SwapState implements account.Store.
+func (m *Accounts) SwapState(_ context.Context, person roster.PersonID, old, state string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	a, ok := m.accounts[person]
+	if !ok || a.State != old {
+		return account.ErrConflict
+	}
+	m.accounts[person] = account.Account{Generation: a.Generation, State: state}
+	return nil
+}
+
+// ChangeSecret implements account.Store.
+func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, secret string, keep account.Hash) ([]account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.secretEquals(person, old) {
+		return nil, account.ErrConflict
+	}
+	m.replace(person, secret)
+	return m.revokeSessions(person, keep), nil
+}
+
+// RehashSecret implements account.Store.
+func (m *Accounts) RehashSecret(_ context.Context, person roster.PersonID, old, secret string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.secretEquals(person, old) {
+		return account.ErrConflict
+	}
+	m.secrets[person] = secret
+	return nil
+}
+
+// RemoveSecret implements account.Store.
+func (m *Accounts) RemoveSecret(_ context.Context, person roster.PersonID) ([]account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err := m.fail; err != nil {
+		m.fail = nil
+		return nil, fmt.Errorf("remove: %w", err)
+	}
+	delete(m.secrets, person)
+	delete(m.accounts, person)
+	return m.revokeSessions(person, account.Hash{}), nil
+}
+
+// AddSession implements account.Store.
+func (m *Accounts) AddSession(_ context.Context, r account.Record, secret string, limit int) ([]account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.secretEquals(r.Person, secret) {
+		return nil, account.ErrConflict
+	}
+	if slices.ContainsFunc(m.sessions, func(s account.Record) bool { return s.Hash == r.Hash }) {
+		return nil, errDuplicateToken
+	}
+	m.sessions = slices.DeleteFunc(m.sessions, func(s account.Record) bool {
+		return !s.Expires.After(r.Started) && (s.Wipe == "" || !s.Expires.Add(account.WipeRetention).After(r.Started))
+	})
+	m.sessions = append(m.sessions, r)
+	ended := -limit
+	for _, s := range m.sessions {
+		if s.Person == r.Person && s.Wipe == "" {
+			ended++
+		}
+	}
+	return m.deleteSessions(func(s account.Record) bool {
+		if s.Person != r.Person || s.Wipe != "" || ended <= 0 {
+			return false
+		}
+		ended--
+		return true
+	}), nil
+}
+
+// Session implements account.Store.
+func (m *Accounts) Session(_ context.Context, token account.Hash) (account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, s := range m.sessions {
+		if s.Hash == token {
+			return s, nil
+		}
+	}
+	return account.Record{}, account.ErrNoSession
+}
+
+// Sessions implements account.Store.
+func (m *Accounts) Sessions(_ context.Context, person roster.PersonID) (out []account.Record, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, s := range slices.Backward(m.sessions) {
+		if s.Person == person {
+			out = append(out, s)
+		}
+	}
+	return out, nil
+}
+
+// EndSession implements account.Store.
+func (m *Accounts) EndSession(_ context.Context, token account.Hash) (account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	ended := m.deleteSessions(func(s account.Record) bool { return s.Hash == token })
+	if len(ended) == 0 {
+		return account.Record{}, account.ErrNoSession
+	}
+	return ended[0], nil
+}
+
+// WipeSession implements account.Store.
+func (m *Accounts) WipeSession(_ context.Context, person roster.PersonID, id string) (account.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for i, s := range m.sessions {
+		if s.Person == person && s.ID == id {
+			m.sessions[i].Wipe = protocol.WipeAll
+			return s, nil
+		}
+	}
+	return account.Record{}, account.ErrNoSession
+}
+
+func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
+	have, ok := m.secrets[person]
+	return ok && have == secret
+}
+
+// revokeSessions marks all of a person's sessions except keep with protocol.WipeSynced.
+func (m *Accounts) revokeSessions(person roster.PersonID, keep account.Hash) (ended []account.Record) {
+	for i, s := range m.sessions {
+		if s.Person == person && s.Hash != keep && s.Wipe == "" {
+			ended = append(ended, s)
+			m.sessions[i].Wipe = protocol.WipeSynced
+		}
+	}
+	return ended
+}
+
+// deleteSessions removes and returns the sessions for which f is true.
+func (m *Accounts) deleteSessions(f func(account.Record) bool) (dropped []account.Record) {
+	m.sessions = slices.DeleteFunc(m.sessions, func(s account.Record) bool {
+		if !f(s) {
+			return false
+		}
+		dropped = append(dropped, s)
+		return true
+	})
+	return dropped
+}

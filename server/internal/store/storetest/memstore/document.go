@@ -1,0 +1,231 @@
+package memstore
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"phonghop/server/internal/document"
+	"phonghop/shared/text"
+)
+
+// Documents is an in-memory document.Store.
+type Documents struct {
+	mu        sync.Mutex
+	records   map[string]document.Record
+	texts     map[string]map[int]document.Text
+	uploaders map[string]map[string]bool   // by document hash
+	originals map[string]document.Original // by document hash
+	order     map[string]int               // insertion order, from 1
+	lastSeq   int
+}
+
+// NewDocuments returns an empty store.
+func NewDocuments() *Documents {
+	return &Documents{records: map[string]document.Record{}, texts: map[string]map[int]document.Text{}, uploaders: map[string]map[string]bool{}, originals: map[string]document.Original{}, order: map[string]int{}}
+}
+
+// PutDocument implements document.Store.
+func (m *Documents) PutDocument(_ context.Context, r document.Record) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.records[r.Hash] = r
+	if m.texts[r.Hash] == nil {
+		m.texts[r.Hash] = map[int]document.Text{}
+		m.lastSeq++
+		m.order[r.Hash] = m.lastSeq
+	}
+	return nil
+}
+
+// Document implements document.Store.
+func (m *Documents) Document(_ context.Context, hash string) (document.Record, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	r, ok := m.records[hash]
+	if !ok {
+		return document.Record{}, document.ErrNotFound
+	}
+	return r, nil
+}
+
+// PutUploader implements document.Store.
+func (m *Documents) PutUploader(_ context.Context, hash, person string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if _, ok := m.records[hash]; !ok {
+		return document.ErrNotFound
+	}
+	if m.uploaders[hash] == nil {
+		m.uploaders[hash] = map[string]bool{}
+	}
+	m.uploaders[hash][person] = true
+	return nil
+}
+
+// UploadedBy implements document.Store.
+func (m *Documents) UploadedBy(_ context.Context, hash, person string) (bool, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.uploaders[hash][person], nil
+}
+
+// DeleteDocument implements document.Store.
+func (m *Documents) DeleteDocument(_ context.Context, hash string) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	delete(m.records, hash)
+	delete(m.texts, hash)
+	delete(m.uploaders, hash)
+	delete(m.originals, hash)
+	return nil
+}
+
+// PutOriginal implements document.Store.
+func (m *Documents) PutOriginal(_ context.Context, hash string, o document.Original) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if _, ok := m.records[hash]; !ok {
+		return document.ErrNotFound
+	}
+	m.originals[hash] = o
+	return nil
+}
+
+// Original implements document.Store.
+func (m *Documents) Original(_ context.Context, hash string) (document.Original, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	o, ok := m.originals[hash]
+	if !ok {
+		return document.Original{}, document.ErrNotFound
+	}
+	return o, nil
+}
+
+// ConvertedFrom implements document.Store.
+func (m *Documents) ConvertedFrom(_ context.Context, original string) (hash string, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for made, o := range m.originals {
+		if o.Hash == original && m.order[made] > m.order[hash] {
+			hash = made
+		}
+	}
+	if hash == "" {
+		return "", document.ErrNotFound
+	}
+	return hash, nil
+}
+
+// PutText implements document.Store.
+func (m *Documents) PutText(_ context.Context, hash string, page int, text document.Text) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if _, ok := m.records[hash]; !ok {
+		return document.ErrNotFound
+	}
+	m.texts[hash][page] = text
+	return nil
+}
+
+// Text implements document.Store.
+func (m *Documents) Text(_ context.Context, hash string, page int) (document.Text, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	text, ok := m.texts[hash][page]
+	if !ok {
+		return document.Text{}, document.ErrNotFound
+	}
+	return text, nil
+}
+
+// ListPendingText implements document.Store.
+func (m *Documents) ListPendingText(context.Context) ([]document.PendingText, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	var out []document.PendingText
+	for hash, r := range m.records {
+		for page := 1; page <= r.Info.Pages(); page++ {
+			if _, ok := m.texts[hash][page]; !ok {
+				out = append(out, document.PendingText{Hash: hash, NextPage: page})
+				break
+			}
+		}
+	}
+	slices.SortFunc(out, func(a, b document.PendingText) int { return cmp.Compare(a.Hash, b.Hash) })
+	return out, nil
+}
+
+// ListOutdatedText implements document.Store.
+func (m *Documents) ListOutdatedText(_ context.Context, edition int) ([]document.PendingText, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	var out []document.PendingText
+	for hash, pages := range m.texts {
+		for _, page := range slices.Sorted(maps.Keys(pages)) {
+			if pages[page].RendererVersion < edition {
+				out = append(out, document.PendingText{Hash: hash, NextPage: page})
+				break
+			}
+		}
+	}
+	slices.SortFunc(out, func(a, b document.PendingText) int { return cmp.Compare(m.order[b.Hash], m.order[a.Hash]) })
+	return out, nil
+}
+
+// Search implements document.Store.
+func (m *Documents) Search(_ context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
+	for _, hash := range hashes {
+		m.mu.Lock()
+		pages := maps.Clone(m.texts[hash])
+		m.mu.Unlock()
+		for _, page := range slices.Sorted(maps.Keys(pages)) {
+			if len(q.Find(pages[page].Strings(), 1)) == 0 {
+				continue
+			}
+			if skip--; skip < 0 && !found(hash, page, pages[page]) {
+				return nil
+			}
+		}
+	}
+	return nil
+}
+
+// SearchAll implements document.Store.
+func (m *Documents) SearchAll(_ context.Context, q text.Query) (map[string]int, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	out := map[string]int{}
+	for hash, pages := range m.texts {
+		for _, page := range pages {
+			if len(q.Find(page.Strings(), 1)) > 0 {
+				out[hash]++
+			}
+		}
+	}
+	return out, nil
+}
+
+// Coverage implements document.Store.
+func (m *Documents) Coverage(_ context.Context, hashes []string) (map[string]document.Coverage, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	out := map[string]document.Coverage{}
+	for _, hash := range hashes {
+		r, ok := m.records[hash]
+		if !ok {
+			continue
+		}
+		c := document.Coverage{Pages: r.Info.Pages(), Read: len(m.texts[hash])}
+		for _, t := range m.texts[hash] {
+			if len(t.Lines) == 0 {
+				c.Blank++
+			}
+		}
+		out[hash] = c
+	}
+	return out, nil
+}

@@ -1,0 +1,130 @@
+package memstore
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/shared/domain/roster"
+)
+
+// MailQueue is an in-memory mailqueue.Store.
+type MailQueue struct {
+	mu       sync.Mutex
+	mailings []mailqueue.Mailing // with only their pending e-mails
+	records  map[string][]mailqueue.Delivery
+	contacts map[roster.PersonID]roster.Contact
+}
+
+// NewMailQueue returns an empty store.
+func NewMailQueue() *MailQueue {
+	return &MailQueue{records: map[string][]mailqueue.Delivery{}, contacts: map[roster.PersonID]roster.Contact{}}
+}
+
+// Add implements mailqueue.Store.
+func (s *MailQueue) Add(_ context.Context, m mailqueue.Mailing) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if slices.ContainsFunc(s.mailings, func(old mailqueue.Mailing) bool { return old.ID == m.ID }) {
+		return nil
+	}
+	for _, l := range m.Emails {
+		for i := range s.mailings {
+			if old := s.mailings[i]; old.Meeting == m.Meeting {
+				s.saveOutcome(mailqueue.Delivery{Mailing: old.ID, Person: l.Person, State: mailqueue.Replaced, At: m.At})
+			}
+		}
+		s.records[m.Meeting] = append(s.records[m.Meeting], mailqueue.Delivery{Mailing: m.ID, Person: l.Person, Address: l.To.Address, State: mailqueue.Pending, At: m.At, Metadata: l.Metadata})
+	}
+	m.Emails = slices.Clone(m.Emails)
+	s.mailings = append(s.mailings, m)
+	return nil
+}
+
+// ListPending implements mailqueue.Store.
+func (s *MailQueue) ListPending(context.Context) (out []mailqueue.Mailing, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, m := range s.mailings {
+		if len(m.Emails) > 0 {
+			m.Emails = slices.SortedFunc(slices.Values(m.Emails), func(a, b mailqueue.Email) int { return strings.Compare(string(a.Person), string(b.Person)) })
+			out = append(out, m)
+		}
+	}
+	return out, nil
+}
+
+// IsPending implements mailqueue.Store.
+func (s *MailQueue) IsPending(_ context.Context, mailing string, person roster.PersonID) (bool, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.ContainsFunc(s.mailings, func(m mailqueue.Mailing) bool {
+		return m.ID == mailing && slices.ContainsFunc(m.Emails, func(l mailqueue.Email) bool { return l.Person == person })
+	}), nil
+}
+
+// SaveOutcome implements mailqueue.Store.
+func (s *MailQueue) SaveOutcome(_ context.Context, r mailqueue.Delivery) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.saveOutcome(r)
+	return nil
+}
+
+func (s *MailQueue) saveOutcome(r mailqueue.Delivery) {
+	for i := range s.mailings {
+		m := &s.mailings[i]
+		if m.ID != r.Mailing {
+			continue
+		}
+		m.Emails = slices.DeleteFunc(slices.Clone(m.Emails), func(l mailqueue.Email) bool { return l.Person == r.Person })
+		for j, old := range s.records[m.Meeting] {
+			open := old.State == mailqueue.Pending || old.State == mailqueue.Replaced && r.State == mailqueue.Sent
+			if open && old.Mailing == r.Mailing && old.Person == r.Person {
+				r.Address, r.Metadata = old.Address, old.Metadata
+				s.records[m.Meeting][j] = r
+			}
+		}
+	}
+}
+
+// Deliveries implements mailqueue.Store.
+func (s *MailQueue) Deliveries(_ context.Context, meeting string) ([]mailqueue.Delivery, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	out := slices.Clone(s.records[meeting])
+	first := map[string]int{}
+	for i, r := range out {
+		if _, seen := first[r.Mailing]; !seen {
+			first[r.Mailing] = i
+		}
+	}
+	slices.SortStableFunc(out, func(a, b mailqueue.Delivery) int {
+		if a.Mailing != b.Mailing {
+			return first[a.Mailing] - first[b.Mailing]
+		}
+		return strings.Compare(string(a.Person), string(b.Person))
+	})
+	return out, nil
+}
+
+// SetContact implements mailqueue.Store.
+func (s *MailQueue) SetContact(_ context.Context, person roster.PersonID, c roster.Contact) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.contacts[person] = c
+	if c == (roster.Contact{}) {
+		delete(s.contacts, person)
+	}
+	return nil
+}
+
+// Contacts implements mailqueue.Store.
+func (s *MailQueue) Contacts(context.Context) (map[roster.PersonID]roster.Contact, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return maps.Clone(s.contacts), nil
+}
