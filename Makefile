@@ -123,7 +123,7 @@ snapshots: ui-snapshots browser-snapshots ## update all screen snapshots, golden
 .PHONY: ui-snapshots
 ui-snapshots: build-packages ## the part of make snapshots that needs no browser
 	@mkdir -p $(BIN) && touch $(BIN)/snapshots-started
-	UPDATE_SNAPSHOTS=1 $(GO) test -count=1 -timeout 30m ./client/internal/ui/...
+	UPDATE_SNAPSHOTS=1 $(GO) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 	@find client/internal/ui docs/images '(' -name '*.snap' -o -name '*.png' ')' ! -newer $(BIN)/snapshots-started \
 		-exec echo 'removing unused' {} ';' -delete
 
@@ -134,7 +134,7 @@ browser-snapshots: browser
 
 .PHONY: screenshots
 screenshots: build-packages ## save every tested screen as a PNG file in bin/screenshots
-	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(GO) test -count=1 -timeout 30m ./client/internal/ui/...
+	SCREENSHOT_DIR='$(abspath $(BIN))/screenshots' $(GO) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 
 .PHONY: test-all
 test-all: ## run every check (about an hour on two cores; needs root)

@@ -55,7 +55,7 @@ VIAddVersionKey /LANG=0 "LegalCopyright" "Apache License 2.0"
   LangString ${ID} ${LANG_ENGLISH} "${ENGLISH}"
 !macroend
 !insertmacro text name "Phòng họp không giấy" "Paperless meeting room"
-!insertmacro text screen "Màn hình chung của phòng họp" "The meeting room's big screen"
+!insertmacro text screen "Màn hình chung của phòng họp" "Meeting room projector"
 !insertmacro text client "Ứng dụng cho người dự họp" "The app for participants"
 !insertmacro text client_what "Đọc tài liệu, theo dõi trình bày, ghi chú và biểu quyết. Cài trên máy của từng người." "Read documents, follow the presenter, take notes and vote. Install it on each participant's computer."
 !insertmacro text server "Máy chủ của phòng họp" "The room's server"
@@ -187,7 +187,7 @@ Section "un.client"
   !insertmacro unlink "Phòng họp không giấy"
   !insertmacro unlink "Paperless meeting room"
   !insertmacro unlink "Màn hình chung của phòng họp"
-  !insertmacro unlink "The meeting room's big screen"
+  !insertmacro unlink "Meeting room projector"
   !insertmacro firewall delete
   !insertmacro move_aside phonghop.exe
 

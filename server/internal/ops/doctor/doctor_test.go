@@ -203,23 +203,23 @@ func TestBackupCheckCreatesNoFolder(t *testing.T) {
 func TestTable(t *testing.T) {
 	r := protocol.HealthReport{Checked: today, Version: "phonghop-server 1.0", Checks: []protocol.HealthCheck{
 		{ID: "version", State: isGood, Summary: "Version 1.0."},
-		{ID: "disk", State: isWarning, Summary: "The data's disk has only 812 MB free.", Advice: "Make room on it, or keep the backups on another disk (--backups)."},
+		{ID: "disk", State: isWarning, Summary: "The data disk has only 812 MB free.", Advice: "Free up space, or move the backups to another disk (--backups)."},
 		{ID: "database", State: isUnknown, Summary: "The database is hidden.", Advice: "Use sudo."},
 		{ID: "backup", State: isUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
 		{ID: "port", State: isBad, Summary: "Port 8443 is in use."},
 	}}
 	want := `phonghop-server 1.0, 08:30 24 November 2026
 
-  BAD      Port 8443 is in use.
-  Note     The data's disk has only 812
-           MB free.
-           > Make room on it, or keep
-             the backups on another disk
+  ERROR    Port 8443 is in use.
+  Warning  The data disk has only 812 MB
+           free.
+           > Free up space, or move the
+             backups to another disk
              (--backups).
   Unknown  The database is hidden.
   Unknown  The backups are hidden.
            > Use sudo.
-  Good     Version 1.0.
+  OK       Version 1.0.
 `
 	if got := English.FormatTable(r, 40); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

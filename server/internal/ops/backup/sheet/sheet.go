@@ -38,7 +38,7 @@ var (
 			Vi: "Chạy lệnh sau (DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu), rồi nhập khóa:", En: "Run this (DATA: the data folder; BACKUPS: the backup folder), then type the key:",
 			Command: "phonghop-server restore --data DATA BACKUPS",
 		},
-		{Vi: "Khởi động dịch vụ. Mọi người đăng nhập lại.", En: "Start the service. Everybody signs in again."},
+		{Vi: "Khởi động dịch vụ. Mọi người đăng nhập lại.", En: "Start the service. Everyone must sign in again."},
 	}
 )
 
