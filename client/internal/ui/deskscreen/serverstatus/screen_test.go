@@ -30,8 +30,8 @@ func fakeWithProblems() *desktest.Fake {
 		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeAll}}),
 	}}
 	r.Log = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
-		{At: at.Add(-time.Hour), Error: true, Message: "no backup is made; the room goes on", Details: "folder: /media/backup · do: bring the disk or share back, or make the folder; the server looks for it every few minutes", Count: 3},
-		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken", Count: 1},
+		{At: at.Add(-time.Hour), Error: true, Message: "backup failed", Details: "folder: /media/backup · fix: reconnect the disk or share, or create the folder; the server retries every few minutes", Count: 3},
+		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work", Count: 1},
 	}}
 	check := func(state, says, do string) protocol.HealthCheck {
 		return protocol.HealthCheck{ID: says, State: state, Summary: says, Advice: do}

@@ -54,7 +54,7 @@ func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, erro
 		log.Warn("HEIC photos will be refused because libheif's heif-convert is not installed; on Debian: apt install libheif-examples")
 	}
 	if c.program == "" {
-		log.Warn("LibreOffice is not installed: files of Word, Excel and PowerPoint are refused, PDF files are taken. On Debian: " + InstallCommand)
+		log.Warn("LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " + InstallCommand)
 	}
 	if c.program != "" || c.heic != "" {
 		c.sandbox = newSandbox(dir, log)
