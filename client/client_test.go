@@ -102,9 +102,9 @@ type fakeSignInFlow struct {
 
 func (d *fakeSignInFlow) Stage() device.Stage       { return d.stage }
 func (d *fakeSignInFlow) SignIn() device.SignInView { return d.view }
-func (d *fakeSignInFlow) EnterAddress(text string) string {
+func (d *fakeSignInFlow) EnterAddress(text string) error {
 	d.calls = append(d.calls, "enter "+text)
-	return ""
+	return nil
 }
 func (d *fakeSignInFlow) ConfirmKeyCode() {
 	d.calls = append(d.calls, "confirm")

@@ -23,50 +23,50 @@ import (
 )
 
 // newConsoles returns the factories for the chair's and secretary's screens.
-func newConsoles(device *controller.Controller) shell.Consoles {
+func newConsoles(ctrl *controller.Controller) shell.Consoles {
 	newVotePanel := func(id string, on fyne.Window) *votescreen.Chair {
-		return votescreen.NewChair(device.VoteService, device.AnnotationService, id, votescreen.NewSaver(on))
+		return votescreen.NewChair(ctrl.Votes, ctrl.Annotations, id, votescreen.NewSaver(on))
 	}
 	return shell.Consoles{
 		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
-			b := votescreen.NewBallot(device.VoteService, device.AnnotationService)
+			b := votescreen.NewBallot(ctrl.Votes, ctrl.Annotations)
 			b.OnViewDocument, b.Save = onViewDocument, votescreen.NewSaver(on)
 			return b
 		},
 		Chair: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
-			services := chairscreen.Services{Chair: device.ChairService, Reader: device.ReaderService, Conclusions: device.ConclusionService,
-				RollCall: device.RollCallService, Drafts: device.AnnotationService}
+			services := chairscreen.Services{Chair: ctrl.Chair, Reader: ctrl.Reader, Conclusions: ctrl.Conclusions,
+				RollCall: ctrl.RollCall, Drafts: ctrl.Annotations}
 			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnRead: func(item meeting.ItemID) { nav.Read(id, item, "") },
 				OnAttendance: func() { nav.Attendance(id) },
 				OnConclusion: func(item meeting.ItemID) { nav.Conclusion(id, item) },
-				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(device.SpeakerService, id)})
+				Votes:        newVotePanel(id, on), Floor: floorscreen.NewSection(ctrl.Speakers, id)})
 		},
 		Desk: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
-			desk := deskscreen.New(deskServices(device), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
-				Votes: votescreen.NewDesk(device.VoteService, newVotePanel("", on), device.Rules), Save: votescreen.NewPrintSaver(on)})
+			desk := deskscreen.New(deskServices(ctrl), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.Read,
+				Votes: votescreen.NewDesk(ctrl.Votes, newVotePanel("", on), ctrl.RoomAdmin.Rules), Save: votescreen.NewPrintSaver(on)})
 			target := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target
 		},
 		Machine: func(on fyne.Window, nav shell.Navigation) shell.Console {
-			return serverstatus.New(device.RoomAdminService, nav.Leave, votescreen.NewPrintSaver(on))
+			return serverstatus.New(ctrl.RoomAdmin, nav.Leave, votescreen.NewPrintSaver(on))
 		},
 	}
 }
 
 // deskServices gives each area of the secretary's screen the services that it uses.
 func deskServices(c *controller.Controller) deskscreen.Services {
-	agenda, meetings, room := c.AgendaService, c.MeetingAdminService, c.RoomAdminService
-	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.AnnotationService, Rules: room,
+	agenda, meetings, room := c.Agenda, c.MeetingAdmin, c.RoomAdmin
+	return deskscreen.Services{Agenda: agenda, Device: c.Device, Drafts: c.Annotations, Rules: room,
 		Forms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:  roomadmin.Services{Agenda: agenda, RoomAdmin: room},
-		Editor: editor.Services{Agenda: agenda, Chair: c.ChairService, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.TaskService,
-			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.ReaderService, RoomAdmin: room},
+		Editor: editor.Services{Agenda: agenda, Chair: c.Chair, MeetingAdmin: meetings, RoomAdmin: room, Tasks: c.Tasks,
+			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
-			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCallService, RoomAdmin: room}}}
+			Invitations:  invitations.Services{Agenda: agenda, RollCall: c.RollCall, RoomAdmin: room}}}
 }
 
-func saveFile(on fyne.Window, name string, data []byte, done func(code string)) {
+func saveFile(on fyne.Window, name string, data []byte, done func(error)) {
 	votescreen.NewSaver(on)(name, data, done)
 }
 

@@ -73,15 +73,15 @@ func run(settings settings) {
 		mainthread.Claim() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
-	device := controller.New(device.Options{Dir: settings.Data, Program: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), Shared: settings.shared,
+	ctrl := controller.New(device.Options{Dir: settings.Data, Program: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), SharedDevice: settings.shared,
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
-	defer device.Close()
+	defer ctrl.Device.Close()
 
 	var inBackground atomic.Bool
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.size)
 	window.SetMaster()
-	ui := app.New(app.ServicesOf(device), window, shell.Options{
+	ui := app.New(app.ServicesOf(ctrl), window, shell.Options{
 		Preferences:      settings.preferences(a.Preferences()),
 		SavePreferences:  func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		Projector:        settings.Projector,
@@ -93,17 +93,17 @@ func run(settings settings) {
 		SystemNotify:     newNotifier(a, func() bool { return !inBackground.Load() }),
 		SaveFile:         saveFile,
 		PickFiles:        pickFiles,
-		Consoles:         newConsoles(device),
+		Consoles:         newConsoles(ctrl),
 	}).Shell
 	defer ui.Close()
-	stop := subscribeShell(device, ui, settings)
+	stop := subscribeShell(ctrl, ui, settings)
 	defer stop()
 	defer serveUIInspector(window)()
 
 	a.Lifecycle().SetOnExitedForeground(func() { inBackground.Store(true) })
 	a.Lifecycle().SetOnEnteredForeground(func() {
 		inBackground.Store(false)
-		go device.Wake() // browser callbacks must not block
+		go ctrl.Device.Wake() // browser callbacks must not block
 	})
 	a.Lifecycle().SetOnStarted(func() {
 		keepAwake()
@@ -112,13 +112,13 @@ func run(settings settings) {
 		}
 	})
 	go ui.Tick()
-	defer startWatchdog(settings, device, ui)()
+	defer startWatchdog(settings, ctrl, ui)()
 	window.ShowAndRun()
 }
 
 // startWatchdog writes a goroutine dump to the data directory (or stderr) if the client hangs. It is disabled in
 // browsers, which have one thread, and on mobile, where background apps are suspended.
-func startWatchdog(settings settings, device *controller.Controller, ui *shell.Shell) (stop func()) {
+func startWatchdog(settings settings, ctrl *controller.Controller, ui *shell.Shell) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
 		return stop
@@ -126,7 +126,7 @@ func startWatchdog(settings settings, device *controller.Controller, ui *shell.S
 	go watchdog.Watch(ctx, []watchdog.Probe{
 		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
 		{Component: "the screen", Ping: ui.AfterUpdate},
-		{Component: "the meeting room", Ping: func(answered func()) { go func() { device.Stage(); answered() }() }},
+		{Component: "the meeting room", Ping: func(answered func()) { go func() { ctrl.Device.Stage(); answered() }() }},
 	}, watchdog.NewReporter(settings.Data, time.Now, os.Stderr))
 	return stop
 }
@@ -134,13 +134,13 @@ func startWatchdog(settings settings, device *controller.Controller, ui *shell.S
 // subscribeShell forwards changes and notices to the UI, and drives the automatic sign-in.
 func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings settings) (stop func()) {
 	auto := newAutoSignIn(settings)
-	changed := ctrl.Subscribe(func() {
+	changed := ctrl.Device.Subscribe(func() {
 		reloadOnVersionMismatch(ctrl)
-		auto.step(ctrl)
+		auto.step(ctrl.Device)
 		ui.Changed()
 	})
-	noticed := ctrl.OnNotice(func(n device.Notice) { ui.Notify(n.Code) })
-	auto.step(ctrl)
+	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.Notify(device.NewError(n.Code)) })
+	auto.step(ctrl.Device)
 	return func() {
 		changed()
 		noticed()

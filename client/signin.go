@@ -13,7 +13,7 @@ import (
 // signInFlow is the part of the controller that automatic sign-in uses.
 type signInFlow interface {
 	Stage() device.Stage
-	EnterAddress(text string) (code string)
+	EnterAddress(text string) error
 	SignIn() device.SignInView
 	ConfirmKeyCode()
 	SignInAs(person meeting.PersonID, pin string, shared bool)
@@ -47,7 +47,7 @@ func (o *autoSignIn) step(d signInFlow) {
 	case device.StageRooms:
 		if !o.entered {
 			o.entered = true
-			d.EnterAddress(o.server)
+			_ = d.EnterAddress(o.server) // an invalid address leaves the user on the room list
 		}
 	case device.StageSignIn:
 		o.entered = true

@@ -68,13 +68,13 @@ const minReloadInterval = time.Minute
 // reloadOnVersionMismatch reloads the page if the server has another version, which fetches the matching client.
 // Pending commands are saved and sent after the reload.
 func reloadOnVersionMismatch(on *controller.Controller) {
-	why := on.SignIn().Code
-	if on.Stage() == device.StageSignedIn {
-		st := on.Meetings().Status
-		if st.Link != session.Ended {
+	why := on.Device.SignIn().Code
+	if on.Device.Stage() == device.StageSignedIn {
+		st := on.Agenda.Meetings().Status
+		if st.ConnState != session.Ended {
 			return
 		}
-		why = st.WhyCode
+		why = st.EndCode
 	}
 	if !session.IsVersionMismatch(why) {
 		return

@@ -1,14 +1,13 @@
-// Package controller combines the device and the feature services into the client's application layer. It turns user
-// actions into session commands, and session state into plain view models. It does not depend on Fyne.
+// Package controller wires the device and the feature services into the client's application layer. The services turn
+// user actions into session commands, and session state into plain view models. None of them depends on Fyne.
 //
-// A Controller represents one device and is in one of three stages: choosing a room, signing in, or signed in. View
-// methods (Rooms, SignIn, Meetings, Meeting, Reader, Chair, Projector, MeetingEditor, People) compute their result
-// from local state and return immediately. Action methods do not wait for the network either: a command is validated
-// locally, applied optimistically, saved, and sent when the server is reachable.
+// View methods, such as Agenda.Meeting and Reader.View, compute their result from local state and return immediately.
+// Action methods do not wait for the network either: a command is validated locally, applied optimistically, saved,
+// and sent when the server is reachable.
 //
-// Action methods return "" if the command was accepted locally, or an error code (message key "refusal." + code). If
-// the server rejects it later, a Notice is posted and the views roll back. Actions that need the server take a
-// callback instead, which is called once with the code, on any goroutine.
+// An action returns nil if the command was accepted locally. If the server rejects it later, a device.Notice is posted
+// and the views roll back. Actions that need the server take a callback instead, which is called once with the error,
+// on any goroutine. device.ErrorCode returns the code of any of these errors.
 //
 // All methods are safe for concurrent use.
 package controller
@@ -31,44 +30,44 @@ import (
 	"phonghop/client/internal/feature/votes"
 )
 
-// Controller embeds the device and all feature services, whose exported method names must therefore be unique.
+// Controller holds one device and its feature services. The fields do not change after New.
 type Controller struct {
-	*device.Device
-	*agenda.AgendaService
-	*reader.ReaderService
-	*annotations.AnnotationService
-	*votes.VoteService
-	*chair.ChairService
-	*rollcall.RollCallService
-	*tasks.TaskService
-	*speakers.SpeakerService
-	*minutes.MinutesService
-	*conclusions.ConclusionService
-	*requests.RequestService
-	*admin.MeetingAdminService
-	*admin.RoomAdminService
+	Device       *device.Device
+	Agenda       *agenda.Service
+	Reader       *reader.Service
+	Annotations  *annotations.Service
+	Votes        *votes.Service
+	Chair        *chair.Service
+	RollCall     *rollcall.Service
+	Tasks        *tasks.Service
+	Speakers     *speakers.Service
+	Minutes      *minutes.Service
+	Conclusions  *conclusions.Service
+	Requests     *requests.Service
+	MeetingAdmin *admin.MeetingService
+	RoomAdmin    *admin.RoomService
 }
 
 // New creates and starts a controller, which re-enters the last room if the user is still signed in. The caller must
-// call Close.
+// call Device.Close.
 func New(opt device.Options) *Controller { return newWithBallotDelay(opt, nil) }
 
 // newWithBallotDelay is New with a custom delay for secret ballots; nil means the default.
 func newWithBallotDelay(opt device.Options, delay func() time.Duration) *Controller {
 	c := &Controller{Device: device.New(opt)}
-	c.AgendaService = agenda.New(c.Device)
-	c.ReaderService = reader.New(c.Device, c.AgendaService)
-	c.AnnotationService = annotations.New(c.Device, c.AgendaService, c.ReaderService)
-	c.VoteService = votes.New(c.Device, c.AgendaService, delay)
-	c.ChairService = chair.New(c.Device, c.AgendaService, c.AnnotationService, c.VoteService)
-	c.RollCallService = rollcall.New(c.Device)
-	c.SpeakerService = speakers.New(c.Device)
-	c.MinutesService = minutes.New(c.Device)
-	c.ConclusionService = conclusions.New(c.Device)
-	c.RequestService = requests.New(c.Device)
-	c.MeetingAdminService = admin.New(c.Device)
-	c.TaskService = tasks.New(c.Device, c.MeetingAdminService)
-	c.RoomAdminService = admin.NewRoomAdminService(c.Device)
-	c.Start()
+	c.Agenda = agenda.New(c.Device)
+	c.Reader = reader.New(c.Device, c.Agenda)
+	c.Annotations = annotations.New(c.Device, c.Agenda, c.Reader)
+	c.Votes = votes.New(c.Device, c.Agenda, delay)
+	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations, c.Votes)
+	c.RollCall = rollcall.New(c.Device)
+	c.Speakers = speakers.New(c.Device)
+	c.Minutes = minutes.New(c.Device)
+	c.Conclusions = conclusions.New(c.Device)
+	c.Requests = requests.New(c.Device)
+	c.MeetingAdmin = admin.NewMeetingService(c.Device)
+	c.Tasks = tasks.New(c.Device, c.MeetingAdmin)
+	c.RoomAdmin = admin.NewRoomService(c.Device)
+	c.Device.Start()
 	return c
 }

@@ -44,21 +44,21 @@ func startDevice(t testing.TB, dir string) *testDevice {
 // startDeviceWith starts a device with discovery disabled. delay is the secret ballot delay.
 func startDeviceWith(t testing.TB, opt device.Options, delay func() time.Duration) *testDevice {
 	t.Helper()
-	opt.Program, opt.Find = "test", func(discovery.Prober) device.RoomFinder { return nil }
+	opt.Program, opt.FindRooms = "test", func(discovery.Prober) device.RoomFinder { return nil }
 	c := newWithBallotDelay(opt, delay)
 	d := &testDevice{Controller: c, t: t, changed: make(chan struct{}, 1)}
-	t.Cleanup(c.Close)
-	c.Subscribe(func() {
+	t.Cleanup(c.Device.Close)
+	c.Device.Subscribe(func() {
 		select {
 		case d.changed <- struct{}{}:
 		default:
 		}
 	})
-	c.OnNotice(func(n device.Notice) {
+	c.Device.OnNotice(func(n device.Notice) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		d.noticeCodes = append(d.noticeCodes, n.Code)
-		d.MarkChanged()
+		d.Device.MarkChanged()
 	})
 	return d
 }
@@ -75,7 +75,7 @@ func (d *testDevice) waitFor(what string, so func() bool) {
 		case <-again.C:
 		case <-d.changed:
 		case <-limit.C:
-			d.t.Fatalf("never came: %s (stage %s, entry %q, view %s %v, told %v)", what, d.Stage(), d.SignIn().Code, d.SessionView().ConnState, d.SessionView().EndErr, d.noticeCodes)
+			d.t.Fatalf("never came: %s (stage %s, entry %q, view %s %v, told %v)", what, d.Device.Stage(), d.Device.SignIn().Code, d.Device.SessionView().ConnState, d.Device.SessionView().EndErr, d.noticeCodes)
 		}
 	}
 }
@@ -94,20 +94,20 @@ func (d *testDevice) gotNotice(code string) bool {
 // signIn signs a user in on a device that does not know the room yet.
 func (d *testDevice) signIn(r *servertest.Room, who meeting.PersonID, shared bool) {
 	d.t.Helper()
-	if code := d.EnterAddress(r.URL); code != "" {
-		d.t.Fatalf("EnterAddress: %s", code)
+	if err := d.Device.EnterAddress(r.URL); err != nil {
+		d.t.Fatalf("EnterAddress: %s", err)
 	}
-	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn })
-	d.ConfirmKeyCode()
-	d.SignInAs(who, servertest.PIN, shared)
-	d.waitFor("inside", func() bool { return d.Stage() == device.StageSignedIn })
-	d.waitFor("live", func() bool { return d.Meetings().Status.Link == session.Live && d.Meetings().Loaded })
+	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
+	d.Device.ConfirmKeyCode()
+	d.Device.SignInAs(who, servertest.PIN, shared)
+	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
+	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live && d.Agenda.Meetings().Loaded })
 }
 
-func (d *testDevice) mustSucceed(code string) {
+func (d *testDevice) mustSucceed(err error) {
 	d.t.Helper()
-	if code != "" {
-		d.t.Fatalf("refused: %s", code)
+	if err != nil {
+		d.t.Fatalf("refused: %s", err)
 	}
 }
 
@@ -134,29 +134,29 @@ func openTestMeeting(d *testDevice, pages int) testMeeting {
 
 func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	d.t.Helper()
-	id, code := d.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
-	d.mustSucceed(code)
-	item, code := d.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Minutes: 20}, "")
-	d.mustSucceed(code)
+	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11", Starts: time.Now()})
+	d.mustSucceed(err)
+	item, err := d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Minutes: 20}, "")
+	d.mustSucceed(err)
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
 	} {
-		d.mustSucceed(d.SetParticipant(id, meeting.Participant{Person: who, Roles: functions}))
+		d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: who, Roles: functions}))
 	}
-	d.AttachFile(id, item, file)
+	d.MeetingAdmin.AttachFile(id, item, file)
 	d.waitFor("document", func() bool {
-		v := d.MeetingEditor(id)
+		v := d.MeetingAdmin.MeetingEditor(id)
 		if len(v.Uploads) > 0 && v.Uploads[0].Stage == admin.UploadFailed {
 			d.t.Fatalf("upload: %s", v.Uploads[0].Code)
 		}
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.Pending == 0
 	})
-	d.mustSucceed(d.Publish(id))
-	d.mustSucceed(d.AllowActing(id, servertest.Secretary, true))
-	d.mustSucceed(d.OpenSitting(id, ""))
-	d.mustSucceed(d.StartItem(id, item))
-	d.waitFor("running", func() bool { v := d.Meeting(id); return v.Current == item && v.Status.Pending == 0 })
-	row := d.Meeting(id).Items[0].Documents[0]
+	d.mustSucceed(d.Chair.Publish(id))
+	d.mustSucceed(d.Chair.AllowActing(id, servertest.Secretary, true))
+	d.mustSucceed(d.Chair.OpenSitting(id, ""))
+	d.mustSucceed(d.Chair.StartItem(id, item))
+	d.waitFor("running", func() bool { v := d.Agenda.Meeting(id); return v.Current == item && v.Status.Pending == 0 })
+	row := d.Agenda.Meeting(id).Items[0].Documents[0]
 	return testMeeting{id, item, row.ID, row.Hash}
 }
 
@@ -166,31 +166,31 @@ func TestMeetingIsPreparedRunAndFollowed(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.waitFor("the way in", func() bool { return reader.Meetings().Direct == m.id })
-	reader.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 2}}))
-	reader.waitFor("page 2", func() bool { return reader.Reader(m.id).Page == 2 })
-	if v := secretary.Reader(m.id); !v.CanTurnForAll || v.Page != 2 {
-		t.Fatalf("the presenter does not see his own page: %+v", v)
+	reader.waitFor("the way in", func() bool { return reader.Agenda.Meetings().AutoOpen == m.id })
+	reader.Device.OpenMeeting(m.id)
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 2}}))
+	reader.waitFor("page 2", func() bool { return reader.Reader.View(m.id).Page == 2 })
+	if v := secretary.Reader.View(m.id); !v.CanTurnForAll || v.Page != 2 {
+		t.Fatalf("the presenter does not see the presented page: %+v", v)
 	}
-	secretary.mustSucceed(secretary.TurnPage(m.id, 1))
-	if got := secretary.Reader(m.id).Page; got != 3 {
+	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
+	if got := secretary.Reader.View(m.id).Page; got != 3 {
 		t.Errorf("the presenter's own turn shows page %d at once, want 3", got)
 	}
-	reader.waitFor("page 3", func() bool { return reader.Reader(m.id).Page == 3 })
-	secretary.waitFor("one follower", func() bool { return secretary.Reader(m.id).Followers.Following == 1 })
+	reader.waitFor("page 3", func() bool { return reader.Reader.View(m.id).Page == 3 })
+	secretary.waitFor("one follower", func() bool { return secretary.Reader.View(m.id).Followers.Following == 1 })
 
-	reader.mustSucceed(reader.ShowPage(m.id, 5))
-	if v := reader.Reader(m.id); v.Page != 5 || v.Following || !v.OffPresentedPage {
+	reader.mustSucceed(reader.Reader.ShowPage(m.id, 5))
+	if v := reader.Reader.View(m.id); v.Page != 5 || v.Following || !v.OffPresentedPage {
 		t.Errorf("reading apart: %+v", v)
 	}
-	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Meeting(m.id).Status.Ready == 1 })
-	secretary.waitFor("one apart", func() bool { return secretary.Reader(m.id).Followers.NotFollowing == 1 })
-	secretary.mustSucceed(secretary.Recall(m.id))
-	reader.waitFor("back by recall", func() bool { v := reader.Reader(m.id); return v.Following && v.Page == 3 })
-	if code := reader.Recall(m.id); code != string(meeting.NotAllowed) {
-		t.Errorf("a delegate recalls everybody: %q", code)
+	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.Ready == 1 })
+	secretary.waitFor("one apart", func() bool { return secretary.Reader.View(m.id).Followers.NotFollowing == 1 })
+	secretary.mustSucceed(secretary.Chair.Recall(m.id))
+	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.Following && v.Page == 3 })
+	if err := reader.Chair.Recall(m.id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+		t.Errorf("a delegate recalls everybody: %q", err)
 	}
 }
 
@@ -198,31 +198,31 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	r := servertest.New(t)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
-	d.mustSucceed(d.EnterAddress(r.URL))
-	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn })
-	v := d.SignIn()
+	d.mustSucceed(d.Device.EnterAddress(r.URL))
+	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
+	v := d.Device.SignIn()
 	if !v.FirstTime || v.KeyCode != r.Fingerprint.Code() || v.Room != "Phòng họp số 1" || len(v.People) == 0 {
 		t.Fatalf("first visit: %+v", v)
 	}
-	d.SignInAs(servertest.Delegate, servertest.PIN, false)
-	if d.SignIn().Busy {
-		t.Error("a PIN is sent before the code was compared")
+	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
+	if d.Device.SignIn().Busy {
+		t.Error("a PIN was sent before the key code was confirmed")
 	}
-	d.ConfirmKeyCode()
-	d.SignInAs(servertest.Delegate, "000001", false)
-	d.waitFor("wrong PIN", func() bool { return d.SignIn().Code == "wrong_pin" })
-	d.SignInAs(servertest.Delegate, servertest.PIN, false)
-	d.waitFor("inside", func() bool { return d.Stage() == device.StageSignedIn })
-	d.Close()
+	d.Device.ConfirmKeyCode()
+	d.Device.SignInAs(servertest.Delegate, "000001", false)
+	d.waitFor("wrong PIN", func() bool { return d.Device.SignIn().Code == "wrong_pin" })
+	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
+	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
+	d.Device.Close()
 
 	again := startDevice(t, dir)
-	if again.Stage() != device.StageSignedIn {
-		t.Fatal("a device that was left signed in asks again")
+	if again.Device.Stage() != device.StageSignedIn {
+		t.Fatal("a signed-in device asks for the PIN again")
 	}
-	again.waitFor("live", func() bool { return again.Meetings().Status.Link == session.Live })
-	again.SignOut()
-	again.waitFor("sign-in", func() bool { return again.Stage() == device.StageSignIn })
-	if v := again.SignIn(); v.FirstTime || v.Last != servertest.Delegate {
+	again.waitFor("live", func() bool { return again.Agenda.Meetings().Status.ConnState == session.Live })
+	again.Device.SignOut()
+	again.waitFor("sign-in", func() bool { return again.Device.Stage() == device.StageSignIn })
+	if v := again.Device.SignIn(); v.FirstTime || v.LastPerson != servertest.Delegate {
 		t.Errorf("after signing out: %+v", v)
 	}
 }
@@ -230,18 +230,18 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 func TestKeyMismatchIsRefused(t *testing.T) {
 	first, second := servertest.New(t), servertest.New(t)
 	d := startDevice(t, t.TempDir())
-	d.mustSucceed(d.EnterAddress(first.URL + "/join?fp=" + second.Fingerprint.String()))
-	d.waitFor("key_changed", func() bool { return d.Rooms().Code == session.CodeKeyChanged })
-	if d.Stage() != device.StageRooms {
-		t.Errorf("stage %s", d.Stage())
+	d.mustSucceed(d.Device.EnterAddress(first.URL + "/join?fp=" + second.Fingerprint.String()))
+	d.waitFor("key_changed", func() bool { return d.Device.Rooms().Code == session.CodeKeyChanged })
+	if d.Device.Stage() != device.StageRooms {
+		t.Errorf("stage %s", d.Device.Stage())
 	}
-	d.mustSucceed(d.EnterAddress(first.URL + "/join?fp=" + first.Fingerprint.String()))
-	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn })
-	if d.SignIn().FirstTime {
-		t.Error("a key from the room's own code is compared again")
+	d.mustSucceed(d.Device.EnterAddress(first.URL + "/join?fp=" + first.Fingerprint.String()))
+	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
+	if d.Device.SignIn().FirstTime {
+		t.Error("a key from the room's QR code needs confirmation")
 	}
-	if code := d.EnterAddress("http://?"); code != "address" {
-		t.Errorf("no address: %q", code)
+	if err := d.Device.EnterAddress("http://?"); device.ErrorCode(err) != "address" {
+		t.Errorf("no address: %q", err)
 	}
 }
 
@@ -253,19 +253,19 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("all on the device", func() bool { s := d.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
-	d.Close()
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("all on the device", func() bool { s := d.Agenda.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
+	d.Device.Close()
 	r.Stop()
 
 	d = startDevice(t, dir)
-	d.OpenMeeting(m.id)
-	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
-	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 3))
-	v := d.Reader(m.id)
-	doc, code := d.Document(m.id, m.item, v.Hash)
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 3))
+	v := d.Reader.View(m.id)
+	doc, err := d.Reader.Document(m.id, m.item, v.Hash)
 	if doc == nil {
-		t.Fatalf("no document without the server: %q", code)
+		t.Fatalf("no document without the server: %q", err)
 	}
 	if doc.Pages() != 4 || len(doc.Outline()) != 1 {
 		t.Errorf("%d pages, outline %v", doc.Pages(), doc.Outline())
@@ -277,15 +277,15 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 		}
 	}
 	if img, err := doc.Tile(context.Background(), 1, 3200, 1, 1); device.ErrorCode(err) != session.CodeNetwork || img.Bounds().Dx() != 512 {
-		t.Errorf("what stands in for a tile: %v", err)
+		t.Errorf("fallback for a tile: %v", err)
 	}
 	if _, err := doc.Text(context.Background(), 5); device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("text that was never fetched: %v", err)
 	}
-	secretary.waitFor("the secretary offline", func() bool { return secretary.Meeting(m.id).Status.Link != session.Live })
+	secretary.waitFor("the secretary offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState != session.Live })
 
 	r.Start()
-	d.waitFor("live again", func() bool { return d.Meeting(m.id).Status.Link == session.Live })
+	d.waitFor("live again", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Live })
 }
 
 func TestPendingCommandsSurviveRestart(t *testing.T) {
@@ -295,19 +295,19 @@ func TestPendingCommandsSurviveRestart(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 1)
 	r.Stop()
-	secretary.waitFor("offline", func() bool { return secretary.Meeting(m.id).Status.Link == session.Offline })
-	extra, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
-	secretary.mustSucceed(code)
-	if v := secretary.Meeting(m.id); len(v.Items) != 2 || v.Status.Pending != 1 {
-		t.Fatalf("the wish does not show: %d items, %d pending", len(v.Items), v.Status.Pending)
+	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	extra, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemOther}, "")
+	secretary.mustSucceed(err)
+	if v := secretary.Agenda.Meeting(m.id); len(v.Items) != 2 || v.Status.Pending != 1 {
+		t.Fatalf("the command is not applied optimistically: %d items, %d pending", len(v.Items), v.Status.Pending)
 	}
-	secretary.Close()
+	secretary.Device.Close()
 	r.Start()
 
 	secretary = startDevice(t, dir)
-	secretary.OpenMeeting(m.id)
-	secretary.waitFor("carried out", func() bool { v := secretary.Meeting(m.id); return v.Status.Pending == 0 && len(v.Items) == 2 })
-	if secretary.Meeting(m.id).Items[1].ID != extra {
+	secretary.Device.OpenMeeting(m.id)
+	secretary.waitFor("carried out", func() bool { v := secretary.Agenda.Meeting(m.id); return v.Status.Pending == 0 && len(v.Items) == 2 })
+	if secretary.Agenda.Meeting(m.id).Items[1].ID != extra {
 		t.Error("another item")
 	}
 }
@@ -316,45 +316,45 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
-	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
-	secretary.mustSucceed(code)
+	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	secretary.mustSucceed(err)
+	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	secretary.mustSucceed(err)
 
 	gate, body := make(chan struct{}), servertest.PDF("Tờ trình", 2)
 	held := admin.File{Name: "Tờ trình.PDF", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(io.MultiReader(bytes.NewReader(body[:5]), &gatedReader{gate, bytes.NewReader(body[5:])})), nil
 	}}
-	secretary.AttachFile(id, item, held)
+	secretary.MeetingAdmin.AttachFile(id, item, held)
 	secretary.waitFor("half way", func() bool {
-		u := secretary.MeetingEditor(id).Uploads
+		u := secretary.MeetingAdmin.MeetingEditor(id).Uploads
 		return len(u) == 1 && u[0].Stage == admin.UploadSending && u[0].Sent == 5
 	})
-	bad := secretary.AttachFile(id, item, admin.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
+	bad := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("abc")), nil
 	}})
-	if u := secretary.MeetingEditor(id).Uploads; len(u) != 2 || u[1].Stage != admin.UploadWaiting {
+	if u := secretary.MeetingAdmin.MeetingEditor(id).Uploads; len(u) != 2 || u[1].Stage != admin.UploadWaiting {
 		t.Errorf("the second one does not wait: %+v", u)
 	}
 	close(gate)
 	secretary.waitFor("attached, and the other refused", func() bool {
-		v := secretary.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditor(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadFailed
 	})
-	v := secretary.MeetingEditor(id)
+	v := secretary.MeetingAdmin.MeetingEditor(id)
 	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.Pages != 2 {
 		t.Errorf("document: %+v", got)
 	}
 	if v.Uploads[0].Code != "pdf_not_pdf" {
 		t.Errorf("code %q", v.Uploads[0].Code)
 	}
-	secretary.CancelUpload(bad)
-	if u := secretary.MeetingEditor(id).Uploads; len(u) != 0 {
+	secretary.MeetingAdmin.CancelUpload(bad)
+	if u := secretary.MeetingAdmin.MeetingEditor(id).Uploads; len(u) != 0 {
 		t.Errorf("still listed: %+v", u)
 	}
-	secretary.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
+	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
 	secretary.waitFor("a file that cannot be read", func() bool {
-		u := secretary.MeetingEditor(id).Uploads
+		u := secretary.MeetingAdmin.MeetingEditor(id).Uploads
 		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].Code == session.CodeOther
 	})
 }
@@ -364,28 +364,28 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
-	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
-	secretary.mustSucceed(code)
+	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	secretary.mustSucceed(err)
+	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
+	secretary.mustSucceed(err)
 	body := servertest.PDF(servertest.TitleMissingGlyphs+" "+servertest.TitleSigned, 2)
-	upload := secretary.AttachFile(id, item, admin.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	upload := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(body)), nil
 	}})
 	secretary.waitFor("attached, and told", func() bool {
-		v := secretary.MeetingEditor(id)
-		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadDone && v.Uploads[0].LacksLetters
+		v := secretary.MeetingAdmin.MeetingEditor(id)
+		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadDone && v.Uploads[0].MissingGlyphs
 	})
 	secretary.waitFor("who signed it", func() bool {
-		papers := secretary.MeetingEditor(id).Items[0].Documents
+		papers := secretary.MeetingAdmin.MeetingEditor(id).Items[0].Documents
 		if len(papers) == 0 {
 			return false
 		}
-		all, _ := secretary.Signatures(id, item, papers[0].Hash)
+		all, _ := secretary.Reader.Signatures(id, item, papers[0].Hash)
 		return len(all) == 1 && all[0].Name == servertest.Signer && all[0].State == protocol.SignatureIntact
 	})
-	secretary.CancelUpload(upload)
-	if v := secretary.MeetingEditor(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {
+	secretary.MeetingAdmin.CancelUpload(upload)
+	if v := secretary.MeetingAdmin.MeetingEditor(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {
 		t.Errorf("after it was read: %+v", v.Uploads)
 	}
 }
@@ -405,22 +405,22 @@ func TestManageRoster(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	codes := make(chan string, 1)
-	done := func(code string) { codes <- code }
-	id := secretary.AddPerson(person("Hồ Minh"), "731905", roster.Contact{}, done)
-	if code := <-codes; code != "" {
-		t.Fatalf("add: %s", code)
+	errs := make(chan error, 1)
+	done := func(err error) { errs <- err }
+	id := secretary.RoomAdmin.AddPerson(person("Hồ Minh"), "731905", roster.Contact{}, done)
+	if err := <-errs; err != nil {
+		t.Fatalf("add: %s", err)
 	}
-	secretary.waitFor("on the roster", func() bool { return len(secretary.People().People) == len(servertest.People())+1 })
-	secretary.SetPIN(id, "", "123456", done)
-	if code := <-codes; code != "weak_pin" {
-		t.Errorf("weak PIN: %q", code)
+	secretary.waitFor("on the roster", func() bool { return len(secretary.RoomAdmin.People().People) == len(servertest.People())+1 })
+	secretary.RoomAdmin.SetPIN(id, "", "123456", done)
+	if err := <-errs; device.ErrorCode(err) != "weak_pin" {
+		t.Errorf("weak PIN: %q", err)
 	}
-	secretary.RemovePerson(id, done)
-	if code := <-codes; code != "" {
-		t.Errorf("remove: %s", code)
+	secretary.RoomAdmin.RemovePerson(id, done)
+	if err := <-errs; err != nil {
+		t.Errorf("remove: %s", err)
 	}
-	secretary.waitFor("off the roster", func() bool { return len(secretary.People().People) == len(servertest.People()) })
-	secretary.RemovePerson(servertest.Secretary, nil)
+	secretary.waitFor("off the roster", func() bool { return len(secretary.RoomAdmin.People().People) == len(servertest.People()) })
+	secretary.RoomAdmin.RemovePerson(servertest.Secretary, nil)
 	secretary.waitFor("the last secretary stays", func() bool { return secretary.gotNotice("last_secretary") })
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -17,27 +18,29 @@ func TestCopyMeeting(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)
-	gone, code := d.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
-	d.mustSucceed(code)
-	closed, code := d.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
-	d.mustSucceed(code)
-	d.mustSucceed(d.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
-	d.waitFor("agenda", func() bool { return len(d.MeetingEditor(m.id).Items) == 3 && d.MeetingEditor(m.id).Status.Pending == 0 })
-	if n, ok := d.PreviewCopy(m.id); !ok || n != (admin.CopySummary{People: 4, Items: 2, Documents: 1}) {
+	gone, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscussion}, "")
+	d.mustSucceed(err)
+	closed, err := d.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, Minutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
+	d.mustSucceed(err)
+	d.mustSucceed(d.Chair.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
+	d.waitFor("agenda", func() bool {
+		return len(d.MeetingAdmin.MeetingEditor(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditor(m.id).Status.Pending == 0
+	})
+	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || n != (admin.CopySummary{People: 4, Items: 2, Documents: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
-	if _, ok := d.PreviewCopy("nowhere"); ok {
-		t.Error("a meeting that is not there can be copied")
+	if _, ok := d.MeetingAdmin.PreviewCopy("nowhere"); ok {
+		t.Error("a missing meeting can be copied")
 	}
 	starts := time.Date(2026, 12, 23, 1, 0, 0, 0, time.UTC)
 	for _, documents := range []bool{false, true} {
-		id, code := d.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
-		d.mustSucceed(code)
+		id, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
+		d.mustSucceed(err)
 		d.waitFor("the copy", func() bool {
-			v := d.MeetingEditor(id)
+			v := d.MeetingAdmin.MeetingEditor(id)
 			return v.Exists && v.Status.Pending == 0 && len(v.Items) == 2
 		})
-		v := d.MeetingEditor(id)
+		v := d.MeetingAdmin.MeetingEditor(id)
 		want := map[bool]int{false: 0, true: 1}[documents]
 		if v.Title != "Phiên họp tháng 12" || !v.Starts.Equal(starts) || v.Phase != meeting.Draft || v.Documents != want {
 			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.Documents, want)
@@ -60,8 +63,8 @@ func TestCopyMeeting(t *testing.T) {
 	if len(d.Notices()) > 0 {
 		t.Errorf("notices: %v", d.Notices())
 	}
-	if _, code := d.CopyMeeting("nowhere", admin.MeetingForm{Title: "x"}, false); code != string(meeting.NotFound) {
-		t.Errorf("a meeting that is not there: %q", code)
+	if _, err := d.MeetingAdmin.CopyMeeting("nowhere", admin.MeetingForm{Title: "x"}, false); device.ErrorCode(err) != string(meeting.NotFound) {
+		t.Errorf("missing meeting: %q", err)
 	}
 }
 

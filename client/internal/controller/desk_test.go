@@ -7,6 +7,7 @@ import (
 	"io"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
@@ -36,13 +37,13 @@ func TestInterruptedUploadResumes(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
-	secretary.mustSucceed(code)
-	item, code := secretary.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
-	secretary.mustSucceed(code)
+	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	secretary.mustSucceed(err)
+	item, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
+	secretary.mustSucceed(err)
 	body := servertest.PDF("Báo cáo", 30)
 	opened := 0
-	secretary.AttachFile(id, item, admin.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		opened++
 		left := 0
 		if opened == 1 {
@@ -51,10 +52,10 @@ func TestInterruptedUploadResumes(t *testing.T) {
 		return io.NopCloser(&disconnectingReader{bytes.NewReader(body), left, r.DropConnections}), nil
 	}})
 	secretary.waitFor("attached", func() bool {
-		v := secretary.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditor(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
 	})
-	if d := secretary.MeetingEditor(id).Items[0].Documents[0]; d.Pages != 30 || opened < 2 {
+	if d := secretary.MeetingAdmin.MeetingEditor(id).Items[0].Documents[0]; d.Pages != 30 || opened < 2 {
 		t.Errorf("%d pages after %d tries", d.Pages, opened)
 	}
 }
@@ -64,34 +65,37 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	r := servertest.New(t)
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Họp"})
-	secretary.mustSucceed(code)
-	parent, code := secretary.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
-	secretary.mustSucceed(code)
-	child, code := secretary.AddItem(id, admin.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
-	secretary.mustSucceed(code)
-	secretary.AttachFile(id, child, pdf("Tờ trình", 2))
-	secretary.AttachFile(id, child, pdf("Phụ lục", 3))
+	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Họp"})
+	secretary.mustSucceed(err)
+	parent, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung", Kind: meeting.ItemReport}, "")
+	secretary.mustSucceed(err)
+	child, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Nội dung con", Kind: meeting.ItemReport, Parent: parent}, "")
+	secretary.mustSucceed(err)
+	secretary.MeetingAdmin.AttachFile(id, child, pdf("Tờ trình", 2))
+	secretary.MeetingAdmin.AttachFile(id, child, pdf("Phụ lục", 3))
 	// Wait for confirmation: a new item's optimistic state is hidden while its stream loads.
 	secretary.waitFor("attached", func() bool {
-		v := secretary.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditor(id)
 		return len(v.Items[1].Documents) == 2 && v.Status.Pending == 0
 	})
-	doc := secretary.MeetingEditor(id).Items[1].Documents[0]
-	secretary.ReplaceFile(id, child, doc.ID, pdf("Tờ trình sửa", 4))
-	secretary.waitFor("replaced", func() bool { return secretary.MeetingEditor(id).Items[1].Documents[0].Version == 2 })
-	whole, _ := secretary.DocumentOf(id, child, doc.ID)
-	secretary.mustSucceed(secretary.RemoveDocument(id, child, doc.ID))
-	secretary.mustSucceed(secretary.RestoreDocument(id, child, whole, secretary.MeetingEditor(id).Items[1].Documents[0].ID))
-	secretary.mustSucceed(secretary.RemoveItem(id, parent))
-	secretary.waitFor("removed", func() bool { v := secretary.MeetingEditor(id); return len(v.Items) == 0 && v.Status.Pending == 0 })
-	secretary.mustSucceed(secretary.RestoreItem(id, parent, "", ""))
-	secretary.mustSucceed(secretary.RestoreItem(id, child, parent, ""))
+	doc := secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0]
+	secretary.MeetingAdmin.ReplaceFile(id, child, doc.ID, pdf("Tờ trình sửa", 4))
+	secretary.waitFor("replaced", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0].Version == 2 })
+	whole, _ := secretary.MeetingAdmin.DocumentOf(id, child, doc.ID)
+	secretary.mustSucceed(secretary.MeetingAdmin.RemoveDocument(id, child, doc.ID))
+	secretary.mustSucceed(secretary.MeetingAdmin.RestoreDocument(id, child, whole, secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0].ID))
+	secretary.mustSucceed(secretary.MeetingAdmin.RemoveItem(id, parent))
+	secretary.waitFor("removed", func() bool {
+		v := secretary.MeetingAdmin.MeetingEditor(id)
+		return len(v.Items) == 0 && v.Status.Pending == 0
+	})
+	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, parent, "", ""))
+	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, child, parent, ""))
 	other.signIn(r, servertest.Secretary, false)
-	other.OpenMeeting(id)
+	other.Device.OpenMeeting(id)
 	for name, d := range map[string]*testDevice{"this one": secretary, "another": other} {
 		d.waitFor(name, func() bool {
-			v := d.MeetingEditor(id)
+			v := d.MeetingAdmin.MeetingEditor(id)
 			return len(v.Items) == 2 && v.Items[1].Number == "1.1" && v.Items[1].Title == "Nội dung con" && len(v.Items[1].Documents) == 2 &&
 				v.Items[1].Documents[0].Version == 2 && v.Items[1].Documents[0].Pages == 4 && v.Items[1].Documents[1].Title == "Phụ lục"
 		})
@@ -104,25 +108,25 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
-	before, _ := secretary.DocumentOf(m.id, m.item, m.doc)
-	codes := make(chan string, 1)
-	secretary.RotatePages(m.id, m.item, m.doc, []int{2}, 90, func(code string) { codes <- code })
-	secretary.mustSucceed(<-codes)
+	before, _ := secretary.MeetingAdmin.DocumentOf(m.id, m.item, m.doc)
+	errs := make(chan error, 1)
+	secretary.MeetingAdmin.RotatePages(m.id, m.item, m.doc, []int{2}, 90, func(err error) { errs <- err })
+	secretary.mustSucceed(<-errs)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
-	newest := func() meeting.Version { d, _ := reader.DocumentOf(m.id, m.item, m.doc); return d.Latest() }
+	reader.Device.OpenMeeting(m.id)
+	newest := func() meeting.Version { d, _ := reader.MeetingAdmin.DocumentOf(m.id, m.item, m.doc); return d.Latest() }
 	reader.waitFor("the turned one", func() bool {
 		v := newest()
 		return v.Number == 2 && v.Hash != before.Latest().Hash && v.Name == before.Latest().Name
 	})
-	secretary.mustSucceed(secretary.UseVersion(m.id, m.item, m.doc, before.Latest()))
+	secretary.mustSucceed(secretary.MeetingAdmin.UseVersion(m.id, m.item, m.doc, before.Latest()))
 	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.Latest().Hash })
-	reader.RotatePages(m.id, m.item, m.doc, nil, 90, func(code string) { codes <- code })
-	if code := <-codes; code != "not_allowed" {
-		t.Errorf("a delegate turns pages: %q", code)
+	reader.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 90, func(err error) { errs <- err })
+	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
+		t.Errorf("a delegate turns pages: %q", err)
 	}
-	secretary.RotatePages(m.id, m.item, m.doc, nil, 45, func(code string) { codes <- code })
-	if code := <-codes; code != "invalid" {
-		t.Errorf("by 45 degrees: %q", code)
+	secretary.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 45, func(err error) { errs <- err })
+	if err := <-errs; device.ErrorCode(err) != "invalid" {
+		t.Errorf("by 45 degrees: %q", err)
 	}
 }

@@ -19,17 +19,17 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("on the device", func() bool { return d.Meeting(m.id).Status.Ready == 1 })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
 
 	type answer struct {
 		found protocol.AllDevices
-		code  string
+		err   error
 	}
 	answers := make(chan answer, 1)
-	secretary.AllDevices(func(found protocol.AllDevices, code string) { answers <- answer{found, code} })
+	secretary.RoomAdmin.AllDevices(func(found protocol.AllDevices, err error) { answers <- answer{found, err} })
 	all := <-answers
-	secretary.mustSucceed(all.code)
+	secretary.mustSucceed(all.err)
 	var his protocol.DeviceState
 	for _, one := range all.found.Devices {
 		if one.Person == servertest.Delegate {
@@ -39,13 +39,15 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 	if len(all.found.Devices) != 2 || !his.Online || his.Current {
 		t.Fatalf("%+v", all.found)
 	}
-	codes := make(chan string, 1)
-	secretary.SignOutDevice(servertest.Delegate, his.ID, func(code string) { codes <- code })
-	secretary.mustSucceed(<-codes)
-	d.waitFor("signed out", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
+	errs := make(chan error, 1)
+	secretary.RoomAdmin.SignOutDevice(servertest.Delegate, his.ID, func(err error) { errs <- err })
+	secretary.mustSucceed(<-errs)
+	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
 	if countCachedPages(t, dir) == 0 {
-		t.Error("what he had read is gone")
+		t.Error("the user's cached data was deleted")
 	}
-	d.SignInAs(servertest.Delegate, servertest.PIN, false)
-	d.waitFor("inside", func() bool { return d.Stage() == device.StageSignedIn && d.SessionView().ConnState == session.Live })
+	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
+	d.waitFor("inside", func() bool {
+		return d.Device.Stage() == device.StageSignedIn && d.Device.SessionView().ConnState == session.Live
+	})
 }

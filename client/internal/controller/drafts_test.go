@@ -15,28 +15,28 @@ func TestDraftsSurviveRestart(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.SaveDraft("a", "Đề ng")
-	d.SaveDraft("a", "Đề nghị")
-	d.SaveDraft("b", "gửi rồi")
-	d.SaveDraft("b", "")
-	if got := d.LoadDraft("a"); got != "Đề nghị" {
+	d.Annotations.SaveDraft("a", "Đề ng")
+	d.Annotations.SaveDraft("a", "Đề nghị")
+	d.Annotations.SaveDraft("b", "gửi rồi")
+	d.Annotations.SaveDraft("b", "")
+	if got := d.Annotations.LoadDraft("a"); got != "Đề nghị" {
 		t.Errorf("at once: %q", got)
 	}
-	d.Close()
+	d.Device.Close()
 	again := startDevice(t, dir)
-	again.waitFor("in by the same sign-in", func() bool { return again.Stage() == device.StageSignedIn })
-	if a, b := again.LoadDraft("a"), again.LoadDraft("b"); a != "Đề nghị" || b != "" {
-		t.Errorf("after a start: %q and %q", a, b)
+	again.waitFor("in by the same sign-in", func() bool { return again.Device.Stage() == device.StageSignedIn })
+	if a, b := again.Annotations.LoadDraft("a"), again.Annotations.LoadDraft("b"); a != "Đề nghị" || b != "" {
+		t.Errorf("after a restart: %q and %q", a, b)
 	}
-	again.SignOut()
+	again.Device.SignOut()
 	again.signIn(r, servertest.Chair, true)
-	if got := again.LoadDraft("a"); got != "" {
+	if got := again.Annotations.LoadDraft("a"); got != "" {
 		t.Errorf("somebody else reads %q", got)
 	}
-	again.SaveDraft("a", "của Chủ tịch")
-	again.SignOut()
+	again.Annotations.SaveDraft("a", "của Chủ tịch")
+	again.Device.SignOut()
 	again.signIn(r, servertest.Chair, true)
-	if got := again.LoadDraft("a"); got != "" {
+	if got := again.Annotations.LoadDraft("a"); got != "" {
 		t.Errorf("a shared device kept %q", got)
 	}
 }

@@ -27,7 +27,9 @@ func TestAppsFindTheFallbackNode(t *testing.T) {
 	room.Stop()
 	room.Start()
 	live := func(d *testDevice) {
-		d.waitFor("live at "+room.URL, func() bool { return d.SessionView().ConnState == session.Live && d.SessionView().ListLoaded })
+		d.waitFor("live at "+room.URL, func() bool {
+			return d.Device.SessionView().ConnState == session.Live && d.Device.SessionView().ListLoaded
+		})
 	}
 	stays, off := startDevice(t, t.TempDir()), t.TempDir()
 	stays.signIn(room, servertest.Delegate, false)
@@ -35,11 +37,11 @@ func TestAppsFindTheFallbackNode(t *testing.T) {
 	leaves.signIn(room, servertest.Chair, false)
 	live(stays)
 	live(leaves)
-	leaves.Close()
+	leaves.Device.Close()
 	room.FailOver()
 	live(stays)
 	back := startDevice(t, off)
 	live(back)
-	back.Close()
+	back.Device.Close()
 	live(startDevice(t, off)) // the fallback is now saved as the room's address
 }

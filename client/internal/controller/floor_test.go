@@ -17,31 +17,31 @@ func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
-	delegate.OpenMeeting(m.id)
-	delegate.waitFor("an item to speak on", func() bool { return delegate.Floor(m.id).CanAsk })
+	delegate.Device.OpenMeeting(m.id)
+	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanAsk })
 	r.Stop()
-	delegate.waitFor("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
-	delegate.mustSucceed(delegate.RequestFloor(m.id, "", floor.NewPoint))
+	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	delegate.mustSucceed(delegate.Speakers.RequestFloor(m.id, "", floor.NewPoint))
 	delegate.waitFor("his place, without the server", func() bool {
-		v := delegate.Floor(m.id)
+		v := delegate.Speakers.Floor(m.id)
 		return v.QueuePosition == 1 && !v.CanAsk && v.CanWithdraw && v.Waiting == 1
 	})
 	r.Start()
-	secretary.waitFor("the wish", func() bool { return secretary.Floor(m.id).Waiting == 1 })
+	secretary.waitFor("the wish", func() bool { return secretary.Speakers.Floor(m.id).Waiting == 1 })
 	r.DropConnections()
-	secretary.SetSpeechTimeLimit(m.id, 5*time.Minute)
-	secretary.mustSucceed(secretary.GiveFloor(m.id, servertest.Delegate, false))
-	delegate.waitFor("the floor", func() bool { return delegate.Floor(m.id).IsSpeaking })
-	if v := delegate.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.Limited || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
+	secretary.Speakers.SetSpeechTimeLimit(m.id, 5*time.Minute)
+	secretary.mustSucceed(secretary.Speakers.GiveFloor(m.id, servertest.Delegate, false))
+	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
+	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.Limited || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
-	secretary.mustSucceed(secretary.ExtendFloor(m.id, 2*time.Minute))
-	delegate.waitFor("more time", func() bool { return delegate.Floor(m.id).Speaker.Remaining > 5*time.Minute })
-	delegate.mustSucceed(delegate.EndFloor(m.id, ""))
-	secretary.waitFor("the end of the speech", func() bool { return secretary.Floor(m.id).Speaker.ID == "" })
-	delegate.mustSucceed(delegate.RequestFloor(m.id, "", floor.Reply))
+	secretary.mustSucceed(secretary.Speakers.ExtendFloor(m.id, 2*time.Minute))
+	delegate.waitFor("more time", func() bool { return delegate.Speakers.Floor(m.id).Speaker.Remaining > 5*time.Minute })
+	delegate.mustSucceed(delegate.Speakers.EndFloor(m.id, ""))
+	secretary.waitFor("the end of the speech", func() bool { return secretary.Speakers.Floor(m.id).Speaker.ID == "" })
+	delegate.mustSucceed(delegate.Speakers.RequestFloor(m.id, "", floor.Reply))
 	secretary.waitFor("who spoke once", func() bool {
-		v := secretary.Floor(m.id)
+		v := secretary.Speakers.Floor(m.id)
 		return len(v.Queue) == 1 && v.Queue[0].Times == 1 && v.Queue[0].Kind == floor.Reply
 	})
 	if len(secretary.noticeCodes)+len(delegate.noticeCodes) != 0 {
@@ -55,23 +55,25 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
-	delegate.OpenMeeting(m.id)
-	delegate.waitFor("the floor", func() bool { return delegate.Floor(m.id).CanAsk })
-	if delegate.Questions(m.id).CanAsk {
-		t.Error("a committee takes questions without having said so")
+	delegate.Device.OpenMeeting(m.id)
+	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).CanAsk })
+	if delegate.Speakers.Questions(m.id).CanAsk {
+		t.Error("questions are enabled by default")
 	}
-	secretary.mustSucceed(secretary.SetQuestionsEnabled(m.id, true))
-	delegate.waitFor("questions", func() bool { return delegate.Questions(m.id).CanAsk })
-	to := delegate.QuestionPeople(m.id)[0].ID
+	secretary.mustSucceed(secretary.Speakers.SetQuestionsEnabled(m.id, true))
+	delegate.waitFor("questions", func() bool { return delegate.Speakers.Questions(m.id).CanAsk })
+	to := delegate.Speakers.QuestionPeople(m.id)[0].ID
 	r.DropConnections()
-	delegate.mustSucceed(delegate.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
-	secretary.waitFor("the question", func() bool { return len(secretary.Questions(m.id).Rows) == 1 })
-	q := secretary.Questions(m.id).Rows[0]
-	secretary.mustSucceed(secretary.CallQuestion(m.id, q.ID))
+	delegate.mustSucceed(delegate.Speakers.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
+	secretary.waitFor("the question", func() bool { return len(secretary.Speakers.Questions(m.id).Rows) == 1 })
+	q := secretary.Speakers.Questions(m.id).Rows[0]
+	secretary.mustSucceed(secretary.Speakers.CallQuestion(m.id, q.ID))
 	delegate.waitFor("the answer", func() bool {
-		rows := delegate.Questions(m.id).Rows
-		return len(rows) == 1 && rows[0].Answering && delegate.Floor(m.id).Speaker.ID == to
+		rows := delegate.Speakers.Questions(m.id).Rows
+		return len(rows) == 1 && rows[0].Answering && delegate.Speakers.Floor(m.id).Speaker.ID == to
 	})
-	secretary.mustSucceed(secretary.MarkQuestionAnswered(m.id, q.ID))
-	delegate.waitFor("the end", func() bool { return len(delegate.Questions(m.id).Rows) == 0 && delegate.Floor(m.id).Speaker.ID == "" })
+	secretary.mustSucceed(secretary.Speakers.MarkQuestionAnswered(m.id, q.ID))
+	delegate.waitFor("the end", func() bool {
+		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""
+	})
 }

@@ -16,17 +16,17 @@ import (
 )
 
 // awaitResult waits for a callback's result and fails the test on an error code.
-func awaitResult[T any](t *testing.T, ask func(done func(T, string))) T {
+func awaitResult[T any](t *testing.T, ask func(done func(T, error))) T {
 	t.Helper()
 	type answer struct {
 		what T
-		code string
+		err  error
 	}
 	came := make(chan answer, 1)
-	ask(func(what T, code string) { came <- answer{what, code} })
+	ask(func(what T, err error) { came <- answer{what, err} })
 	a := <-came
-	if a.code != "" {
-		t.Fatal(a.code)
+	if a.err != nil {
+		t.Fatal(a.err)
 	}
 	return a.what
 }
@@ -36,19 +36,19 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	id, code := secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
-	secretary.mustSucceed(code)
+	id, createErr := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Place: "Phòng số 1"})
+	secretary.mustSucceed(createErr)
 	const paper = protocol.ReportInvitation
 	var text protocol.ReportText
 	secretary.waitFor("the server has the meeting", func() bool {
-		came := make(chan string, 1)
-		secretary.GeneratedText(id, paper, "", func(now protocol.ReportText, code string) { text = now; came <- code })
-		return <-came == ""
+		came := make(chan error, 1)
+		secretary.RollCall.GeneratedText(id, paper, "", func(now protocol.ReportText, err error) { text = now; came <- err })
+		return <-came == nil
 	})
 	for _, p := range text.Passages {
 		if p.Text == "Địa điểm: Phòng số 1." {
-			text = awaitResult(t, func(done func(protocol.ReportText, string)) {
-				secretary.EditGeneratedText(id, paper, "", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, done)
+			text = awaitResult(t, func(done func(protocol.ReportText, error)) {
+				secretary.RollCall.EditGeneratedText(id, paper, "", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, done)
 			})
 		}
 	}
@@ -62,17 +62,19 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 		t.Fatal("no form")
 	}
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(form.Bytes())), nil }
-	awaitResult(t, func(done func(bool, string)) {
-		secretary.SaveTemplate(paper, "Mẫu.docx", open, func(code string) { done(true, code) })
+	awaitResult(t, func(done func(bool, error)) {
+		secretary.RollCall.SaveTemplate(paper, "Mẫu.docx", open, func(err error) { done(true, err) })
 	})
-	if forms := awaitResult(t, func(done func([]protocol.ReportTemplate, string)) { secretary.Templates(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
+	if forms := awaitResult(t, func(done func([]protocol.ReportTemplate, error)) { secretary.RollCall.Templates(id, done) }); len(forms) != 1 || forms[0].Name != "Mẫu.docx" {
 		t.Errorf("the forms: %+v", forms)
 	}
-	data := awaitResult(t, func(done func([]byte, string)) {
-		secretary.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
+	data := awaitResult(t, func(done func([]byte, error)) {
+		secretary.RollCall.GeneratedDocument(id, paper, session.FormatCustomTemplate, "", done)
 	})
 	if said := servertest.DOCXText(t, data); !strings.Contains(said, "Mời họp tại Hội trường") {
-		t.Errorf("the paper says %s", said)
+		t.Errorf("the document says %s", said)
 	}
-	awaitResult(t, func(done func(bool, string)) { secretary.DeleteTemplate(paper, func(code string) { done(true, code) }) })
+	awaitResult(t, func(done func(bool, error)) {
+		secretary.RollCall.DeleteTemplate(paper, func(err error) { done(true, err) })
+	})
 }

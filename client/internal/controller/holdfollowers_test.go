@@ -5,6 +5,7 @@ package controller
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
@@ -17,56 +18,56 @@ func TestHoldFollowers(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the presented page", func() bool { return d.Reader(m.id).Page == 5 })
-	d.mustSucceed(d.ShowPage(m.id, 20))
-	if v := secretary.Reader(m.id); !v.CanHoldFollowers || v.FollowersHeld {
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the presented page", func() bool { return d.Reader.View(m.id).Page == 5 })
+	d.mustSucceed(d.Reader.ShowPage(m.id, 20))
+	if v := secretary.Reader.View(m.id); !v.CanHoldFollowers || v.FollowersHeld {
 		t.Fatalf("the chair sees %+v", v)
 	}
-	if d.Reader(m.id).CanHoldFollowers {
-		t.Error("a delegate may hold the room")
+	if d.Reader.View(m.id).CanHoldFollowers {
+		t.Error("a delegate may hold the followers")
 	}
-	secretary.mustSucceed(secretary.HoldFollowers(m.id, true))
+	secretary.mustSucceed(secretary.Chair.HoldFollowers(m.id, true))
 	d.waitFor("back at the presented page", func() bool {
-		v := d.Reader(m.id)
+		v := d.Reader.View(m.id)
 		return v.FollowersHeld && v.MaxPage == 5 && v.Page == 5 && v.Following && !v.OffPresentedPage
 	})
-	if v := secretary.Reader(m.id); v.MaxPage != 0 {
+	if v := secretary.Reader.View(m.id); v.MaxPage != 0 {
 		t.Errorf("the presenter is held at %d", v.MaxPage)
 	}
-	for _, code := range []string{d.TurnPage(m.id, 1), d.ShowPage(m.id, 30)} {
-		if code != "together" || d.Reader(m.id).Page != 5 {
-			t.Errorf("ahead: %q, page %d", code, d.Reader(m.id).Page)
+	for _, code := range []string{device.ErrorCode(d.Reader.TurnPage(m.id, 1)), device.ErrorCode(d.Reader.ShowPage(m.id, 30))} {
+		if code != "together" || d.Reader.View(m.id).Page != 5 {
+			t.Errorf("ahead: %q, page %d", code, d.Reader.View(m.id).Page)
 		}
 	}
-	d.mustSucceed(d.ShowPage(m.id, 2))
-	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 28))
-	if v := d.Reader(m.id); v.Page != 5 {
+	d.mustSucceed(d.Reader.ShowPage(m.id, 2))
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 28))
+	if v := d.Reader.View(m.id); v.Page != 5 {
 		t.Errorf("opened at %d", v.Page)
 	}
-	d.mustSucceed(d.ShowPage(m.id, 2))
-	secretary.mustSucceed(secretary.ShowPage(m.id, 9))
-	secretary.mustSucceed(secretary.ShowPage(m.id, 7))
-	d.waitFor("as far as the presenter was", func() bool { return d.Reader(m.id).MaxPage == 9 })
-	if v := d.Reader(m.id); v.Page != 2 || v.Following {
-		t.Errorf("who was behind is at %d", v.Page)
+	d.mustSucceed(d.Reader.ShowPage(m.id, 2))
+	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 9))
+	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 7))
+	d.waitFor("as far as the presenter was", func() bool { return d.Reader.View(m.id).MaxPage == 9 })
+	if v := d.Reader.View(m.id); v.Page != 2 || v.Following {
+		t.Errorf("the reader who was behind is on page %d", v.Page)
 	}
-	d.mustSucceed(d.ShowPage(m.id, 9))
+	d.mustSucceed(d.Reader.ShowPage(m.id, 9))
 
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Reader(m.id).Status.Link == session.Offline })
-	d.mustSucceed(d.ShowPage(m.id, 25))
-	if v := d.Reader(m.id); v.Page != 25 || v.MaxPage != 0 {
+	d.waitFor("offline", func() bool { return d.Reader.View(m.id).Status.ConnState == session.Offline })
+	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
+	if v := d.Reader.View(m.id); v.Page != 25 || v.MaxPage != 0 {
 		t.Errorf("without the server at %d, held at %d", v.Page, v.MaxPage)
 	}
 	r.Start()
-	d.waitFor("held again", func() bool { v := d.Reader(m.id); return v.MaxPage == 9 && v.Page == 9 })
-	secretary.waitFor("back", func() bool { return secretary.Reader(m.id).Status.Link == session.Live })
-	secretary.mustSucceed(secretary.HoldFollowers(m.id, false))
-	d.waitFor("free", func() bool { v := d.Reader(m.id); return !v.FollowersHeld && v.MaxPage == 0 })
-	d.mustSucceed(d.ShowPage(m.id, 25))
+	d.waitFor("held again", func() bool { v := d.Reader.View(m.id); return v.MaxPage == 9 && v.Page == 9 })
+	secretary.waitFor("back", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.Live })
+	secretary.mustSucceed(secretary.Chair.HoldFollowers(m.id, false))
+	d.waitFor("free", func() bool { v := d.Reader.View(m.id); return !v.FollowersHeld && v.MaxPage == 0 })
+	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 }

@@ -20,40 +20,40 @@ func startWebDevice(t *testing.T, dir, home string, resumed bool) *testDevice {
 
 func (d *testDevice) signInToHomeRoom(shared bool) {
 	d.t.Helper()
-	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
-	d.SignInAs(servertest.Delegate, servertest.PIN, shared)
-	d.waitFor("live", func() bool { return d.Meetings().Status.Link == session.Live && d.Meetings().Loaded })
+	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
+	d.Device.SignInAs(servertest.Delegate, servertest.PIN, shared)
+	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live && d.Agenda.Meetings().Loaded })
 }
 
 func TestReloadedPageIsSignedInOffline(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(false)
-	d.Close()
+	d.Device.Close()
 	room.Stop()
 	d = startWebDevice(t, dir, room.URL, false)
-	if d.Stage() != device.StageSignedIn || d.Meetings().Me.ID != servertest.Delegate || !d.Meetings().Loaded {
-		t.Errorf("without the network: %s, %+v", d.Stage(), d.Meetings().Me)
+	if d.Device.Stage() != device.StageSignedIn || d.Agenda.Meetings().Me.ID != servertest.Delegate || !d.Agenda.Meetings().Loaded {
+		t.Errorf("without the network: %s, %+v", d.Device.Stage(), d.Agenda.Meetings().Me)
 	}
 	room.Start()
-	d.waitFor("live again", func() bool { return d.Meetings().Status.Link == session.Live })
+	d.waitFor("live again", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live })
 }
 
 func TestSharedWebDeviceResumesOnlySameTab(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
-	d.waitFor("something is kept", func() bool { return len(d.CurrentLogin().Area.Records("")) > 0 })
+	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().Area.Records("")) > 0 })
 	// The page closes without signing out.
 	next := startWebDevice(t, dir, room.URL, true)
-	if next.Stage() != device.StageSignedIn || len(next.CurrentLogin().Area.Records("")) == 0 {
-		t.Fatalf("the same tab: %s, or nothing is kept", next.Stage())
+	if next.Device.Stage() != device.StageSignedIn || len(next.Device.CurrentLogin().Area.Records("")) == 0 {
+		t.Fatalf("the same tab: %s, or nothing is cached", next.Device.Stage())
 	}
-	area := next.CurrentLogin().Area
+	area := next.Device.CurrentLogin().Area
 	other := startWebDevice(t, dir, room.URL, false)
 	area.Refresh()
-	if left := area.Records(""); other.Stage() == device.StageSignedIn || len(left) != 0 {
-		t.Errorf("another tab: %s, %v", other.Stage(), left)
+	if left := area.Records(""); other.Device.Stage() == device.StageSignedIn || len(left) != 0 {
+		t.Errorf("another tab: %s, %v", other.Device.Stage(), left)
 	}
 }
 
@@ -64,24 +64,26 @@ func TestWebSignOutWorksOffline(t *testing.T) {
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(false)
 	room.Stop()
-	d.SignOut()
-	if d.Stage() != device.StageSignIn {
-		t.Errorf("signed out: %s", d.Stage())
+	d.Device.SignOut()
+	if d.Device.Stage() != device.StageSignIn {
+		t.Errorf("signed out: %s", d.Device.Stage())
 	}
-	d.Close()
+	d.Device.Close()
 	d = startWebDevice(t, dir, room.URL, false)
-	if d.Stage() != device.StageSignIn {
-		t.Errorf("the next start: %s", d.Stage())
+	if d.Device.Stage() != device.StageSignIn {
+		t.Errorf("the next start: %s", d.Device.Stage())
 	}
 	leaves := func() bool {
-		rooms, _ := d.DeviceCache().Load("rooms")
+		rooms, _ := d.Device.DeviceCache().Load("rooms")
 		return bytes.Contains(rooms, []byte(`"leave":true`))
 	}
 	if !leaves() {
-		t.Error("nobody will tell the server")
+		t.Error("no sign-out is pending for the server")
 	}
 	room.Start()
-	d.waitFor("the server was told", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 && !leaves() })
+	d.waitFor("the server was told", func() bool {
+		return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 && !leaves()
+	})
 	d.signInToHomeRoom(false)
 }
 
@@ -90,8 +92,8 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	one := startWebDevice(t, dir, room.URL, false)
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
-	two.waitFor("live", func() bool { return two.Meetings().Status.Link == session.Live })
-	area := two.CurrentLogin().Area
+	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.Live })
+	area := two.Device.CurrentLogin().Area
 	unsent := session.RecordOutbox + "/two"
 	done := `{"format":1,"person":"` + servertest.Delegate + `","pending":[{"id":"k","stream":"meeting/m","body":{},"acked":true,"settled":true}]}`
 	for name, data := range map[string]string{unsent: "a wish", session.RecordOutbox + "/three": done} {
@@ -99,8 +101,8 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	one.SignOut()
-	two.waitFor("signed out, too", func() bool { return two.Stage() == device.StageSignIn && len(two.SignIn().People) > 0 })
+	one.Device.SignOut()
+	two.waitFor("signed out, too", func() bool { return two.Device.Stage() == device.StageSignIn && len(two.Device.SignIn().People) > 0 })
 	if got := area.Records(""); !slices.Equal(got, []string{unsent}) {
 		t.Errorf("on the device: %v", got)
 	}
@@ -114,17 +116,17 @@ func TestLostDeviceWipesAllTabs(t *testing.T) {
 	one := startWebDevice(t, dir, room.URL, false)
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
-	two.waitFor("live", func() bool { return two.Meetings().Status.Link == session.Live })
-	area := two.CurrentLogin().Area
+	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.Live })
+	area := two.Device.CurrentLogin().Area
 	if err := area.Save(session.RecordOutbox+"/two", []byte("a wish")); err != nil {
 		t.Fatal(err)
 	}
-	codes := make(chan string, 1)
-	secretary.ReportDeviceLost(servertest.Delegate, devicesOf(t, secretary)[0].ID, func(code string) { codes <- code })
-	secretary.mustSucceed(<-codes)
+	errs := make(chan error, 1)
+	secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, devicesOf(t, secretary)[0].ID, func(err error) { errs <- err })
+	secretary.mustSucceed(<-errs)
 	for _, tab := range []*testDevice{one, two} {
-		tab.waitFor("signed out", func() bool { return tab.Stage() == device.StageSignIn && len(tab.SignIn().People) > 0 })
-		if code := tab.SignIn().Code; code != "reported_lost" {
+		tab.waitFor("signed out", func() bool { return tab.Device.Stage() == device.StageSignIn && len(tab.Device.SignIn().People) > 0 })
+		if code := tab.Device.SignIn().Code; code != "reported_lost" {
 			t.Errorf("it says %q", code)
 		}
 	}

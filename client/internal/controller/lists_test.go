@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/roster"
 )
@@ -16,29 +17,29 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	reader.signIn(r, servertest.Delegate, false)
-	codes := make(chan string, 1)
-	done := func(code string) { codes <- code }
-	secretary.SetList(roster.ListPlaces, []string{"Hội trường Thống Nhất", "Phòng họp số 1"}, done)
-	secretary.mustSucceed(<-codes)
+	errs := make(chan error, 1)
+	done := func(err error) { errs <- err }
+	secretary.RoomAdmin.SetList(roster.ListPlaces, []string{"Hội trường Thống Nhất", "Phòng họp số 1"}, done)
+	secretary.mustSucceed(<-errs)
 	has := func() bool {
-		return slices.Equal(reader.People().Lists[roster.ListPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
+		return slices.Equal(reader.RoomAdmin.People().Lists[roster.ListPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
 	}
 	reader.waitFor("the list", has)
-	reader.SetList(roster.ListPlaces, nil, done)
-	if code := <-codes; code != "not_allowed" {
-		t.Errorf("a delegate changes a list: %q", code)
+	reader.RoomAdmin.SetList(roster.ListPlaces, nil, done)
+	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
+		t.Errorf("a delegate changes a list: %q", err)
 	}
-	secretary.SetList("no such list", nil, done)
-	if code := <-codes; code != "invalid" {
-		t.Errorf("a list that is none: %q", code)
+	secretary.RoomAdmin.SetList("no such list", nil, done)
+	if err := <-errs; device.ErrorCode(err) != "invalid" {
+		t.Errorf("unknown list: %q", err)
 	}
 	r.Stop()
 	r.Start()
 	again := startDevice(t, t.TempDir())
 	again.signIn(r, servertest.Delegate, false)
-	again.waitFor("the list after a restart", func() bool { return len(again.People().Lists[roster.ListPlaces]) == 2 })
-	secretary.waitFor("back", func() bool { return secretary.Meetings().Status.Link == "live" })
-	secretary.ResetList(roster.ListPlaces, done)
-	secretary.mustSucceed(<-codes)
-	again.waitFor("the way back", func() bool { _, own := again.People().Lists[roster.ListPlaces]; return !own })
+	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().Lists[roster.ListPlaces]) == 2 })
+	secretary.waitFor("back", func() bool { return secretary.Agenda.Meetings().Status.ConnState == "live" })
+	secretary.RoomAdmin.ResetList(roster.ListPlaces, done)
+	secretary.mustSucceed(<-errs)
+	again.waitFor("the way back", func() bool { _, own := again.RoomAdmin.People().Lists[roster.ListPlaces]; return !own })
 }

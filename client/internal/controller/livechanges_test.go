@@ -22,23 +22,23 @@ var vietnamese = []string{
 }
 
 // Names are the same on every device regardless of Unicode composition, and their owners can sign in.
-func TestNamesOfEveryVietnameseLetter(t *testing.T) {
+func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	for _, name := range vietnamese {
-		codes := make(chan string, 1)
+		errs := make(chan error, 1)
 		p := person(norm.NFD.String(name))
-		p.ID = secretary.AddPerson(p, servertest.PIN, roster.Contact{}, func(code string) { codes <- code })
-		secretary.mustSucceed(<-codes)
+		p.ID = secretary.RoomAdmin.AddPerson(p, servertest.PIN, roster.Contact{}, func(err error) { errs <- err })
+		secretary.mustSucceed(<-errs)
 		other := startDevice(t, t.TempDir())
 		other.signIn(r, p.ID, false)
-		other.waitFor("his name", func() bool { return other.Meetings().Me.Name == name })
-		secretary.waitFor("on the roster", func() bool { return secretary.SessionView().Roster.People[p.ID].Name == name })
-		secretary.mustSucceed(secretary.SetParticipant(id, meeting.Participant{Person: p.ID}))
-		secretary.mustSucceed(secretary.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.StandsIn, Name: norm.NFD.String(name)}))
-		other.waitFor("the answer", func() bool { return other.Meeting(id).Invitation.Answer.Name == name })
+		other.waitFor("his name", func() bool { return other.Agenda.Meetings().Me.Name == name })
+		secretary.waitFor("on the roster", func() bool { return secretary.Device.SessionView().Roster.People[p.ID].Name == name })
+		secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: p.ID}))
+		secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.StandsIn, Name: norm.NFD.String(name)}))
+		other.waitFor("the answer", func() bool { return other.Agenda.Meeting(id).Invitation.Answer.Name == name })
 	}
 }
 
@@ -50,22 +50,22 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 4)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
-	reader.waitFor("the document", func() bool { v := reader.Meeting(m.id); return len(v.Items) == 1 && v.Status.Ready == 1 })
-	secretary.mustSucceed(secretary.RemoveParticipant(m.id, servertest.Delegate))
-	reader.waitFor("off the meeting", func() bool { v := reader.Meeting(m.id); return !v.Exists && v.UnavailableCode != "" })
-	reader.waitFor("off the list", func() bool { return len(reader.Meetings().Running) == 0 })
-	if reader.Stage() != device.StageSignedIn {
-		t.Errorf("at stage %s", reader.Stage())
+	reader.Device.OpenMeeting(m.id)
+	reader.waitFor("the document", func() bool { v := reader.Agenda.Meeting(m.id); return len(v.Items) == 1 && v.Status.Ready == 1 })
+	secretary.mustSucceed(secretary.MeetingAdmin.RemoveParticipant(m.id, servertest.Delegate))
+	reader.waitFor("off the meeting", func() bool { v := reader.Agenda.Meeting(m.id); return !v.Exists && v.UnavailableCode != "" })
+	reader.waitFor("off the list", func() bool { return len(reader.Agenda.Meetings().Running) == 0 })
+	if reader.Device.Stage() != device.StageSignedIn {
+		t.Errorf("at stage %s", reader.Device.Stage())
 	}
-	codes := make(chan string, 1)
-	secretary.RemovePerson(servertest.Delegate, func(code string) { codes <- code })
-	secretary.mustSucceed(<-codes)
-	reader.waitFor("signed out", func() bool { return reader.Stage() == device.StageSignIn })
-	reader.SignInAs(servertest.Delegate, servertest.PIN, false)
-	reader.waitFor("refused", func() bool { return reader.SignIn().Code != "" && !reader.SignIn().Busy })
-	if reader.Stage() == device.StageSignedIn {
-		t.Error("who was taken off comes in again")
+	errs := make(chan error, 1)
+	secretary.RoomAdmin.RemovePerson(servertest.Delegate, func(err error) { errs <- err })
+	secretary.mustSucceed(<-errs)
+	reader.waitFor("signed out", func() bool { return reader.Device.Stage() == device.StageSignIn })
+	reader.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
+	reader.waitFor("refused", func() bool { return reader.Device.SignIn().Code != "" && !reader.Device.SignIn().Busy })
+	if reader.Device.Stage() == device.StageSignedIn {
+		t.Error("a removed person can sign in again")
 	}
 }
 
@@ -76,29 +76,29 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
-	reader.waitFor("page 3", func() bool { return reader.Reader(m.id).Page == 3 && reader.Reader(m.id).Following })
-	added, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
-	secretary.mustSucceed(code)
-	secretary.mustSucceed(secretary.MoveItem(m.id, added, "", ""))
-	form := admin.ItemFormOf(secretary.Meeting(m.id).Items[0])
+	reader.Device.OpenMeeting(m.id)
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	reader.waitFor("page 3", func() bool { return reader.Reader.View(m.id).Page == 3 && reader.Reader.View(m.id).Following })
+	added, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
+	secretary.mustSucceed(err)
+	secretary.mustSucceed(secretary.MeetingAdmin.MoveItem(m.id, added, "", ""))
+	form := admin.ItemFormOf(secretary.Agenda.Meeting(m.id).Items[0])
 	form.Title = "Báo cáo đã sửa tên"
-	secretary.mustSucceed(secretary.SetItem(m.id, m.item, form))
-	secretary.AttachFile(m.id, m.item, pdf("Phụ lục", 2))
-	if code := secretary.RemoveDocument(m.id, m.item, m.doc); code != string(meeting.InUse) {
-		t.Errorf("the presented document was taken away: %q", code)
+	secretary.mustSucceed(secretary.MeetingAdmin.SetItem(m.id, m.item, form))
+	secretary.MeetingAdmin.AttachFile(m.id, m.item, pdf("Phụ lục", 2))
+	if err := secretary.MeetingAdmin.RemoveDocument(m.id, m.item, m.doc); device.ErrorCode(err) != string(meeting.InUse) {
+		t.Errorf("the presented document was taken away: %q", err)
 	}
 	reader.waitFor("the edited agenda", func() bool {
-		v := reader.Meeting(m.id)
+		v := reader.Agenda.Meeting(m.id)
 		return len(v.Items) == 2 && v.Items[0].Title == form.Title && len(v.Items[0].Documents) == 2
 	})
-	if v := reader.Reader(m.id); v.Page != 3 || !v.Following || reader.Meeting(m.id).Current != m.item {
-		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.Following, reader.Meeting(m.id).Current)
+	if v := reader.Reader.View(m.id); v.Page != 3 || !v.Following || reader.Agenda.Meeting(m.id).Current != m.item {
+		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.Following, reader.Agenda.Meeting(m.id).Current)
 	}
-	secretary.mustSucceed(secretary.TurnPage(m.id, 1))
-	reader.waitFor("the next page", func() bool { return reader.Reader(m.id).Page == 4 })
+	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
+	reader.waitFor("the next page", func() bool { return reader.Reader.View(m.id).Page == 4 })
 }
 
 // The reader stays on the same page and version until they open the new one.
@@ -108,21 +108,21 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
+	reader.Device.OpenMeeting(m.id)
 	reader.waitFor("the document", func() bool {
-		return len(reader.Meeting(m.id).Items) == 1 && len(reader.Meeting(m.id).Items[0].Documents) == 1
+		return len(reader.Agenda.Meeting(m.id).Items) == 1 && len(reader.Agenda.Meeting(m.id).Items[0].Documents) == 1
 	})
-	reader.mustSucceed(reader.OpenDocument(m.id, m.item, m.doc, 0, 5))
-	reader.LeaveReader(m.id)
-	secretary.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo (sửa)", 3))
-	reader.waitFor("the new version", func() bool { return reader.Reader(m.id).HasNewerVersion })
-	if v := reader.Reader(m.id); v.Page != 5 || v.Pages != 6 || v.Hash != m.hash || !reader.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
+	reader.mustSucceed(reader.Reader.OpenDocument(m.id, m.item, m.doc, 0, 5))
+	reader.Reader.LeaveReader(m.id)
+	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo (sửa)", 3))
+	reader.waitFor("the new version", func() bool { return reader.Reader.View(m.id).HasNewerVersion })
+	if v := reader.Reader.View(m.id); v.Page != 5 || v.Pages != 6 || v.Hash != m.hash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
 		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.Pages, v.Hash)
 	}
-	reader.mustSucceed(reader.TurnPage(m.id, -1)) // continue reading the old version
-	reader.mustSucceed(reader.OpenDocument(m.id, m.item, m.doc, 0, 4))
-	reader.LeaveReader(m.id)
-	if v := reader.Reader(m.id); v.HasNewerVersion || v.Page != 3 || v.Pages != 3 || !reader.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
+	reader.mustSucceed(reader.Reader.TurnPage(m.id, -1)) // continue reading the old version
+	reader.mustSucceed(reader.Reader.OpenDocument(m.id, m.item, m.doc, 0, 4))
+	reader.Reader.LeaveReader(m.id)
+	if v := reader.Reader.View(m.id); v.HasNewerVersion || v.Page != 3 || v.Pages != 3 || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
 		t.Errorf("the new version: page %d of %d, replaced %t", v.Page, v.Pages, v.HasNewerVersion)
 	}
 }

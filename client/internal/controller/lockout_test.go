@@ -18,8 +18,8 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Guest, true) // the borrowed device
-	d.SignOut()
-	d.waitFor("the names", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
+	d.Device.SignOut()
+	d.waitFor("the names", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
 	accounts := r.Services().Accounts
 	if err := accounts.ResetSecret(t.Context(), servertest.Chair, "860214", roster.Person{ID: "van", Name: "Vân"}); err != nil {
 		t.Fatal(err)
@@ -31,21 +31,21 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	}
 	attack()
 	secretary.waitFor("the alert", func() bool {
-		return slices.Equal(secretary.Meetings().Upkeep.Guessed, []string{"Đỗ Khắc Tường"})
+		return slices.Equal(secretary.Agenda.Meetings().Maintenance.GuessedNames, []string{"Đỗ Khắc Tường"})
 	})
 	enter := func(pin, want string) {
 		t.Helper()
 		attack()
-		d.SignInAs(servertest.Chair, pin, true)
-		d.waitFor(want, func() bool { v := d.SignIn(); return !v.Busy && v.Code == want && v.WaitUntil.IsZero() })
+		d.Device.SignInAs(servertest.Chair, pin, true)
+		d.waitFor(want, func() bool { v := d.Device.SignIn(); return !v.Busy && v.Code == want && v.WaitUntil.IsZero() })
 	}
 	enter("860214", protocol.Blocked)
 	codes := make(chan string, 1)
-	secretary.Admit(servertest.Chair, func(a protocol.Admission, _ string) { codes <- a.Code })
+	secretary.RoomAdmin.Admit(servertest.Chair, func(a protocol.Admission, _ error) { codes <- a.Code })
 	enter(<-codes, protocol.CodeAdmitted)
-	d.SignInAs(servertest.Chair, "860214", true)
-	d.waitFor("the sign-in", func() bool { return d.Stage() == device.StageSignedIn })
-	if first, second := d.TakePINResets(), d.TakePINResets(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
+	d.Device.SignInAs(servertest.Chair, "860214", true)
+	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })
+	if first, second := d.Device.TakePINResets(), d.Device.TakePINResets(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
 		t.Errorf("resets: %+v, then %+v", first, second)
 	}
 }

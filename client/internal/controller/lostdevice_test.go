@@ -23,45 +23,45 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			m := openTestMeeting(secretary, 2)
 			d := startDevice(t, dir)
 			d.signIn(r, servertest.Delegate, false)
-			d.OpenMeeting(m.id)
-			d.waitFor("on the device", func() bool { return d.Meeting(m.id).Status.Ready == 1 })
+			d.Device.OpenMeeting(m.id)
+			d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
 			r.Stop()
-			d.waitFor("offline", func() bool { return d.SessionView().ConnState == session.Offline })
-			d.mustSucceed(d.RequestPresenter(m.id))
-			d.Close()
+			d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
+			d.mustSucceed(d.Chair.RequestPresenter(m.id))
+			d.Device.Close()
 			if countCachedPages(t, dir) == 0 {
-				t.Fatal("a device that is away has no pages")
+				t.Fatal("an offline device has no page count")
 			}
 
 			r.Start()
-			secretary.waitFor("back", func() bool { return secretary.SessionView().ConnState == session.Live })
+			secretary.waitFor("back", func() bool { return secretary.Device.SessionView().ConnState == session.Live })
 			found := devicesOf(t, secretary)
-			codes, pin := make(chan string, 1), servertest.PIN
+			errs, pin := make(chan error, 1), servertest.PIN
 			if lost {
-				secretary.ReportDeviceLost(servertest.Delegate, found[0].ID, func(code string) { codes <- code })
+				secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, found[0].ID, func(err error) { errs <- err })
 			} else {
 				pin = newPIN
-				secretary.SetPIN(servertest.Delegate, "", pin, func(code string) { codes <- code })
+				secretary.RoomAdmin.SetPIN(servertest.Delegate, "", pin, func(err error) { errs <- err })
 			}
-			secretary.mustSucceed(<-codes)
+			secretary.mustSucceed(<-errs)
 
 			d = startDevice(t, dir)
-			d.waitFor("signed out", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
-			if want := map[bool]string{true: "reported_lost", false: "signed_out"}[lost]; d.SignIn().Code != want {
-				t.Errorf("it says %q, want %q", d.SignIn().Code, want)
+			d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
+			if want := map[bool]string{true: "reported_lost", false: "signed_out"}[lost]; d.Device.SignIn().Code != want {
+				t.Errorf("it says %q, want %q", d.Device.SignIn().Code, want)
 			}
 			if n := countCachedPages(t, dir); n != 0 {
 				t.Errorf("%d pages stay", n)
 			}
 			secretary.waitFor("the desk sees that it wiped", func() bool { return len(devicesOf(t, secretary)) == 0 })
-			d.SignInAs(servertest.Delegate, pin, false)
-			d.waitFor("inside", func() bool { return d.Stage() == device.StageSignedIn })
-			d.OpenMeeting(m.id)
+			d.Device.SignInAs(servertest.Delegate, pin, false)
+			d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
+			d.Device.OpenMeeting(m.id)
 			d.waitFor("all there", func() bool {
-				return d.SessionView().ConnState == session.Live && d.Meeting(m.id).Status.Ready == 1 && d.Unsent().Commands == 0
+				return d.Device.SessionView().ConnState == session.Live && d.Agenda.Meeting(m.id).Status.Ready == 1 && d.Votes.Unsent().Commands == 0
 			})
-			if n := len(d.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
-				t.Errorf("%d wishes to present", n)
+			if n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
+				t.Errorf("%d requests to present", n)
 			}
 		})
 	}
@@ -71,11 +71,11 @@ func devicesOf(t *testing.T, secretary *testDevice) []protocol.SignedInDevice {
 	t.Helper()
 	type answer struct {
 		found []protocol.SignedInDevice
-		code  string
+		err   error
 	}
 	answers := make(chan answer, 1)
-	secretary.Devices(servertest.Delegate, func(found []protocol.SignedInDevice, code string) { answers <- answer{found, code} })
+	secretary.RoomAdmin.Devices(servertest.Delegate, func(found []protocol.SignedInDevice, err error) { answers <- answer{found, err} })
 	a := <-answers
-	secretary.mustSucceed(a.code)
+	secretary.mustSucceed(a.err)
 	return a.found
 }

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/server/servertest"
@@ -15,61 +16,61 @@ import (
 
 func TestManualTallyAndCorrection(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	if _, ok := h.member.ManualTally(h.at); ok {
-		t.Error("a delegate may enter figures")
+	if _, ok := h.member.Votes.ManualTally(h.at); ok {
+		t.Error("a delegate may enter a manual tally")
 	}
 	h.secretary.waitFor("who is there", func() bool {
-		h.secretary.RefreshVoteStatus(h.at)
+		h.secretary.Votes.RefreshVoteStatus(h.at)
 		r := h.row()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnter
 	})
-	f, ok := h.secretary.ManualTally(h.at)
+	f, ok := h.secretary.Votes.ManualTally(h.at)
 	if !ok || f.Present != 2 || f.MaxMarks != 1 || !f.AsksChairman || f.Correcting || f.Current != nil || len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
-	h.secretary.MarkAbsent(h.at, servertest.Delegate, true)
-	if f, _ = h.secretary.ManualTally(h.at); f.Present != 1 {
-		t.Errorf("%d are there with one marked as absent", f.Present)
+	h.secretary.Votes.MarkAbsent(h.at, servertest.Delegate, true)
+	if f, _ = h.secretary.Votes.ManualTally(h.at); f.Present != 1 {
+		t.Errorf("%d present after one was marked absent", f.Present)
 	}
-	h.secretary.MarkAbsent(h.at, servertest.Delegate, false)
-	h.secretary.mustSucceed(h.secretary.EnterManualTally(h.at, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
+	h.secretary.Votes.MarkAbsent(h.at, servertest.Delegate, false)
+	h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(h.at, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
 	h.secretary.waitFor("the result", func() bool { return h.row().Result != nil && h.row().CanAnnounce })
 	if r := h.row(); r.Cause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanFor || !r.CanEnter || r.Public {
 		t.Errorf("entered: %+v", r)
 	}
-	if f, ok = h.secretary.ManualTally(h.at); !ok || f.Current == nil || f.Current.Counts[1] != 1 || f.Current.Cast != 2 {
-		t.Errorf("the form again is %+v, %t", f, ok)
+	if f, ok = h.secretary.Votes.ManualTally(h.at); !ok || f.Current == nil || f.Current.Counts[1] != 1 || f.Current.Cast != 2 {
+		t.Errorf("the reloaded form is %+v, %t", f, ok)
 	}
-	h.secretary.mustSucceed(h.secretary.AnnounceVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
 	if got := h.waitForResult(h.member); got.Outcomes[0].Count != 1 || got.Cast != 2 {
 		t.Errorf("the delegate sees %+v", got)
 	}
 	h.secretary.waitFor("it can be corrected", func() bool { return h.row().CanCorrect })
-	if f, ok = h.secretary.ManualTally(h.at); !ok || !f.Correcting || f.Current == nil || f.Current.Counts[0] != 1 {
+	if f, ok = h.secretary.Votes.ManualTally(h.at); !ok || !f.Correcting || f.Current == nil || f.Current.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
-	if code := h.secretary.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, " "); code != string(meeting.NeedsReason) {
-		t.Errorf("without a reason: %q", code)
+	if err := h.secretary.Votes.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
+		t.Errorf("without a reason: %q", err)
 	}
-	if code := h.secretary.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, "Đếm lại"); code != string(meeting.Invalid) {
-		t.Errorf("more hands than people: %q", code)
+	if err := h.secretary.Votes.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, "Đếm lại"); device.ErrorCode(err) != string(meeting.Invalid) {
+		t.Errorf("more hands than people: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, "Đếm lại"))
-	h.member.waitFor("the correction", func() bool { b, _ := h.member.Ballot(h.at); return b.Result.Outcomes[0].Count == 2 })
+	h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(h.at, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, "Đếm lại"))
+	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.Result.Outcomes[0].Count == 2 })
 	h.secretary.waitFor("corrected", func() bool { r := h.row(); return r.Corrections == 1 && r.Result.Verdict == poll.Passed })
 }
 
 func TestManualTallyOfUnknownVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	none := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "none"}
-	if _, ok := h.secretary.ManualTally(none); ok {
-		t.Error("there is a form for no vote")
+	if _, ok := h.secretary.Votes.ManualTally(none); ok {
+		t.Error("an unknown vote has a form")
 	}
-	if code := h.secretary.EnterManualTally(none, poll.ManualTally{Chairman: -1}); code == "" {
-		t.Error("figures of no vote were taken")
+	if err := h.secretary.Votes.EnterManualTally(none, poll.ManualTally{Chairman: -1}); err == nil {
+		t.Error("a tally for an unknown vote was accepted")
 	}
-	if code := h.secretary.EnterManualTally(h.at, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); code != string(meeting.Invalid) {
-		t.Errorf("figures of another number of options: %q", code)
+	if err := h.secretary.Votes.EnterManualTally(h.at, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1}); device.ErrorCode(err) != string(meeting.Invalid) {
+		t.Errorf("tally with the wrong number of options: %q", err)
 	}
 }
 
@@ -93,25 +94,25 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		name := string(c.form.Template)
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
 		c.form.Question = "Đếm?"
-		h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, at.Vote, c.form))
+		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, c.form))
 		row := func() votes.VoteRow { return rowOf(t, h.secretary, at) }
 		h.secretary.waitFor("both are there", func() bool {
-			h.secretary.RefreshVoteStatus(at)
+			h.secretary.Votes.RefreshVoteStatus(at)
 			r := row()
 			return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 		})
-		if f, ok := h.secretary.ManualTally(at); !ok || !row().CanEnter || f.Present != 2 || f.Current != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
+		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnter || f.Present != 2 || f.Current != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
 			t.Errorf("%s: the form is %+v", name, f)
 		}
-		h.secretary.mustSucceed(h.secretary.EnterManualTally(at, c.first))
+		h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(at, c.first))
 		h.secretary.waitFor("counted", func() bool { return row().Result != nil })
-		h.secretary.mustSucceed(h.secretary.AnnounceVote(at))
+		h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(at))
 		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrect })
-		f, ok := h.secretary.ManualTally(at)
+		f, ok := h.secretary.Votes.ManualTally(at)
 		if !ok || !f.Correcting || f.Current == nil || !reflect.DeepEqual(*f.Current, c.first) {
-			t.Errorf("%s: the form comes back with %+v", name, f.Current)
+			t.Errorf("%s: the reloaded form has %+v", name, f.Current)
 		}
-		h.secretary.mustSucceed(h.secretary.CorrectManualTally(at, c.correct, "Đếm lại"))
+		h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(at, c.correct, "Đếm lại"))
 		h.member.waitFor("corrected", func() bool { return rowOf(t, h.member, at).Corrections == 1 })
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/reader"
@@ -17,9 +18,9 @@ import (
 // findMeetingsAndWait searches all meetings and returns the final results.
 func (d *testDevice) findMeetingsAndWait(in reader.MeetingFilter, typed string) reader.MeetingSearchView {
 	d.t.Helper()
-	d.mustSucceed(d.FindMeetings(in, typed))
-	d.waitFor("the search for "+typed, func() bool { return !d.MeetingSearchResults().Busy })
-	return d.MeetingSearchResults()
+	d.mustSucceed(d.Reader.FindMeetings(in, typed))
+	d.waitFor("the search for "+typed, func() bool { return !d.Reader.MeetingSearchResults().Busy })
+	return d.Reader.MeetingSearchResults()
 }
 
 func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
@@ -27,15 +28,15 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	secretary.mustSucceed(secretary.SetItem(m.id, m.item, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}))
+	secretary.mustSucceed(secretary.MeetingAdmin.SetItem(m.id, m.item, admin.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}))
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
-	row := d.Meeting(m.id).Items[0].Documents[0]
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	row := d.Agenda.Meeting(m.id).Items[0].Documents[0]
 	d.waitFor("its texts", func() bool { return d.cachedTextPages(m, row) == row.Pages })
-	title := d.Meeting(m.id).Title
+	title := d.Agenda.Meeting(m.id).Title
 	asked := []string{"bao cao 7", "báo cáo", "bao cao", title, "không có ở đâu"}
 	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
@@ -59,13 +60,13 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 		}
 	}
 	units("online")
-	if d.FindMeetings(reader.MeetingFilter{}, "-") != protocol.CodeInvalid || d.FindMeetings(reader.MeetingFilter{}, "") != "" || d.MeetingSearchResults().Phrase != "" {
+	if device.ErrorCode(d.Reader.FindMeetings(reader.MeetingFilter{}, "-")) != protocol.CodeInvalid || d.Reader.FindMeetings(reader.MeetingFilter{}, "") != nil || d.Reader.MeetingSearchResults().Phrase != "" {
 		t.Error("the search does not end")
 	}
-	d.Close()
+	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
-	d.waitFor("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
 	units("offline")
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
@@ -88,16 +89,16 @@ func TestMeetingSearchDropsRevokedResults(t *testing.T) { // [H24a]
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "báo cáo kinh tế"); len(v.Meetings) != 1 {
 		t.Fatalf("found %+v", v)
 	}
-	secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
-	d.waitFor("the place is gone", func() bool { return len(d.MeetingSearchResults().Meetings) == 0 })
-	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, d.Meeting(m.id).Title); len(v.Meetings) != 1 {
+	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	d.waitFor("the place is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
+	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, d.Agenda.Meeting(m.id).Title); len(v.Meetings) != 1 {
 		t.Fatalf("by its title: %+v", v)
 	}
-	secretary.mustSucceed(secretary.RemoveParticipant(m.id, servertest.Delegate))
-	d.waitFor("the meeting is gone", func() bool { return len(d.MeetingSearchResults().Meetings) == 0 })
+	secretary.mustSucceed(secretary.MeetingAdmin.RemoveParticipant(m.id, servertest.Delegate))
+	d.waitFor("the meeting is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 }

@@ -25,14 +25,14 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 4)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
+	reader.Device.OpenMeeting(m.id)
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
 	for page := 1; page <= 4; page++ {
 		r.DropConnections()
-		secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
-		reader.waitFor("the page", func() bool { return reader.Reader(m.id).Page == page })
+		secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
+		reader.waitFor("the page", func() bool { return reader.Reader.View(m.id).Page == page })
 	}
-	secretary.waitFor("all carried out", func() bool { return secretary.Meeting(m.id).Status.Pending == 0 })
+	secretary.waitFor("all carried out", func() bool { return secretary.Agenda.Meeting(m.id).Status.Pending == 0 })
 	if len(secretary.noticeCodes) != 0 {
 		t.Errorf("told: %v", secretary.noticeCodes)
 	}
@@ -46,25 +46,25 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("on the device", func() bool { return d.Meeting(m.id).Status.Ready == 1 })
-	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 1))
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
 	if countCachedPages(t, dir) == 0 {
 		t.Fatal("no pages in the directory")
 	}
-	secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
 	d.waitFor("taken away", func() bool {
-		v := d.Meeting(m.id)
+		v := d.Agenda.Meeting(m.id)
 		return v.RestrictedNow && v.Items[0].Title == "" && countCachedPages(t, dir) == 0
 	})
-	if v := d.Reader(m.id); !v.Position.IsZero() {
+	if v := d.Reader.View(m.id); !v.Position.IsZero() {
 		t.Errorf("still read: %+v", v.Position)
 	}
-	if doc, code := d.Document(m.id, m.item, m.hash); doc != nil || code != "not_found" {
-		t.Errorf("document: %v %q", doc, code)
+	if doc, err := d.Reader.Document(m.id, m.item, m.hash); doc != nil || device.ErrorCode(err) != "not_found" {
+		t.Errorf("document: %v %q", doc, err)
 	}
-	if code := d.OpenDocument(m.id, m.item, m.doc, 0, 1); code != "not_found" {
-		t.Errorf("opened: %q", code)
+	if err := d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1); device.ErrorCode(err) != "not_found" {
+		t.Errorf("opened: %q", err)
 	}
 }
 
@@ -90,24 +90,24 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, true)
-	d.OpenMeeting(m.id)
-	d.waitFor("on the device", func() bool { return d.Meeting(m.id).Status.Ready == 1 })
-	d.Close()
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.Ready == 1 })
+	d.Device.Close()
 	if n := countCachedPages(t, dir); n != 0 {
 		t.Errorf("%d pages stay", n)
 	}
 	d = startDevice(t, dir)
-	if d.Stage() != device.StageRooms {
-		t.Errorf("stage %s", d.Stage())
+	if d.Device.Stage() != device.StageRooms {
+		t.Errorf("stage %s", d.Device.Stage())
 	}
-	rows := d.Rooms().Rooms
+	rows := d.Device.Rooms().Rooms
 	if len(rows) != 1 || !rows[0].Known || rows[0].LastPerson != "" {
 		t.Errorf("rooms: %+v", rows)
 	}
-	d.waitFor("the room answers", func() bool { return d.Rooms().Rooms[0].Status == device.RoomReachable })
-	d.ChooseRoom(rows[0].Key)
-	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn })
-	if v := d.SignIn(); v.FirstTime || v.Last != "" {
+	d.waitFor("the room answers", func() bool { return d.Device.Rooms().Rooms[0].Status == device.RoomReachable })
+	d.Device.ChooseRoom(rows[0].Key)
+	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
+	if v := d.Device.SignIn(); v.FirstTime || v.LastPerson != "" {
 		t.Errorf("sign-in: %+v", v)
 	}
 }
@@ -116,30 +116,30 @@ func TestSeveralRoomsAreKnownAndForgotten(t *testing.T) {
 	one, two := servertest.New(t), servertest.New(t)
 	d := startDevice(t, t.TempDir())
 	d.signIn(one, servertest.Delegate, false)
-	d.LeaveRoom()
-	if d.Stage() != device.StageRooms {
-		t.Fatalf("stage %s", d.Stage())
+	d.Device.LeaveRoom()
+	if d.Device.Stage() != device.StageRooms {
+		t.Fatalf("stage %s", d.Device.Stage())
 	}
 	d.signIn(two, servertest.Delegate, false)
-	d.LeaveRoom()
-	rows := d.Rooms().Rooms
+	d.Device.LeaveRoom()
+	rows := d.Device.Rooms().Rooms
 	if len(rows) != 2 {
 		t.Fatalf("rooms: %+v", rows)
 	}
-	d.mustSucceed(d.EnterAddress(one.URL))
-	if d.Stage() != device.StageSignedIn {
-		t.Error("a room that was left signed in asks again")
+	d.mustSucceed(d.Device.EnterAddress(one.URL))
+	if d.Device.Stage() != device.StageSignedIn {
+		t.Error("a signed-in room asks for the PIN again")
 	}
-	d.waitFor("live", func() bool { return d.Meetings().Status.Link == session.Live })
-	d.LeaveRoom()
+	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.Device.LeaveRoom()
 	for _, row := range rows {
-		d.ForgetRoom(row.Key)
+		d.Device.ForgetRoom(row.Key)
 	}
-	if len(d.Rooms().Rooms) != 0 {
+	if len(d.Device.Rooms().Rooms) != 0 {
 		t.Error("forgotten, and listed")
 	}
-	d.mustSucceed(d.EnterAddress(one.URL))
-	d.waitFor("like the first time", func() bool { return d.Stage() == device.StageSignIn && d.SignIn().FirstTime })
+	d.mustSucceed(d.Device.EnterAddress(one.URL))
+	d.waitFor("like the first time", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().FirstTime })
 }
 
 func TestRemovedPersonIsSignedOut(t *testing.T) {
@@ -147,8 +147,8 @@ func TestRemovedPersonIsSignedOut(t *testing.T) {
 	secretary, d := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
-	secretary.RemovePerson(servertest.Delegate, nil)
-	d.waitFor("back at the sign-in", func() bool { return d.Stage() == device.StageSignIn && d.SignIn().Code == "signed_out" })
+	secretary.RoomAdmin.RemovePerson(servertest.Delegate, nil)
+	d.waitFor("back at the sign-in", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().Code == "signed_out" })
 }
 
 func TestConflictingCommandIsRolledBack(t *testing.T) {
@@ -157,46 +157,49 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
 	d.signIn(r, servertest.Chair, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("running", func() bool { return d.Meeting(m.id).Current == m.item })
-	step := d.Chair(m.id).Next
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("running", func() bool { return d.Agenda.Meeting(m.id).Current == m.item })
+	step := d.Chair.Console(m.id).Next
 	if step.Kind != chair.StepEnd || !step.Enabled {
 		t.Fatalf("next step: %+v", step)
 	}
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
-	secretary.waitFor("offline", func() bool { return secretary.Meeting(m.id).Status.Link == session.Offline })
-	secretary.mustSucceed(secretary.CloseMeeting(m.id))
-	d.mustSucceed(d.SuspendItem(m.id, m.item))
-	d.LeaveRoom()
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+	d.mustSucceed(d.Chair.SuspendItem(m.id, m.item))
+	d.Device.LeaveRoom()
 	r.Start()
-	secretary.waitFor("closed", func() bool { v := secretary.Meeting(m.id); return v.Phase == meeting.Closed && v.Status.Pending == 0 })
-	d.mustSucceed(d.EnterAddress(r.URL))
+	secretary.waitFor("closed", func() bool {
+		v := secretary.Agenda.Meeting(m.id)
+		return v.Phase == meeting.Closed && v.Status.Pending == 0
+	})
+	d.mustSucceed(d.Device.EnterAddress(r.URL))
 	d.waitFor("told", func() bool { return d.gotNotice("bad_state") })
-	d.OpenMeeting(m.id)
-	d.waitFor("what is so", func() bool { v := d.Meeting(m.id); return v.Phase == meeting.Closed && v.Status.Pending == 0 })
-	if code := d.PerformStep(m.id, step); code != "bad_state" {
-		t.Errorf("a step of a screen that is old: %q", code)
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("what is so", func() bool { v := d.Agenda.Meeting(m.id); return v.Phase == meeting.Closed && v.Status.Pending == 0 })
+	if err := d.Chair.PerformStep(m.id, step); device.ErrorCode(err) != "bad_state" {
+		t.Errorf("stale step: %q", err)
 	}
 }
 
-func TestTheProjectorShowsTheRunningMeeting(t *testing.T) {
+func TestProjectorShowsRunningMeeting(t *testing.T) {
 	r := servertest.New(t)
 	secretary, screen := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
-	v := screen.Projector()
+	v := screen.Chair.Projector()
 	if v.Meeting != "" || v.KeyCode != r.Fingerprint.Code() || v.JoinURL != r.URL ||
 		!strings.Contains(v.JoinLink, r.Fingerprint.String()) {
 		t.Errorf("before a meeting: %+v", v)
 	}
 	m := openTestMeeting(secretary, 3)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
-	screen.waitFor("page 3", func() bool { v := screen.Projector(); return v.Meeting == m.id && v.Page == 3 })
-	secretary.ShareViewport(m.id, 0.25, 0.5)
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	screen.waitFor("page 3", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Page == 3 })
+	secretary.Reader.ShareViewport(m.id, 0.25, 0.5)
 	screen.waitFor("the part", func() bool {
-		p := screen.Projector().Viewport
+		p := screen.Chair.Projector().Viewport
 		return p != nil && p.Top == 0.25 && p.Height == 0.5
 	})
 }
@@ -212,20 +215,23 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	screen.signIn(r, "left", false)
 	for _, pages := range []int{3, 4} { // one meeting after the other
 		m := openTestMeeting(secretary, pages)
-		screen.waitFor("the page", func() bool { v := screen.Projector(); return v.Meeting == m.id && v.Page == 1 && v.Pages == pages })
-		if doc, code := screen.Document(m.id, m.item, m.hash); doc == nil && code != "" {
-			t.Errorf("the document: %s", code)
+		screen.waitFor("the page", func() bool {
+			v := screen.Chair.Projector()
+			return v.Meeting == m.id && v.Page == 1 && v.Pages == pages
+		})
+		if doc, err := screen.Reader.Document(m.id, m.item, m.hash); doc == nil && err != nil {
+			t.Errorf("the document: %s", err)
 		}
-		secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair, servertest.Secretary}, false))
+		secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair, servertest.Secretary}, false))
 		screen.waitFor("neutral words", func() bool {
-			v := screen.Projector()
+			v := screen.Chair.Projector()
 			return v.RestrictedNow && v.Item.ID == "" && v.Page == 0
 		})
 		until := time.Now().Add(15 * time.Minute).Truncate(time.Minute)
-		secretary.mustSucceed(secretary.Pause(m.id, until))
-		screen.waitFor("the break", func() bool { return screen.Projector().Resumes.Equal(until) })
-		secretary.mustSucceed(secretary.CloseMeeting(m.id))
-		screen.waitFor("the end", func() bool { v := screen.Projector(); return v.Meeting == m.id && v.Phase == meeting.Closed })
+		secretary.mustSucceed(secretary.Chair.Pause(m.id, until))
+		screen.waitFor("the break", func() bool { return screen.Chair.Projector().Resumes.Equal(until) })
+		secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
+		screen.waitFor("the end", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Phase == meeting.Closed })
 	}
 }
 
@@ -238,7 +244,7 @@ func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 	screen := startDevice(t, t.TempDir())
 	screen.signIn(r, servertest.Screen, false)
 	screen.waitFor("the address of others", func() bool {
-		v := screen.Projector()
+		v := screen.Chair.Projector()
 		return v.JoinURL == "https://192.168.1.10:8443" && strings.HasPrefix(v.JoinLink, v.JoinURL+"/join?") && strings.Contains(v.JoinLink, r.Fingerprint.String())
 	})
 }
@@ -249,10 +255,10 @@ func TestProjectorShowsMeetingEnd(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
 	m := openTestMeeting(secretary, 3)
-	screen.waitFor("the meeting", func() bool { return screen.Projector().Meeting == m.id })
-	secretary.mustSucceed(secretary.CloseMeeting(m.id))
+	screen.waitFor("the meeting", func() bool { return screen.Chair.Projector().Meeting == m.id })
+	secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
 	screen.waitFor("the end", func() bool {
-		v := screen.Projector()
+		v := screen.Chair.Projector()
 		return v.Meeting == m.id && v.Phase == meeting.Closed && v.Title != ""
 	})
 }
@@ -264,19 +270,19 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(first, servertest.Delegate, false)
-	d.Close()
-	rooms, _ := d.DeviceCache().Load("rooms")
-	if err := d.DeviceCache().Save("rooms", bytes.ReplaceAll(rooms, []byte(first.URL), []byte(second.URL))); err != nil {
+	d.Device.Close()
+	rooms, _ := d.Device.DeviceCache().Load("rooms")
+	if err := d.Device.DeviceCache().Save("rooms", bytes.ReplaceAll(rooms, []byte(first.URL), []byte(second.URL))); err != nil {
 		t.Fatal(err)
 	}
 	d = startDevice(t, dir) // another server now responds at that address
 	refused := func() string {
 		d.waitFor("refused", func() bool {
-			v := d.Meetings().Status
-			return v.Link == session.Ended && v.WhyCode == session.CodeKeyChanged
+			v := d.Agenda.Meetings().Status
+			return v.ConnState == session.Ended && v.EndCode == session.CodeKeyChanged
 		})
-		d.LeaveRoom()
-		v := d.Rooms()
+		d.Device.LeaveRoom()
+		v := d.Device.Rooms()
 		if v.Code != session.CodeKeyChanged {
 			t.Errorf("after leaving it: code %q", v.Code)
 		}
@@ -284,15 +290,15 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 	}
 	old := refused()
 	d.waitFor("the other key", func() bool {
-		rooms := d.Rooms().Rooms
+		rooms := d.Device.Rooms().Rooms
 		return len(rooms) == 1 && rooms[0].Key == old && rooms[0].KeyMismatch && rooms[0].Status == device.RoomKeyChanged
 	})
-	d.ChooseRoom(old)
+	d.Device.ChooseRoom(old)
 	if again := refused(); again != old {
 		t.Errorf("refused %q, then %q", old, again)
 	}
-	d.ForgetRoom(old)
-	if v := d.Rooms(); len(v.Rooms) != 0 {
+	d.Device.ForgetRoom(old)
+	if v := d.Device.Rooms(); len(v.Rooms) != 0 {
 		t.Errorf("forgotten: %+v", v.Rooms)
 	}
 }
@@ -305,17 +311,17 @@ func BenchmarkPageTurn(b *testing.B) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 500)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
+	reader.Device.OpenMeeting(m.id)
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
 	page := 1
-	reader.waitFor("page 1", func() bool { return reader.Reader(m.id).Page == page })
+	reader.waitFor("page 1", func() bool { return reader.Reader.View(m.id).Page == page })
 	reader.waitFor("all fetched ahead", func() bool {
-		return reader.Meeting(m.id).Status.Ready == 1 && secretary.Meeting(m.id).Status.Ready == 1
+		return reader.Agenda.Meeting(m.id).Status.Ready == 1 && secretary.Agenda.Meeting(m.id).Status.Ready == 1
 	})
 	for b.Loop() {
 		page = page%500 + 1
-		secretary.mustSucceed(secretary.ShowPage(m.id, page))
-		reader.waitFor("the page", func() bool { return reader.Reader(m.id).Page == page })
+		secretary.mustSucceed(secretary.Reader.ShowPage(m.id, page))
+		reader.waitFor("the page", func() bool { return reader.Reader.View(m.id).Page == page })
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 // itemVote finds a vote in a device's agenda view.
 func itemVote(d *testDevice, at agenda.VoteRef) (agenda.ItemVote, bool) {
-	for _, i := range d.Meeting(at.Meeting).Items {
+	for _, i := range d.Agenda.Meeting(at.Meeting).Items {
 		for _, v := range i.Votes {
 			if v.VoteRef == at {
 				return v, true
@@ -25,11 +25,11 @@ func itemVote(d *testDevice, at agenda.VoteRef) (agenda.ItemVote, bool) {
 }
 
 func pendingOpinionsIn(d *testDevice, id string) int {
-	all := d.Meetings()
+	all := d.Agenda.Meetings()
 	for _, list := range [][]agenda.MeetingRow{all.Running, all.Coming, all.Past} {
 		for _, m := range list {
 			if m.ID == id {
-				return m.Asked
+				return m.PendingOpinions
 			}
 		}
 	}
@@ -39,37 +39,40 @@ func pendingOpinionsIn(d *testDevice, id string) int {
 func TestWrittenOpinions(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
 	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult, Until: deadline})
-	if f, ok := h.secretary.VoteForm(h.at); !ok || !f.Until.Equal(deadline) || !f.Template.IsWrittenOpinion() {
+	if f, ok := h.secretary.Votes.VoteForm(h.at); !ok || !f.Until.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
 	if r := h.row(); r.CanPose || !r.CanOpen || !r.IsWrittenOpinion || !r.Until.Equal(deadline) || r.Electors[0].Absent {
 		t.Errorf("prepared: %+v", r)
 	}
 	if _, ok := itemVote(h.member, h.at); ok {
-		t.Error("it is on the agenda before it was sent out")
+		t.Error("the vote is on the agenda before it was opened")
 	}
-	h.secretary.mustSucceed(h.secretary.OpenVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.at))
 	h.member.waitFor("the agenda asks", func() bool { v, _ := itemVote(h.member, h.at); return v.NeedsOpinion && v.Deadline.Equal(deadline) })
 	h.member.waitFor("the meetings tell", func() bool { return pendingOpinionsIn(h.member, h.id) == 1 })
 	h.secretary.waitFor("all are waited for", func() bool { return len(h.row().Waiting) == 2 })
-	h.secretary.mustSucceed(h.secretary.RemindVoters(h.at))
-	h.member.waitFor("reminded", func() bool { b, _ := h.member.Ballot(h.at); return b.Reminded == 1 && b.IsWrittenOpinion && b.MayVote })
-	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
+	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.at))
+	h.member.waitFor("reminded", func() bool {
+		b, _ := h.member.Votes.Ballot(h.at)
+		return b.Reminded == 1 && b.IsWrittenOpinion && b.MayVote
+	})
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
 	h.member.waitFor("answered", func() bool {
 		v, _ := itemVote(h.member, h.at)
 		return v.Answered && !v.NeedsOpinion && pendingOpinionsIn(h.member, h.id) == 0
 	})
 	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 && len(h.row().Waiting) == 1 })
-	h.secretary.mustSucceed(h.secretary.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
 	h.secretary.waitFor("the count", func() bool { return h.row().Result != nil })
 	if r := h.row().Result; len(r.Voted) != 1 || r.Voted[0].Remark != "Chưa rõ nguồn vốn" || h.row().Public {
-		t.Errorf("the desk's summary is %+v", r)
+		t.Errorf("the secretary's summary is %+v", r)
 	}
-	if b, _ := h.chair.Ballot(h.at); b.Result != nil {
+	if b, _ := h.chair.Votes.Ballot(h.at); b.Result != nil {
 		t.Errorf("a voter sees %+v before the announcement", b.Result)
 	}
 	h.member.waitFor("it is over", func() bool { _, ok := itemVote(h.member, h.at); return !ok })
-	h.secretary.mustSucceed(h.secretary.AnnounceVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
 	h.chair.waitFor("the result on the agenda", func() bool {
 		v, _ := itemVote(h.chair, h.at)
 		return v.Announced && v.Verdict == poll.Failed && !v.Sentence.Empty()
@@ -85,15 +88,15 @@ func TestResultsAreOnTheAgendaFromTheirAnnouncement(t *testing.T) {
 	h.open()
 	h.cast(h.member, 0)
 	h.cast(h.chair, 0)
-	h.secretary.mustSucceed(h.secretary.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
 	h.secretary.waitFor("counted", func() bool { return h.row().Result != nil })
-	h.member.waitFor("closed", func() bool { b, _ := h.member.Ballot(h.at); return b.State == meeting.Tallied })
+	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.State == meeting.Tallied })
 	if _, ok := itemVote(h.member, h.at); ok {
-		t.Error("it is told before it was announced")
+		t.Error("the result is shown before it was announced")
 	}
-	h.secretary.mustSucceed(h.secretary.AnnounceVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
 	h.member.waitFor("announced", func() bool { v, _ := itemVote(h.member, h.at); return v.Announced && v.Verdict == poll.Passed })
 	if pendingOpinionsIn(h.member, h.id) != 0 {
-		t.Error("a result asks for something")
+		t.Error("an announced result asks for an opinion")
 	}
 }

@@ -14,15 +14,15 @@ import (
 )
 
 // switchRoom goes to a meeting in another room and returns the error code.
-func (d *testDevice) switchRoom(to *servertest.Room, id string) string {
-	code := make(chan string, 1)
-	d.SwitchRoom(protocol.OtherRoom{ID: to.ID, Name: "Phòng kia", Port: to.Port(), Fingerprint: to.Fingerprint.String()}, id, func(c string) { code <- c })
-	return <-code
+func (d *testDevice) switchRoom(to *servertest.Room, id string) error {
+	err := make(chan error, 1)
+	d.Device.SwitchRoom(protocol.OtherRoom{ID: to.ID, Name: "Phòng kia", Port: to.Port(), Fingerprint: to.Fingerprint.String()}, id, func(c error) { err <- c })
+	return <-err
 }
 
 func (d *testDevice) isIn(r *servertest.Room) bool {
-	in := d.CurrentLogin()
-	return in != nil && d.Stage() == device.StageSignedIn && in.Session.Server().Fingerprint().Equal(r.Fingerprint)
+	in := d.Device.CurrentLogin()
+	return in != nil && d.Device.Stage() == device.StageSignedIn && in.Session.Server().Fingerprint().Equal(r.Fingerprint)
 }
 
 // A user switches rooms without a PIN, reads cached data there offline, and signs out of both.
@@ -36,30 +36,30 @@ func TestSwitchRoom(t *testing.T) {
 
 	d.mustSucceed(d.switchRoom(ward, id))
 	if !d.isIn(ward) {
-		t.Fatalf("stage %s", d.Stage())
+		t.Fatalf("stage %s", d.Device.Stage())
 	}
-	area := d.CurrentLogin().Area
+	area := d.Device.CurrentLogin().Area
 	d.waitFor("the meeting", func() bool {
-		return upcomingRow(d, id).ID == id && len(d.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id)
+		return upcomingRow(d, id).ID == id && len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id)
 	})
 	d.mustSucceed(d.switchRoom(province, "another"))
-	d.waitFor("back", func() bool { return d.isIn(province) && d.Meetings().Status.Link == session.Live })
+	d.waitFor("back", func() bool { return d.isIn(province) && d.Agenda.Meetings().Status.ConnState == session.Live })
 
 	ward.Stop()
-	if code := d.switchRoom(ward, "unknown"); code != session.CodeNetwork || !d.isIn(province) {
-		t.Errorf("a room that does not answer: %q", code)
+	if err := d.switchRoom(ward, "unknown"); device.ErrorCode(err) != session.CodeNetwork || !d.isIn(province) {
+		t.Errorf("unreachable room: %q", err)
 	}
 	d.mustSucceed(d.switchRoom(ward, id))
-	d.waitFor("read without the network", func() bool { return d.isIn(ward) && len(d.Meeting(id).Items) == 1 })
+	d.waitFor("read without the network", func() bool { return d.isIn(ward) && len(d.Agenda.Meeting(id).Items) == 1 })
 	d.mustSucceed(d.switchRoom(province, "another"))
-	d.SignOut()
+	d.Device.SignOut()
 	if left := area.Records(""); len(left) != 0 {
-		t.Errorf("of the other room there is still %v", left)
+		t.Errorf("data of the other room remains: %v", left)
 	}
-	for _, r := range d.Rooms().Rooms {
-		d.ChooseRoom(r.Key)
-		if d.Stage() == device.StageSignedIn {
-			t.Errorf("%s is open to anybody", r.Name)
+	for _, r := range d.Device.Rooms().Rooms {
+		d.Device.ChooseRoom(r.Key)
+		if d.Device.Stage() == device.StageSignedIn {
+			t.Errorf("%s is accessible to other users", r.Name)
 		}
 	}
 	ward.Start() // it ends with the test
@@ -72,18 +72,18 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	secretary.signIn(ward, servertest.Secretary, false)
 	d.signIn(province, servertest.Delegate, false)
 	d.mustSucceed(d.switchRoom(ward, "any"))
-	d.waitFor("the other room", func() bool { return d.isIn(ward) && d.Meetings().Status.Link == session.Live })
+	d.waitFor("the other room", func() bool { return d.isIn(ward) && d.Agenda.Meetings().Status.ConnState == session.Live })
 	ward.AccountStore().FailNext(errors.New("his sign-in is another room's")) // as in an installation with a shared directory
-	told := make(chan string, 1)
-	secretary.RemovePerson(servertest.Delegate, func(code string) { told <- code })
+	told := make(chan error, 1)
+	secretary.RoomAdmin.RemovePerson(servertest.Delegate, func(err error) { told <- err })
 	<-told
-	d.waitFor("he is out", func() bool { return d.Stage() != device.StageSignedIn })
-	for _, r := range d.Rooms().Rooms {
-		if d.ChooseRoom(r.Key); d.isIn(province) {
+	d.waitFor("he is out", func() bool { return d.Device.Stage() != device.StageSignedIn })
+	for _, r := range d.Device.Rooms().Rooms {
+		if d.Device.ChooseRoom(r.Key); d.isIn(province) {
 			return
 		}
 	}
-	t.Errorf("he is at stage %s", d.Stage())
+	t.Errorf("the device is at stage %s", d.Device.Stage())
 }
 
 // This includes rooms that were entered with a different sign-in.
@@ -94,19 +94,19 @@ func TestLostDeviceWipesAllRooms(t *testing.T) {
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	d.signIn(ward, servertest.Delegate, false)
-	area := d.CurrentLogin().Area
-	d.waitFor("the meeting", func() bool { return len(d.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id) })
-	d.LeaveRoom()
+	area := d.Device.CurrentLogin().Area
+	d.waitFor("the meeting", func() bool { return len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id) })
+	d.Device.LeaveRoom()
 	d.signIn(province, servertest.Delegate, false)
 	office.signIn(province, servertest.Secretary, false)
 	for _, lost := range devicesOf(t, office) {
-		told := make(chan string, 1)
-		office.ReportDeviceLost(servertest.Delegate, lost.ID, func(code string) { told <- code })
+		told := make(chan error, 1)
+		office.RoomAdmin.ReportDeviceLost(servertest.Delegate, lost.ID, func(err error) { told <- err })
 		office.mustSucceed(<-told)
 	}
-	d.waitFor("signed out", func() bool { return d.Stage() == device.StageSignIn })
+	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn })
 	if area.Refresh(); len(area.Records("")) != 0 {
-		t.Errorf("of the other room there is still %v", area.Records(""))
+		t.Errorf("data of the other room remains: %v", area.Records(""))
 	}
 }
 
@@ -117,8 +117,8 @@ func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	ward.Fingerprint = province.Fingerprint
-	if code := d.switchRoom(ward, "any"); code != session.CodeKeyChanged || !d.isIn(province) {
-		t.Errorf("it says %q", code)
+	if err := d.switchRoom(ward, "any"); device.ErrorCode(err) != session.CodeKeyChanged || !d.isIn(province) {
+		t.Errorf("it says %q", err)
 	}
 }
 
@@ -134,9 +134,9 @@ func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 		t.Errorf("went to %v", went)
 	}
 	province.Stop()
-	d.waitFor("offline", func() bool { return d.Meetings().Status.Link != session.Live })
-	if code := d.switchRoom(ward, "w"); code != session.CodeNetwork {
-		t.Errorf("without the network: %q", code)
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState != session.Live })
+	if err := d.switchRoom(ward, "w"); device.ErrorCode(err) != session.CodeNetwork {
+		t.Errorf("without the network: %q", err)
 	}
 	province.Start()
 }
@@ -144,22 +144,22 @@ func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 func TestSingleRoomHasNoDirectory(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(servertest.New(t), servertest.Secretary, false)
-	told := make(chan string, 1)
-	d.FindPeople("Lâm", func(found []protocol.DirectoryPerson, code string) { told <- code })
-	if code := <-told; code != protocol.CodeNotFound {
-		t.Errorf("it says %q", code)
+	told := make(chan error, 1)
+	d.RoomAdmin.FindPeople("Lâm", func(found []protocol.DirectoryPerson, err error) { told <- err })
+	if err := <-told; device.ErrorCode(err) != protocol.CodeNotFound {
+		t.Errorf("it says %q", err)
 	}
 }
 
-func TestLinkToARoomWithItsOwnHostName(t *testing.T) {
+func TestSwitchToRoomWithOwnHostName(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewSibling()
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
-	code := make(chan string, 1)
-	d.SwitchRoom(protocol.OtherRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c string) { code <- c })
-	d.mustSucceed(<-code)
-	if base := d.CurrentLogin().Session.Server().BaseURL(); !d.isIn(ward) || !strings.HasPrefix(base, "https://localhost:") {
+	err := make(chan error, 1)
+	d.Device.SwitchRoom(protocol.OtherRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c error) { err <- c })
+	d.mustSucceed(<-err)
+	if base := d.Device.CurrentLogin().Session.Server().BaseURL(); !d.isIn(ward) || !strings.HasPrefix(base, "https://localhost:") {
 		t.Errorf("the device is at %s", base)
 	}
 }

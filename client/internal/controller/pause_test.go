@@ -22,7 +22,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 			h.open()
-			h.member.mustSucceed(h.member.OpenDocument(h.id, h.item, h.doc, 0, 1))
+			h.member.mustSucceed(h.member.Reader.OpenDocument(h.id, h.item, h.doc, 0, 1))
 			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // deterministic faults per seed
 			choice, calls := 0, 12
 			for range calls {
@@ -33,19 +33,19 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 					h.room.DropConnections()
 				}
 				choice = (choice + 1) % 3
-				h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{choice}}))
-				h.member.mustSucceed(h.member.AddStroke(h.id, h.member.Ink(h.id).Target, penStroke(t, 10, 10)))
-				h.secretary.mustSucceed(h.secretary.RemindVoters(h.at))
+				h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{choice}}))
+				h.member.mustSucceed(h.member.Annotations.AddStroke(h.id, h.member.Annotations.Ink(h.id).Target, penStroke(t, 10, 10)))
+				h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.at))
 			}
 			for _, d := range []*testDevice{h.secretary, h.member} {
-				d.waitFor("all is done", func() bool { return d.Meeting(h.id).Status.Pending == 0 })
+				d.waitFor("all is done", func() bool { return d.Agenda.Meeting(h.id).Status.Pending == 0 })
 				if len(d.noticeCodes) > 0 {
 					t.Errorf("told %v", d.noticeCodes)
 				}
 			}
-			v, _ := h.secretary.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
-			if v.Reminded != calls || h.member.Ink(h.id).PrivateCount() != calls {
-				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Ink(h.id).PrivateCount(), calls)
+			v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
+			if v.Reminded != calls || h.member.Annotations.Ink(h.id).PrivateCount() != calls {
+				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Annotations.Ink(h.id).PrivateCount(), calls)
 			}
 			h.announce()
 			if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[choice].Count != 1 {
@@ -58,16 +58,16 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 // The chair closes a secret vote while a ballot waits for its random delay.
 func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.member.Close()
+	h.member.Device.Close()
 	h.member = startVoter(t, h.dir, time.Second)
-	h.member.waitFor("inside", func() bool { return h.member.Stage() == device.StageSignedIn })
-	h.member.OpenMeeting(h.id)
+	h.member.waitFor("inside", func() bool { return h.member.Device.Stage() == device.StageSignedIn })
+	h.member.Device.OpenMeeting(h.id)
 	h.open()
-	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
 	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
 	h.announce()
 	if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Ballot(h.at); return b.Check == votes.ListFound })
+	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.Check == votes.ListFound })
 }

@@ -24,7 +24,7 @@ func TestSetPINsInBulk(t *testing.T) {
 		return p
 	}
 	told := make(chan admin.PINBatch, 10)
-	secretary.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p admin.PINBatch) { told <- p })
+	secretary.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p admin.PINBatch) { told <- p })
 	var last admin.PINBatch
 	for !last.Finished {
 		last = <-told
@@ -33,21 +33,21 @@ func TestSetPINsInBulk(t *testing.T) {
 		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.Code, len(last.HandoutPDF))
 	}
 	last.HandoutPDF = nil
-	secretary.PrintPINs(last, func(p admin.PINBatch) { told <- p })
+	secretary.RoomAdmin.PrintPINs(last, func(p admin.PINBatch) { told <- p })
 	if again := <-told; len(again.HandoutPDF) == 0 {
 		t.Errorf("printed again: %q", again.Code)
 	}
 	d := startDevice(t, t.TempDir())
-	d.mustSucceed(d.EnterAddress(r.URL))
-	d.waitFor("sign-in", func() bool { return d.Stage() == device.StageSignIn })
-	d.ConfirmKeyCode()
-	d.SignInAs(servertest.Delegate, "840217", false)
-	d.waitFor("inside with the new PIN", func() bool { return d.Stage() == device.StageSignedIn })
-	d.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.PINBatch) { told <- p })
+	d.mustSucceed(d.Device.EnterAddress(r.URL))
+	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
+	d.Device.ConfirmKeyCode()
+	d.Device.SignInAs(servertest.Delegate, "840217", false)
+	d.waitFor("inside with the new PIN", func() bool { return d.Device.Stage() == device.StageSignedIn })
+	d.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.PINBatch) { told <- p })
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}
 	if last.Done != 0 || last.Code != "not_allowed" || last.HandoutPDF != nil {
-		t.Errorf("a delegate gives PINs: %+v", last)
+		t.Errorf("a delegate sets PINs: %+v", last)
 	}
 }

@@ -21,47 +21,47 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
-	other := d.Meeting(m.id).Items[0].Documents[1].ID
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
+	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 	at := func(want string) {
 		t.Helper()
-		v := d.Reader(m.id)
+		v := d.Reader.View(m.id)
 		got := fmt.Sprintf("%s/%d %t %t", map[meeting.DocumentID]string{m.doc: "a", other: "b"}[v.Position.Place.Document], v.Page, v.CanGoBack, v.CanGoForward)
 		if got != want {
 			t.Errorf("at %s, want %s", got, want)
 		}
 	}
-	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 3))
-	d.mustSucceed(d.TurnPage(m.id, 1))
-	d.mustSucceed(d.TurnPage(m.id, 1))
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 3))
+	d.mustSucceed(d.Reader.TurnPage(m.id, 1))
+	d.mustSucceed(d.Reader.TurnPage(m.id, 1))
 	at("a/5 false false") // a page turn is not a jump
-	d.mustSucceed(d.ShowPage(m.id, 20))
-	d.mustSucceed(d.OpenDocument(m.id, m.item, other, 0, 7))
+	d.mustSucceed(d.Reader.ShowPage(m.id, 20))
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, other, 0, 7))
 	at("b/7 true false")
-	d.mustSucceed(d.GoBack(m.id))
+	d.mustSucceed(d.Reader.GoBack(m.id))
 	at("a/20 true true")
-	d.mustSucceed(d.GoBack(m.id))
+	d.mustSucceed(d.Reader.GoBack(m.id))
 	at("a/5 false true")
-	d.mustSucceed(d.GoBack(m.id))
+	d.mustSucceed(d.Reader.GoBack(m.id))
 	at("a/5 false true")
-	d.mustSucceed(d.GoForward(m.id))
-	d.mustSucceed(d.GoForward(m.id))
+	d.mustSucceed(d.Reader.GoForward(m.id))
+	d.mustSucceed(d.Reader.GoForward(m.id))
 	at("b/7 true false")
-	d.mustSucceed(d.GoBack(m.id))
-	d.mustSucceed(d.ShowPage(m.id, 10))
+	d.mustSucceed(d.Reader.GoBack(m.id))
+	d.mustSucceed(d.Reader.ShowPage(m.id, 10))
 	at("a/10 true false") // a new jump clears the forward history
 
 	for _, page := range []int{10, 2, 4} {
-		d.mustSucceed(d.ShowPage(m.id, page))
-		d.mustSucceed(d.ToggleBookmark(m.id))
+		d.mustSucceed(d.Reader.ShowPage(m.id, page))
+		d.mustSucceed(d.Reader.ToggleBookmark(m.id))
 	}
-	if !d.Reader(m.id).Bookmarked {
+	if !d.Reader.View(m.id).Bookmarked {
 		t.Error("the page is not marked")
 	}
-	d.mustSucceed(d.ToggleBookmark(m.id))
+	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
 	marks := func() (out string) {
-		for _, b := range d.Bookmarks(m.id) {
+		for _, b := range d.Reader.Bookmarks(m.id) {
 			out += fmt.Sprintf("%s %s %d;", b.Number, b.Title, b.Position.Place.Page)
 		}
 		return out
@@ -71,46 +71,48 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 		t.Errorf("bookmarks %q, want %q", got, want)
 	}
 	for range 70 {
-		d.mustSucceed(d.ShowPage(m.id, 1))
-		d.mustSucceed(d.ShowPage(m.id, 25))
+		d.mustSucceed(d.Reader.ShowPage(m.id, 1))
+		d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 	}
 	back := 0
-	for ; d.Reader(m.id).CanGoBack; back++ {
-		d.mustSucceed(d.GoBack(m.id))
+	for ; d.Reader.View(m.id).CanGoBack; back++ {
+		d.mustSucceed(d.Reader.GoBack(m.id))
 	}
 	if back != 50 {
-		t.Errorf("%d places to go back to", back)
+		t.Errorf("%d entries in the back history", back)
 	}
-	d.mustSucceed(d.ShowPage(m.id, 25))
+	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 
 	// Bookmarks and positions sync to the user's other device.
-	d.LeaveReader(m.id)
+	d.Reader.LeaveReader(m.id)
 	second := startDevice(t, t.TempDir())
 	second.signIn(r, servertest.Delegate, false)
-	second.OpenMeeting(m.id)
+	second.Device.OpenMeeting(m.id)
 	second.waitFor("the other device's places", func() bool {
-		return len(second.Bookmarks(m.id)) == 2 && second.LastPage(m.id, m.item, m.doc) == 25 && second.LastPage(m.id, m.item, other) == 7
+		return len(second.Reader.Bookmarks(m.id)) == 2 && second.Reader.LastPage(m.id, m.item, m.doc) == 25 && second.Reader.LastPage(m.id, m.item, other) == 7
 	})
-	second.mustSucceed(second.OpenDocument(m.id, m.item, m.doc, 0, 12))
-	second.mustSucceed(second.ToggleBookmark(m.id))
-	second.LeaveReader(m.id)
+	second.mustSucceed(second.Reader.OpenDocument(m.id, m.item, m.doc, 0, 12))
+	second.mustSucceed(second.Reader.ToggleBookmark(m.id))
+	second.Reader.LeaveReader(m.id)
 	d.waitFor("the second device's place", func() bool {
-		return len(d.Bookmarks(m.id)) == 3 && d.LastPage(m.id, m.item, m.doc) == 12
+		return len(d.Reader.Bookmarks(m.id)) == 3 && d.Reader.LastPage(m.id, m.item, m.doc) == 12
 	})
-	second.mustSucceed(second.ToggleBookmark(m.id))
-	d.mustSucceed(d.ShowPage(m.id, 24))
-	d.waitFor("the mark taken away", func() bool { return len(d.Bookmarks(m.id)) == 2 })
+	second.mustSucceed(second.Reader.ToggleBookmark(m.id))
+	d.mustSucceed(d.Reader.ShowPage(m.id, 24))
+	d.waitFor("the mark taken away", func() bool { return len(d.Reader.Bookmarks(m.id)) == 2 })
 
 	// They survive an offline restart.
-	d.Close()
+	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
-	d.OpenMeeting(m.id)
-	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline && d.Meeting(m.id).Exists })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("offline", func() bool {
+		return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline && d.Agenda.Meeting(m.id).Exists
+	})
 	if got := marks(); got != want {
 		t.Errorf("after a restart: bookmarks %q, want %q", got, want)
 	}
-	if a, b, none := d.LastPage(m.id, m.item, m.doc), d.LastPage(m.id, m.item, other), d.LastPage(m.id, "x", "y"); a != 24 || b != 7 || none != 1 {
+	if a, b, none := d.Reader.LastPage(m.id, m.item, m.doc), d.Reader.LastPage(m.id, m.item, other), d.Reader.LastPage(m.id, "x", "y"); a != 24 || b != 7 || none != 1 {
 		t.Errorf("after a restart: last pages %d %d %d", a, b, none)
 	}
 }
@@ -120,12 +122,15 @@ func TestPresenterGoesBackForAll(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
-	secretary.mustSucceed(secretary.ShowPage(m.id, 20))
-	secretary.waitFor("turned", func() bool { v := secretary.Reader(m.id); return v.Page == 20 && v.CanGoBack && v.Status.Pending == 0 })
-	secretary.mustSucceed(secretary.GoBack(m.id))
-	if v := secretary.Reader(m.id); v.Page != 3 || !v.CanTurnForAll || v.Presenting.Position.Place.Page != 3 {
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
+	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 20))
+	secretary.waitFor("turned", func() bool {
+		v := secretary.Reader.View(m.id)
+		return v.Page == 20 && v.CanGoBack && v.Status.Pending == 0
+	})
+	secretary.mustSucceed(secretary.Reader.GoBack(m.id))
+	if v := secretary.Reader.View(m.id); v.Page != 3 || !v.CanTurnForAll || v.Presenting.Position.Place.Page != 3 {
 		t.Errorf("page %d of %+v", v.Page, v.Presenting)
 	}
 }
@@ -139,26 +144,26 @@ func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	attach(secretary, m, "Phụ lục", 9)
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
-	other := d.Meeting(m.id).Items[0].Documents[1].ID
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
+	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
 	for n := range 40 {
-		d.mustSucceed(d.OpenDocument(m.id, m.item, []meeting.DocumentID{m.doc, other}[n%2], 0, n%9+1))
-		d.LeaveReader(m.id)
+		d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, []meeting.DocumentID{m.doc, other}[n%2], 0, n%9+1))
+		d.Reader.LeaveReader(m.id)
 	}
-	d.mustSucceed(d.ToggleBookmark(m.id))
-	v := d.SessionView()
+	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
+	v := d.Device.SessionView()
 	if v.Pending != 1 || len(v.Outbox) != 3 {
-		t.Errorf("%d wishes are told to wait, %d wait", v.Pending, len(v.Outbox))
+		t.Errorf("%d commands are reported as pending, %d are queued", v.Pending, len(v.Outbox))
 	}
 	r.Start()
 	second := startDevice(t, t.TempDir())
 	second.signIn(r, servertest.Delegate, false)
-	second.OpenMeeting(m.id)
+	second.Device.OpenMeeting(m.id)
 	second.waitFor("what was read without the server", func() bool {
-		return second.LastPage(m.id, m.item, m.doc) == 38%9+1 && second.LastPage(m.id, m.item, other) == 39%9+1 && len(second.Bookmarks(m.id)) == 1
+		return second.Reader.LastPage(m.id, m.item, m.doc) == 38%9+1 && second.Reader.LastPage(m.id, m.item, other) == 39%9+1 && len(second.Reader.Bookmarks(m.id)) == 1
 	})
 }
 
@@ -174,19 +179,19 @@ func TestLegacyPositionsAreMigrated(t *testing.T) {
 		dir := t.TempDir()
 		d := startDevice(t, dir)
 		d.signIn(r, servertest.Delegate, false)
-		if err := d.CurrentLogin().Area.Save("places/"+m.id, []byte(kept)); err != nil {
+		if err := d.Device.CurrentLogin().Area.Save("places/"+m.id, []byte(kept)); err != nil {
 			t.Fatal(err)
 		}
-		d.Close()
+		d.Device.Close()
 		d = startDevice(t, dir)
-		d.OpenMeeting(m.id)
-		d.waitFor("taken over", func() bool { _, there := d.CurrentLogin().Area.Load("places/" + m.id); return !there })
+		d.Device.OpenMeeting(m.id)
+		d.waitFor("taken over", func() bool { _, there := d.Device.CurrentLogin().Area.Load("places/" + m.id); return !there })
 		if len(kept) < 80 {
-			if len(d.Bookmarks(m.id)) != 0 || d.LastPage(m.id, m.item, m.doc) != 1 {
-				t.Errorf("%q is taken for something", kept)
+			if len(d.Reader.Bookmarks(m.id)) != 0 || d.Reader.LastPage(m.id, m.item, m.doc) != 1 {
+				t.Errorf("%q was accepted", kept)
 			}
 			continue
 		}
-		d.waitFor("the marks", func() bool { return len(d.Bookmarks(m.id)) == 1 && d.LastPage(m.id, m.item, m.doc) == 11 })
+		d.waitFor("the marks", func() bool { return len(d.Reader.Bookmarks(m.id)) == 1 && d.Reader.LastPage(m.id, m.item, m.doc) == 11 })
 	}
 }

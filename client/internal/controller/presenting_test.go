@@ -18,27 +18,27 @@ func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
-	reader.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
-	secretary.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo mới", 4))
+	reader.Device.OpenMeeting(m.id)
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
+	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, pdf("Báo cáo mới", 4))
 	reader.waitFor("the old one, which is replaced", func() bool {
-		v := reader.Reader(m.id)
+		v := reader.Reader.View(m.id)
 		return v.Page == 5 && v.HasNewerVersion && v.Presenting.Outdated
 	})
-	if code := reader.PresentNewest(m.id); code == "" {
-		t.Error("who does not present puts a page up for all")
+	if err := reader.Reader.PresentNewest(m.id); err == nil {
+		t.Error("a non-presenter presented a page")
 	}
-	secretary.waitFor("replaced", func() bool { return secretary.Reader(m.id).HasNewerVersion })
-	secretary.mustSucceed(secretary.OpenDocument(m.id, m.item, m.doc, 0, 2))
-	if v := secretary.Reader(m.id); v.CanTurnForAll || !v.Presenting.Outdated || v.Presenting.Position.Place.Page != 5 {
-		t.Errorf("the presenter reads the new one by himself: %+v", v.Presenting)
+	secretary.waitFor("replaced", func() bool { return secretary.Reader.View(m.id).HasNewerVersion })
+	secretary.mustSucceed(secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 2))
+	if v := secretary.Reader.View(m.id); v.CanTurnForAll || !v.Presenting.Outdated || v.Presenting.Position.Place.Page != 5 {
+		t.Errorf("the presenter reads the new version without presenting it: %+v", v.Presenting)
 	}
-	secretary.BackToPresenter(m.id)
-	secretary.mustSucceed(secretary.PresentNewest(m.id))
+	secretary.Reader.BackToPresenter(m.id)
+	secretary.mustSucceed(secretary.Reader.PresentNewest(m.id))
 	reader.waitFor("the part of the new one", func() bool {
-		secretary.ShareViewport(m.id, 0.25, 0.5) // resend as if scrolling; a viewport that arrives before the page turn is dropped
-		v := reader.Reader(m.id)
+		secretary.Reader.ShareViewport(m.id, 0.25, 0.5) // resend as if scrolling; a viewport that arrives before the page turn is dropped
+		v := reader.Reader.View(m.id)
 		return v.Position.Place.Version == 2 && !v.HasNewerVersion && v.Viewport != nil && v.Viewport.Top == 0.25
 	})
 }
@@ -48,18 +48,18 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
-	secretary.mustSucceed(secretary.TakePresenter(m.id))
-	secretary.mustSucceed(secretary.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
-	secretary.waitFor("presented", func() bool { v := secretary.Reader(m.id); return v.Status.Pending == 0 && v.Page == 1 })
+	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
+	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.Pending == 0 && v.Page == 1 })
 	r.Stop()
-	secretary.waitFor("offline", func() bool { return secretary.Reader(m.id).Status.Link == session.Offline })
-	if secretary.Reader(m.id).Presenting.Unsent {
-		t.Error("what was sent before is still what they see")
+	secretary.waitFor("offline", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.Offline })
+	if secretary.Reader.View(m.id).Presenting.Unsent {
+		t.Error("the previous state is still shown")
 	}
-	secretary.mustSucceed(secretary.TurnPage(m.id, 1))
-	if v := secretary.Reader(m.id); v.Page != 2 || !v.Presenting.Unsent {
+	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
+	if v := secretary.Reader.View(m.id); v.Page != 2 || !v.Presenting.Unsent {
 		t.Errorf("turned without the server: page %d, %+v", v.Page, v.Presenting)
 	}
 	r.Start()
-	secretary.waitFor("sent", func() bool { return !secretary.Reader(m.id).Presenting.Unsent })
+	secretary.waitFor("sent", func() bool { return !secretary.Reader.View(m.id).Presenting.Unsent })
 }

@@ -22,27 +22,27 @@ import (
 func setupReplacedDocument(t *testing.T) *inkFixture {
 	t.Helper()
 	b := newInkFixture(t)
-	b.secretary.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads schools", 3))
-	b.reader.waitFor("the second version", func() bool { _, all := b.reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 2 })
+	b.secretary.MeetingAdmin.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads schools", 3))
+	b.reader.waitFor("the second version", func() bool { _, all := b.reader.Reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 2 })
 	for page := 1; page <= 3; page++ {
-		b.reader.mustSucceed(b.reader.OpenDocument(b.m.id, b.m.item, b.m.doc, 2, page))
-		b.reader.mustSucceed(b.reader.AddStroke(b.m.id, b.reader.Ink(b.m.id).Target, penStroke(t, 100, 110)))
-		b.reader.mustSucceed(b.reader.ToggleBookmark(b.m.id))
+		b.reader.mustSucceed(b.reader.Reader.OpenDocument(b.m.id, b.m.item, b.m.doc, 2, page))
+		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.m.id, b.reader.Annotations.Ink(b.m.id).Target, penStroke(t, 100, 110)))
+		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.m.id))
 	}
-	b.reader.LeaveReader(b.m.id)
-	b.reader.waitFor("taken", func() bool { return b.reader.Ink(b.m.id).Pending == 0 })
-	b.secretary.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget bridges schools", 4))
-	b.reader.waitFor("the third version", func() bool { _, all := b.reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 3 })
+	b.reader.Reader.LeaveReader(b.m.id)
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.m.id).Pending == 0 })
+	b.secretary.MeetingAdmin.ReplaceFile(b.m.id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget bridges schools", 4))
+	b.reader.waitFor("the third version", func() bool { _, all := b.reader.Reader.Versions(b.m.id, b.m.item, b.m.doc); return len(all) == 3 })
 	return b
 }
 
 // describeAnnotations summarises a user's strokes, bookmarks and unanchored pages for each page of a version.
 func describeAnnotations(d *testDevice, b *inkFixture, version, pages int) (out string) {
 	for page := 1; page <= pages; page++ {
-		d.mustSucceed(d.OpenDocument(b.m.id, b.m.item, b.m.doc, version, page))
-		v := d.Ink(b.m.id)
+		d.mustSucceed(d.Reader.OpenDocument(b.m.id, b.m.item, b.m.doc, version, page))
+		v := d.Annotations.Ink(b.m.id)
 		out += fmt.Sprint(v.PrivateCount() + v.SharedCount())
-		if d.Reader(b.m.id).Bookmarked {
+		if d.Reader.View(b.m.id).Bookmarked {
 			out += "!"
 		}
 		for _, l := range v.Unanchored {
@@ -71,10 +71,10 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 		t.Errorf("on the first version, what came later: %s", got)
 	}
 	var rows, marks string
-	for _, r := range d.MyNotes(id) {
+	for _, r := range d.Annotations.MyNotes(id) {
 		rows += fmt.Sprintf("%d of %d %t;", r.Position.Place.Page, r.Position.Place.Version, r.OnOldVersion)
 	}
-	for _, m := range d.Bookmarks(id) {
+	for _, m := range d.Reader.Bookmarks(id) {
 		marks += fmt.Sprintf("%d of %d %t;", m.Position.Place.Page, m.Position.Place.Version, m.OnOldVersion)
 	}
 	if want := "2 of 3 false;4 of 3 false;2 of 2 true;"; rows != want || marks != want {
@@ -82,18 +82,18 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 	}
 
 	// A re-anchored bookmark is removed from the version it was set on. Erasing creates a different stroke.
-	d.mustSucceed(d.OpenDocument(id, b.m.item, b.m.doc, 3, 4))
-	d.mustSucceed(d.ToggleBookmark(id))
-	v := d.Ink(id)
-	d.mustSucceed(d.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.Page(4)[0]}}))
-	if v = d.Ink(id); v.PrivateCount() != 0 || d.Reader(id).Bookmarked {
-		t.Errorf("%d strokes, marked %t", v.PrivateCount(), d.Reader(id).Bookmarked)
+	d.mustSucceed(d.Reader.OpenDocument(id, b.m.item, b.m.doc, 3, 4))
+	d.mustSucceed(d.Reader.ToggleBookmark(id))
+	v := d.Annotations.Ink(id)
+	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.Page(4)[0]}}))
+	if v = d.Annotations.Ink(id); v.PrivateCount() != 0 || d.Reader.View(id).Bookmarked {
+		t.Errorf("%d strokes, marked %t", v.PrivateCount(), d.Reader.View(id).Bookmarked)
 	}
-	d.mustSucceed(d.UndoInk(id))
-	if v = d.Ink(id); v.PrivateCount() != 1 || v.Private.Page(4)[0].Version != 3 {
+	d.mustSucceed(d.Annotations.UndoInk(id))
+	if v = d.Annotations.Ink(id); v.PrivateCount() != 1 || v.Private.Page(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.Page(4))
 	}
-	d.waitFor("the server agrees", func() bool { return d.Ink(id).Pending == 0 })
+	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).Pending == 0 })
 	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 0" {
 		t.Errorf("on the second version: %s", got)
 	}
@@ -102,11 +102,11 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 func TestReadingPositionIsReanchored(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.m.id
-	d.waitFor("the last page read", func() bool { return d.LastPage(id, b.m.item, b.m.doc) == 4 })
+	d.waitFor("the last page read", func() bool { return d.Reader.LastPage(id, b.m.item, b.m.doc) == 4 })
 	for page, want := range map[int]int{1: 2, 2: 2, 3: 4} {
-		d.mustSucceed(d.OpenDocument(id, b.m.item, b.m.doc, 2, page))
-		d.mustSucceed(d.OpenNewest(id))
-		if at := d.Reader(id).Position.Place; at.Version != 3 || at.Page != want {
+		d.mustSucceed(d.Reader.OpenDocument(id, b.m.item, b.m.doc, 2, page))
+		d.mustSucceed(d.Reader.OpenNewest(id))
+		if at := d.Reader.View(id).Position.Place; at.Version != 3 || at.Page != want {
 			t.Errorf("from page %d to %d of version %d, want %d", page, at.Page, at.Version, want)
 		}
 	}
@@ -116,48 +116,50 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.m.id
 	at := session.DocumentRef{Meeting: id, Item: b.m.item}
-	_, all := d.Versions(id, b.m.item, b.m.doc)
+	_, all := d.Reader.Versions(id, b.m.item, b.m.doc)
 	at.Hash = all[2].Hash
-	d.waitFor("fetched ahead", func() bool { _, ok := d.CurrentLogin().Session.CachedAnchorMap(at, all[1].Hash); return ok })
-	d.Close()
+	d.waitFor("fetched ahead", func() bool { _, ok := d.Device.CurrentLogin().Session.CachedAnchorMap(at, all[1].Hash); return ok })
+	d.Device.Close()
 	b.room.Stop()
 	d = startDevice(t, b.dir)
-	d.OpenMeeting(id)
-	d.waitFor("offline", func() bool { return d.Meeting(id).Status.Link == session.Offline && d.Meeting(id).Exists })
+	d.Device.OpenMeeting(id)
+	d.waitFor("offline", func() bool {
+		return d.Agenda.Meeting(id).Status.ConnState == session.Offline && d.Agenda.Meeting(id).Exists
+	})
 	if got := describeAnnotations(d, b, 3, 4); got != wantOnVersion3 {
 		t.Errorf("without the server: %s", got)
 	}
-	pages, known := d.PageMapping(id, b.m.item, b.m.doc, 2, 3)
+	pages, known := d.Reader.PageMapping(id, b.m.item, b.m.doc, 2, 3)
 	if !known || !slices.Equal(pages, []int{2, 0, 4}) {
 		t.Errorf("pages of the second version are on %v, known %t", pages, known)
 	}
-	if _, known := d.PageMapping(id, b.m.item, b.m.doc, 2, 9); known {
-		t.Error("knows a version that is not there")
+	if _, known := d.Reader.PageMapping(id, b.m.item, b.m.doc, 2, 9); known {
+		t.Error("a missing version is reported as known")
 	}
 }
 
 // Clearing a page must not erase strokes that have the same page number in another version.
-func TestClearingAPageOfANewVersion(t *testing.T) {
+func TestClearInkOnNewVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
 	d, id := b.secretary, b.m.id
-	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads", 2))
-	d.waitFor("the second version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == 2 })
+	d.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" budget roads", 2))
+	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == 2 })
 	for page := 1; page <= 2; page++ {
-		d.mustSucceed(d.PresentPosition(id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 2, Page: page}}))
-		d.BackToPresenter(id)
-		d.waitFor("the page", func() bool { return d.Reader(id).Page == page && d.Reader(id).Position.Place.Version == 2 })
+		d.mustSucceed(d.Reader.PresentPosition(id, agenda.Position{Item: b.m.item, Place: meeting.PageRef{Document: b.m.doc, Version: 2, Page: page}}))
+		d.Reader.BackToPresenter(id)
+		d.waitFor("the page", func() bool { return d.Reader.View(id).Page == page && d.Reader.View(id).Position.Place.Version == 2 })
 		b.selectSharedLayer(t)
-		d.mustSucceed(d.AddStroke(id, d.Ink(id).Target, penStroke(t, 100, 110)))
+		d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 100, 110)))
 	}
-	d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget roads", 3))
-	d.waitFor("the third version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == 3 })
+	d.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+" cover budget roads", 3))
+	d.waitFor("the third version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == 3 })
 	d.waitFor("the third version's ink", func() bool { return describeAnnotations(d, b, 3, 3) == "0 1 1" })
-	d.mustSucceed(d.OpenDocument(id, b.m.item, b.m.doc, 3, 2))
-	if v := d.Ink(id); !v.CanClear || v.OldVersion != 2 {
+	d.mustSucceed(d.Reader.OpenDocument(id, b.m.item, b.m.doc, 3, 2))
+	if v := d.Annotations.Ink(id); !v.CanClear || v.OldVersion != 2 {
 		t.Errorf("can clear %t, old version %d", v.CanClear, v.OldVersion)
 	}
-	d.mustSucceed(d.ClearInk(id))
+	d.mustSucceed(d.Annotations.ClearInk(id))
 	if got := describeAnnotations(d, b, 3, 3); got != "0 0 1" {
 		t.Errorf("cleared page 2: %s", got)
 	}
@@ -169,24 +171,24 @@ func TestVoteSubjectIsReanchored(t *testing.T) {
 	b := newInkFixture(t)
 	d, id := b.secretary, b.m.id
 	replace := func(title string, pages, version int) {
-		d.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+title, pages))
-		d.waitFor("the version", func() bool { _, all := d.Versions(id, b.m.item, b.m.doc); return len(all) == version })
+		d.MeetingAdmin.ReplaceFile(id, b.m.item, b.m.doc, pdf(servertest.TitlePaged+title, pages))
+		d.waitFor("the version", func() bool { _, all := d.Reader.Versions(id, b.m.item, b.m.doc); return len(all) == version })
 	}
 	replace(" budget roads schools", 3, 2)
 	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: b.m.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
-		d.mustSucceed(d.PrepareVote(id, b.m.item, vote, form))
+		d.mustSucceed(d.Votes.PrepareVote(id, b.m.item, vote, form))
 	}
 	replace(" cover budget bridges schools", 4, 3)
 	about := func(vote meeting.VoteID) string {
 		at := agenda.VoteRef{Meeting: id, Item: b.m.item, Vote: vote}
-		v, _ := d.Ballot(at)
-		f, _ := d.VoteForm(at)
+		v, _ := d.Votes.Ballot(at)
+		f, _ := d.Votes.VoteForm(at)
 		return fmt.Sprintf("%d of %d, form %d", v.Subject.Place.Page, v.Subject.Place.Version, f.Page)
 	}
 	d.waitFor("where the places are", func() bool { return about("budget") == "2 of 3, form 2" })
 	if whole, roads := about("whole"), about("roads"); whole != "0 of 0, form 0" || roads != "2 of 2, form 0" {
-		t.Errorf("about the whole: %s; about what is gone: %s", whole, roads)
+		t.Errorf("subject is the whole document: %s; subject was removed: %s", whole, roads)
 	}
 }

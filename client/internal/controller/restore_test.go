@@ -20,9 +20,9 @@ import (
 // signInAgain waits for the sign-out that follows a restore, and signs in.
 func (d *testDevice) signInAgain(who meeting.PersonID, shared bool) {
 	d.t.Helper()
-	d.waitFor("signed out", func() bool { return d.Stage() == device.StageSignIn && len(d.SignIn().People) > 0 })
-	d.SignInAs(who, servertest.PIN, shared)
-	d.waitFor("inside", func() bool { return d.Stage() == device.StageSignedIn })
+	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
+	d.Device.SignInAs(who, servertest.PIN, shared)
+	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 }
 
 // A restore ends all sign-ins. A note that only the lost server had, and one that was
@@ -35,17 +35,17 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			secretary.signIn(room, servertest.Secretary, false)
 			m := openTestMeeting(secretary, 3)
 			d.signIn(room, servertest.Delegate, shared)
-			d.OpenMeeting(m.id)
-			d.waitFor("the meeting", func() bool { return len(d.Meeting(m.id).Items) == 1 && d.SessionView().NotesLoaded[m.id] })
+			d.Device.OpenMeeting(m.id)
+			d.waitFor("the meeting", func() bool { return len(d.Agenda.Meeting(m.id).Items) == 1 && d.Device.SessionView().NotesLoaded[m.id] })
 			to := annotations.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			file := room.Backup()
-			d.mustSucceed(d.AddStroke(m.id, to, penStroke(t, 50, 50)))
-			d.waitFor("sent", func() bool { return d.Meetings().Status.Pending == 0 })
+			d.mustSucceed(d.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
+			d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.Pending == 0 })
 			room.Stop()
-			d.mustSucceed(d.AddStroke(m.id, to, penStroke(t, 90, 90)))
+			d.mustSucceed(d.Annotations.AddStroke(m.id, to, penStroke(t, 90, 90)))
 			room.RestoreBackup(file)
 			d.signInAgain(servertest.Delegate, shared)
-			d.OpenMeeting(m.id)
+			d.Device.OpenMeeting(m.id)
 			d.waitFor("both notes on the server", func() bool {
 				held, err := room.Services().Notes.Notes(t.Context(), servertest.Delegate, m.id)
 				return err == nil && held.Layer(to.Sheet).Len() == 2
@@ -61,25 +61,25 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 	id, sheet := b.m.id, meeting.LayerID{Item: b.m.item, Document: b.m.doc}
 	to := annotations.InkTarget{Sheet: sheet, Page: 1, Version: 1}
 	written := func(d *testDevice) (out int) {
-		v := d.SessionView()
+		v := d.Device.SessionView()
 		return v.Notes[id].Layer(sheet).Len()
 	}
-	sent := func(d *testDevice) { d.waitFor("sent", func() bool { return d.Meetings().Status.Pending == 0 }) }
+	sent := func(d *testDevice) { d.waitFor("sent", func() bool { return d.Agenda.Meetings().Status.Pending == 0 }) }
 	early, late := penStroke(t, 50, 50), []ink.Stroke{penStroke(t, 90, 90), penStroke(t, 90, 190)}
-	b.reader.mustSucceed(b.reader.AddStroke(id, to, early))
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, early))
 	sent(b.reader)
 	file := b.room.Backup()
 	for _, s := range late {
-		b.reader.mustSucceed(b.reader.AddStroke(id, to, s))
+		b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, s))
 	}
 	sent(b.reader)
-	b.reader.Close() // its cache has the newer state
+	b.reader.Device.Close() // its cache has the newer state
 	b.room.RestoreBackup(file)
 	b.reader = startDevice(t, b.dir)
 	b.reader.signInAgain(servertest.Delegate, false)
-	b.reader.OpenMeeting(id)
+	b.reader.Device.OpenMeeting(id)
 	b.reader.waitFor("live", func() bool {
-		v := b.reader.SessionView()
+		v := b.reader.Device.SessionView()
 		return v.ConnState == session.Live && v.Pending == 0 && v.NotesLoaded[id] && v.RestoreReport.Notes == len(late)
 	})
 	if n := written(b.reader); n != 3 {
@@ -92,31 +92,31 @@ func TestOwnNotesSurviveARestoredServer(t *testing.T) {
 }
 
 // A move to another machine loses nothing, so a device that was off must not bring back erased strokes.
-func TestWhatWasErasedStaysErasedInANewEpoch(t *testing.T) {
+func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, dir := b.m.id, t.TempDir()
 	to := annotations.InkTarget{Sheet: meeting.LayerID{Item: b.m.item, Document: b.m.doc}, Page: 1, Version: 1}
 	gone, stays := penStroke(t, 50, 50), penStroke(t, 90, 90)
-	b.reader.mustSucceed(b.reader.AddStroke(id, to, gone))
-	b.reader.mustSucceed(b.reader.AddStroke(id, to, stays))
-	count := func(d *testDevice) int { return d.SessionView().Notes[id].Layer(to.Sheet).Len() }
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, gone))
+	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, stays))
+	count := func(d *testDevice) int { return d.Device.SessionView().Notes[id].Layer(to.Sheet).Len() }
 	second := startDevice(t, dir)
 	second.signIn(b.room, servertest.Delegate, false)
-	second.OpenMeeting(id)
-	second.waitFor("both strokes", func() bool { return count(second) == 2 && second.SessionView().NotesLoaded[id] })
-	second.Close()
+	second.Device.OpenMeeting(id)
+	second.waitFor("both strokes", func() bool { return count(second) == 2 && second.Device.SessionView().NotesLoaded[id] })
+	second.Device.Close()
 
-	b.reader.mustSucceed(b.reader.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: gone}}))
-	b.reader.waitFor("erased", func() bool { return b.reader.Meetings().Status.Pending == 0 })
+	b.reader.mustSucceed(b.reader.Annotations.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: gone}}))
+	b.reader.waitFor("erased", func() bool { return b.reader.Agenda.Meetings().Status.Pending == 0 })
 	b.room.RestoreBackup(b.room.Backup())
 	second = startDevice(t, dir)
 	second.signInAgain(servertest.Delegate, false)
-	second.OpenMeeting(id)
+	second.Device.OpenMeeting(id)
 	second.waitFor("live", func() bool {
-		return second.SessionView().ConnState == session.Live && count(second) == 1 && second.SessionView().Pending == 0
+		return second.Device.SessionView().ConnState == session.Live && count(second) == 1 && second.Device.SessionView().Pending == 0
 	})
-	if n := second.SessionView().RestoreReport.Notes; n != 0 {
-		t.Errorf("%d notes were brought back", n)
+	if n := second.Device.SessionView().RestoreReport.Notes; n != 0 {
+		t.Errorf("%d notes were resent", n)
 	}
 }
 
@@ -126,33 +126,33 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	secretary := startDevice(t, dir)
 	secretary.signIn(room, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
-	secretary.OpenMeeting(m.id)
+	secretary.Device.OpenMeeting(m.id)
 	file := room.Backup()
-	_, code := secretary.AddItem(m.id, admin.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
-	secretary.mustSucceed(code)
-	_, code = secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
-	secretary.mustSucceed(code)
+	_, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Đề án chuyển đổi số", Kind: meeting.ItemReport}, "")
+	secretary.mustSucceed(err)
+	_, err = secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
+	secretary.mustSucceed(err)
 	secretary.waitFor("all of it", func() bool {
-		v := secretary.Meetings()
-		return v.Status.Pending == 0 && len(v.Running)+len(v.Coming)+len(v.Past) == 2 && len(secretary.Meeting(m.id).Items) == 2
+		v := secretary.Agenda.Meetings()
+		return v.Status.Pending == 0 && len(v.Running)+len(v.Coming)+len(v.Past) == 2 && len(secretary.Agenda.Meeting(m.id).Items) == 2
 	})
 	room.RestoreBackup(file)
 	secretary.signInAgain(servertest.Secretary, false)
 	const lacks = "Phiên họp đột xuất; Đề án chuyển đổi số"
 	told := func() bool {
-		all := strings.Split(secretary.Meetings().Status.Lacks, "; ")
+		all := strings.Split(secretary.Agenda.Meetings().Status.LostTitles, "; ")
 		slices.Sort(all)
 		return strings.Join(all, "; ") == lacks
 	}
 	secretary.waitFor("what is missing", told)
-	secretary.Close()
+	secretary.Device.Close()
 	secretary = startDevice(t, dir)
 	secretary.waitFor("the same again", told)
-	secretary.DismissRestoreReport()
-	secretary.Close()
+	secretary.Agenda.DismissRestoreReport()
+	secretary.Device.Close()
 	secretary = startDevice(t, dir)
-	secretary.waitFor("live", func() bool { return secretary.Meetings().Status.Link == session.Live })
-	if s := secretary.Meetings().Status; s.Lacks != "" || s.Restored != 0 {
+	secretary.waitFor("live", func() bool { return secretary.Agenda.Meetings().Status.ConnState == session.Live })
+	if s := secretary.Agenda.Meetings().Status; s.LostTitles != "" || s.ResentNotes != 0 {
 		t.Errorf("told again: %+v", s)
 	}
 }
@@ -165,20 +165,22 @@ func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 			b := newInkFixtureIn(t, room)
 			file := room.Backup()
 			m := openTestMeeting(b.secretary, 3)
-			b.reader.OpenMeeting(m.id)
-			b.reader.waitFor("the meeting", func() bool { return b.reader.Meeting(m.id).Exists && len(b.reader.Meeting(m.id).Items) == 1 })
+			b.reader.Device.OpenMeeting(m.id)
+			b.reader.waitFor("the meeting", func() bool {
+				return b.reader.Agenda.Meeting(m.id).Exists && len(b.reader.Agenda.Meeting(m.id).Items) == 1
+			})
 			to := annotations.InkTarget{Sheet: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
-			b.reader.mustSucceed(b.reader.AddStroke(m.id, to, penStroke(t, 50, 50)))
-			b.reader.waitFor("sent", func() bool { return b.reader.Meetings().Status.Pending == 0 })
+			b.reader.mustSucceed(b.reader.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
+			b.reader.waitFor("sent", func() bool { return b.reader.Agenda.Meetings().Status.Pending == 0 })
 			if away {
-				b.reader.Close()
+				b.reader.Device.Close()
 			}
 			room.RestoreBackup(file)
 			if away {
 				b.reader = startDevice(t, b.dir)
 			}
 			b.reader.signInAgain(servertest.Delegate, false)
-			b.reader.waitFor("told", func() bool { return b.reader.Meetings().Status.Lacks == "Phiên họp tháng 11" })
+			b.reader.waitFor("told", func() bool { return b.reader.Agenda.Meetings().Status.LostTitles == "Phiên họp tháng 11" })
 		})
 	}
 }

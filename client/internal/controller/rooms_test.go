@@ -4,18 +4,20 @@ package controller
 
 import (
 	"testing"
+
+	"phonghop/client/internal/core/device"
 )
 
 func TestInvalidAddressIsRejectedImmediately(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	for _, text := range []string{"abc xyz", "phòng họp A", "", "http://?"} {
-		if code := d.EnterAddress(text); code != "address" {
-			t.Errorf("%q: %q", text, code)
+		if err := d.Device.EnterAddress(text); device.ErrorCode(err) != "address" {
+			t.Errorf("%q: %q", text, err)
 		}
 	}
 	for _, text := range []string{" 127.0.0.1:1 ", "127. 0. 0. 1:1"} {
-		if code := d.EnterAddress(text); code != "" {
-			t.Errorf("%q: %q", text, code)
+		if err := d.Device.EnterAddress(text); err != nil {
+			t.Errorf("%q: %q", text, err)
 		}
 	}
 }

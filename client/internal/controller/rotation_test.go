@@ -13,24 +13,24 @@ func TestDocumentRotation(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	for range 5 {
-		d.RotateDocument("a")
+		d.Reader.RotateDocument("a")
 	}
-	d.RotateDocument("b")
+	d.Reader.RotateDocument("b")
 	for range 4 {
-		d.RotateDocument("c")
+		d.Reader.RotateDocument("c")
 	}
-	d.RotateDocument("")
-	d.Close()
+	d.Reader.RotateDocument("")
+	d.Device.Close()
 	d = startDevice(t, dir)
-	if a, b, c := d.DocumentRotation("a"), d.DocumentRotation("b"), d.DocumentRotation("c"); a != 1 || b != 1 || c != 0 {
+	if a, b, c := d.Reader.DocumentRotation("a"), d.Reader.DocumentRotation("b"), d.Reader.DocumentRotation("c"); a != 1 || b != 1 || c != 0 {
 		t.Errorf("turned %d %d %d", a, b, c)
 	}
 	for n := range 1500 {
-		d.RotateDocument(fmt.Sprint(n))
+		d.Reader.RotateDocument(fmt.Sprint(n))
 	}
 	kept := 0
 	for n := range 1500 {
-		kept += min(d.DocumentRotation(fmt.Sprint(n)), 1)
+		kept += min(d.Reader.DocumentRotation(fmt.Sprint(n)), 1)
 	}
 	if kept == 0 || kept > 500 {
 		t.Errorf("%d are kept", kept)
@@ -38,11 +38,11 @@ func TestDocumentRotation(t *testing.T) {
 	for _, kept := range []string{"{", "null", `{"a":-3}`, `{"a":9}`} {
 		dir := t.TempDir()
 		d := startDevice(t, dir)
-		if err := d.DeviceCache().Save("turns", []byte(kept)); err != nil {
+		if err := d.Device.DeviceCache().Save("turns", []byte(kept)); err != nil {
 			t.Fatal(err)
 		}
-		d.Close()
-		if got := startDevice(t, dir).DocumentRotation("a"); got < 0 || got > 3 {
+		d.Device.Close()
+		if got := startDevice(t, dir).Reader.DocumentRotation("a"); got < 0 || got > 3 {
 			t.Errorf("%s: turned %d", kept, got)
 		}
 	}

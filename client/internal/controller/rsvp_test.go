@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/server/servertest"
@@ -14,7 +15,7 @@ import (
 )
 
 func upcomingRow(d *testDevice, id string) (out agenda.MeetingRow) {
-	for _, m := range d.Meetings().Coming {
+	for _, m := range d.Agenda.Meetings().Coming {
 		if m.ID == id {
 			out = m
 		}
@@ -25,14 +26,14 @@ func upcomingRow(d *testDevice, id string) (out agenda.MeetingRow) {
 // publishFutureMeeting has the secretary publish a meeting that starts in a few days.
 func publishFutureMeeting(d *testDevice) string {
 	d.t.Helper()
-	id, code := d.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
-	d.mustSucceed(code)
-	_, code = d.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
-	d.mustSucceed(code)
-	d.mustSucceed(d.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
-	d.mustSucceed(d.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))
-	d.mustSucceed(d.Publish(id))
-	d.waitFor("sent", func() bool { return d.MeetingEditor(id).Status.Pending == 0 })
+	id, err := d.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: time.Now().Add(5 * 24 * time.Hour)})
+	d.mustSucceed(err)
+	_, err = d.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	d.mustSucceed(err)
+	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
+	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))
+	d.mustSucceed(d.Chair.Publish(id))
+	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditor(id).Status.Pending == 0 })
 	return id
 }
 
@@ -43,40 +44,43 @@ func TestInvitationIsAnsweredFromTheListAndCounted(t *testing.T) {
 	id := publishFutureMeeting(secretary)
 	guest.signIn(r, servertest.Delegate, false)
 	guest.waitFor("the invitation", func() bool { return upcomingRow(guest, id).Invitation.NeedsAnswer() })
-	secretary.mustSucceed(secretary.RemindInvited(id))
+	secretary.mustSucceed(secretary.MeetingAdmin.RemindInvited(id))
 	guest.waitFor("the reminder", func() bool { return upcomingRow(guest, id).Invitation.Reminded })
-	guest.mustSucceed(guest.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
-	if got := guest.Meeting(id).Invitation; got.Answer.Reply != meeting.StandsIn || got.Reminded {
-		t.Errorf("one's own answer does not show at once: %+v", got)
+	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
+	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.StandsIn || got.Reminded {
+		t.Errorf("the user's own answer is not shown immediately: %+v", got)
 	}
-	secretary.waitFor("the answer", func() bool { return secretary.MeetingEditor(id).Answers.StandIns == 1 })
-	if v := secretary.MeetingEditor(id).Answers; v.Unanswered != 1 || v.Total() != 2 || !v.CanRecord || v.Rows[1].RecordedBy != "" && v.Rows[0].RecordedBy != "" {
+	secretary.waitFor("the answer", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Answers.StandIns == 1 })
+	if v := secretary.MeetingAdmin.MeetingEditor(id).Answers; v.Unanswered != 1 || v.Total() != 2 || !v.CanRecord || v.Rows[1].RecordedBy != "" && v.Rows[0].RecordedBy != "" {
 		t.Errorf("answers: %+v", v)
 	}
-	if code := guest.RemindInvited(id); code != string(meeting.NotAllowed) {
-		t.Errorf("a delegate reminds: %q", code)
+	if err := guest.MeetingAdmin.RemindInvited(id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+		t.Errorf("a delegate reminds: %q", err)
 	}
-	secretary.mustSucceed(secretary.AnswerInvitation(id, meeting.GiveRSVP{Person: servertest.Chair, Reply: meeting.Coming}))
-	secretary.waitFor("noted down", func() bool { v := secretary.MeetingEditor(id).Answers; return v.Coming == 1 && v.Unanswered == 0 })
+	secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: servertest.Chair, Reply: meeting.Coming}))
+	secretary.waitFor("noted down", func() bool {
+		v := secretary.MeetingAdmin.MeetingEditor(id).Answers
+		return v.Coming == 1 && v.Unanswered == 0
+	})
 
 	// Create the stand-in's account, add it to the meeting and sign in.
-	codes := make(chan string, 1)
+	errs := make(chan error, 1)
 	p := person("Phạm Thị Chi")
-	p.ID = secretary.AddPerson(p, servertest.PIN, roster.Contact{}, func(code string) { codes <- code })
-	secretary.mustSucceed(<-codes)
-	secretary.mustSucceed(secretary.AddStandIn(id, servertest.Delegate, p))
+	p.ID = secretary.RoomAdmin.AddPerson(p, servertest.PIN, roster.Contact{}, func(err error) { errs <- err })
+	secretary.mustSucceed(<-errs)
+	secretary.mustSucceed(secretary.MeetingAdmin.AddStandIn(id, servertest.Delegate, p))
 	secretary.waitFor("the stand-in", func() bool {
-		for _, row := range secretary.MeetingEditor(id).Answers.Rows {
+		for _, row := range secretary.MeetingAdmin.MeetingEditor(id).Answers.Rows {
 			if row.ID == servertest.Delegate {
-				return row.StandIn == "Phạm Thị Chi" && secretary.MeetingEditor(id).Status.Pending == 0
+				return row.StandIn == "Phạm Thị Chi" && secretary.MeetingAdmin.MeetingEditor(id).Status.Pending == 0
 			}
 		}
 		return false
 	})
 	sub := startDevice(t, t.TempDir())
 	sub.signIn(r, p.ID, false)
-	sub.waitFor("the meeting", func() bool { return len(sub.Meeting(id).Items) == 1 })
-	if v := sub.Meeting(id); v.Invitation.Asks || v.Me.StandInFor != servertest.Delegate || !v.Items[0].Readable {
+	sub.waitFor("the meeting", func() bool { return len(sub.Agenda.Meeting(id).Items) == 1 })
+	if v := sub.Agenda.Meeting(id); v.Invitation.CanAnswer || v.Me.StandInFor != servertest.Delegate || !v.Items[0].Readable {
 		t.Errorf("the stand-in sees %+v", v)
 	}
 }

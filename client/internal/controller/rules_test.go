@@ -15,27 +15,30 @@ func TestCustomRuleAppliesToVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	rule := roster.Rule{Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
 		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieLost, StandIns: true}
-	answered := make(chan string, 1)
-	h.secretary.SetRule(rule, func(code string) { answered <- code })
+	answered := make(chan error, 1)
+	h.secretary.RoomAdmin.SetRule(rule, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
-	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.Rules().Custom) == 1 })
-	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.Rules().Custom) == 1 })
-	own := h.secretary.Rules().Custom[0].Rule
-	if !h.secretary.Rules().CanEdit || h.member.Rules().CanEdit || own.Version != 1 {
-		t.Errorf("%+v", h.secretary.Rules())
+	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.RoomAdmin.Rules().Custom) == 1 })
+	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.RoomAdmin.Rules().Custom) == 1 })
+	own := h.secretary.RoomAdmin.Rules().Custom[0].Rule
+	if !h.secretary.RoomAdmin.Rules().CanEdit || h.member.RoomAdmin.Rules().CanEdit || own.Version != 1 {
+		t.Errorf("%+v", h.secretary.RoomAdmin.Rules())
 	}
-	f, _ := h.secretary.VoteForm(h.at)
+	f, _ := h.secretary.Votes.VoteForm(h.at)
 	f.Rule = own.ID
-	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
-	h.secretary.RemoveRule(own.ID, func(code string) { answered <- code })
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
+	h.secretary.RoomAdmin.RemoveRule(own.ID, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
-	h.secretary.waitFor("the rule is gone", func() bool { return len(h.secretary.Rules().Custom) == 0 })
-	h.secretary.waitFor("the vote keeps it", func() bool { f, _ := h.secretary.VoteForm(h.at); return f.Rule == own.ID && f.Frozen.Version == 1 })
-	f, _ = h.secretary.VoteForm(h.at)
+	h.secretary.waitFor("the rule is gone", func() bool { return len(h.secretary.RoomAdmin.Rules().Custom) == 0 })
+	h.secretary.waitFor("the vote keeps it", func() bool {
+		f, _ := h.secretary.Votes.VoteForm(h.at)
+		return f.Rule == own.ID && f.Frozen.Version == 1
+	})
+	f, _ = h.secretary.Votes.VoteForm(h.at)
 	f.Question = "Thông qua nội dung?"
-	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.at.Item, h.at.Vote, f))
 	h.member.waitFor("also when it is changed", func() bool {
-		v, _ := h.member.SessionView().Meetings[h.id].Contents[h.at.Item].FindVote(h.at.Vote)
+		v, _ := h.member.Device.SessionView().Meetings[h.id].Contents[h.at.Item].FindVote(h.at.Vote)
 		return v.Plan.Question == f.Question && v.Plan.Poll.Rule.Confirmed && v.Plan.Poll.Rule.Set == string(own.ID)
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
@@ -19,15 +20,15 @@ import (
 // searchAndWait runs a search and returns the final results.
 func (d *testDevice) searchAndWait(id string, in reader.SearchScope, typed string) reader.SearchView {
 	d.t.Helper()
-	d.mustSucceed(d.Search(id, in, typed))
-	d.waitFor("the search for "+typed, func() bool { return !d.SearchResults(id).Busy })
-	return d.SearchResults(id)
+	d.mustSucceed(d.Reader.Search(id, in, typed))
+	d.waitFor("the search for "+typed, func() bool { return !d.Reader.SearchResults(id).Busy })
+	return d.Reader.SearchResults(id)
 }
 
 // cachedTextPages counts a document's pages whose text is cached.
 func (d *testDevice) cachedTextPages(m testMeeting, row agenda.DocumentRow) (n int) {
 	for page := 1; page <= row.Pages; page++ {
-		if _, ok := d.CurrentLogin().Session.CachedText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
+		if _, ok := d.Device.CurrentLogin().Session.CachedText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
 			n++
 		}
 	}
@@ -36,15 +37,15 @@ func (d *testDevice) cachedTextPages(m testMeeting, row agenda.DocumentRow) (n i
 
 func attach(d *testDevice, m testMeeting, title string, pages int) {
 	d.t.Helper()
-	before := len(d.Meeting(m.id).Items[0].Documents)
-	d.AttachFile(m.id, m.item, pdf(title, pages))
+	before := len(d.Agenda.Meeting(m.id).Items[0].Documents)
+	d.MeetingAdmin.AttachFile(m.id, m.item, pdf(title, pages))
 	d.waitFor(title, func() bool {
-		return len(d.Meeting(m.id).Items[0].Documents) == before+1 && d.Meeting(m.id).Status.Pending == 0
+		return len(d.Agenda.Meeting(m.id).Items[0].Documents) == before+1 && d.Agenda.Meeting(m.id).Status.Pending == 0
 	})
 }
 
 // Online and offline search must give the same results.
-func TestSearchWithAndWithoutTheServer(t *testing.T) {
+func TestSearchOnlineAndOffline(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
@@ -54,9 +55,9 @@ func TestSearchWithAndWithoutTheServer(t *testing.T) {
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	rows := func() []agenda.DocumentRow { return d.Meeting(m.id).Items[0].Documents }
-	d.waitFor("the documents", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 3 })
+	d.Device.OpenMeeting(m.id)
+	rows := func() []agenda.DocumentRow { return d.Agenda.Meeting(m.id).Items[0].Documents }
+	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 3 })
 	for _, row := range rows() {
 		d.waitFor("the texts of "+row.Title, func() bool { return d.cachedTextPages(m, row) == row.Pages })
 	}
@@ -82,11 +83,11 @@ func TestSearchWithAndWithoutTheServer(t *testing.T) {
 	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].Whole || v.Unsearchable[0].Title != servertest.TitleScan {
 		t.Errorf("scans: %+v", v.Unsearchable)
 	}
-	d.Close()
+	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
-	d.OpenMeeting(m.id)
-	d.waitFor("offline", func() bool { return d.Meeting(m.id).Status.Link == session.Offline })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
 	for _, a := range all {
 		v, want := d.searchAndWait(m.id, a.in, a.typed), online[a]
 		if !v.Offline || v.UncachedPages != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.Unsearchable, want.Unsearchable) {
@@ -101,22 +102,22 @@ func TestSearchRespectsAccess(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	// The server extracts text in the background, page by page.
 	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").Total == 3 })
-	secretary.mustSucceed(secretary.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
-	d.waitFor("hits that are not for him any more go", func() bool { return d.SearchResults(m.id).Total == 0 })
+	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair}, false))
+	d.waitFor("hits that are not for him any more go", func() bool { return d.Reader.SearchResults(m.id).Total == 0 })
 	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.Code != protocol.CodeNotFound {
-		t.Errorf("in an item that is not for him: %+v", v)
+		t.Errorf("in an item that the user may not see: %+v", v)
 	}
 	for _, bad := range []string{"…", "\xff", strings.Repeat("a", 201)} {
-		if code := d.Search(m.id, reader.SearchScope{}, bad); code != protocol.CodeInvalid || d.SearchResults(m.id).Phrase != "" {
-			t.Errorf("%.10q: %q, %+v", bad, code, d.SearchResults(m.id))
+		if err := d.Reader.Search(m.id, reader.SearchScope{}, bad); device.ErrorCode(err) != protocol.CodeInvalid || d.Reader.SearchResults(m.id).Phrase != "" {
+			t.Errorf("%.10q: %q, %+v", bad, err, d.Reader.SearchResults(m.id))
 		}
 	}
-	if code := d.Search(m.id, reader.SearchScope{}, "  "); code != "" || d.SearchResults(m.id).Busy {
-		t.Errorf("nothing: %q", code)
+	if err := d.Reader.Search(m.id, reader.SearchScope{}, "  "); err != nil || d.Reader.SearchResults(m.id).Busy {
+		t.Errorf("nothing: %q", err)
 	}
 }
 
@@ -132,10 +133,10 @@ func TestSearchIsBounded(t *testing.T) {
 	})
 	// A replaced search must not leak results into the next one.
 	for i := range 20 {
-		secretary.mustSucceed(secretary.Search(m.id, reader.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
+		secretary.mustSucceed(secretary.Reader.Search(m.id, reader.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
 	}
 	secretary.waitFor("the last search", func() bool {
-		v := secretary.SearchResults(m.id)
+		v := secretary.Reader.SearchResults(m.id)
 		return !v.Busy && v.Phrase == "bao cao 20" && v.Total == 1
 	})
 }

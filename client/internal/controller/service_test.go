@@ -20,38 +20,40 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	office.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(office, 2)
 	delegate.signIn(r, servertest.Delegate, false)
-	delegate.OpenMeeting(m.id)
-	delegate.waitFor("an item to speak on", func() bool { return delegate.Floor(m.id).CanAsk && delegate.AssistanceRequests(m.id).CanRequest })
-	office.mustSucceed(office.GiveFloor(m.id, servertest.Delegate, false))
-	delegate.waitFor("the floor", func() bool { return delegate.Floor(m.id).IsSpeaking })
-	office.waitFor("the speaker", func() bool { return office.NotesTaken(m.id, "", 9).Speaker != "" })
-	speaker := office.NotesTaken(m.id, "", 9).Speaker
+	delegate.Device.OpenMeeting(m.id)
+	delegate.waitFor("an item to speak on", func() bool {
+		return delegate.Speakers.Floor(m.id).CanAsk && delegate.Requests.AssistanceRequests(m.id).CanRequest
+	})
+	office.mustSucceed(office.Speakers.GiveFloor(m.id, servertest.Delegate, false))
+	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
+	office.waitFor("the speaker", func() bool { return office.Minutes.NotesTaken(m.id, "", 9).Speaker != "" })
+	speaker := office.Minutes.NotesTaken(m.id, "", 9).Speaker
 
 	r.Stop()
-	office.waitFor("offline", func() bool { return office.Meeting(m.id).Status.Link == session.Offline })
-	delegate.waitFor("offline", func() bool { return delegate.Meeting(m.id).Status.Link == session.Offline })
-	office.mustSucceed(office.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
-	office.mustSucceed(office.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
-	delegate.mustSucceed(delegate.RequestAssistance(m.id, secretariat.Question, "Phụ lục 3 ở đâu?"))
-	if rows := office.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
+	office.waitFor("offline", func() bool { return office.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
+	office.mustSucceed(office.Minutes.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
+	office.mustSucceed(office.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
+	delegate.mustSucceed(delegate.Requests.RequestAssistance(m.id, secretariat.Question, "Phụ lục 3 ở đâu?"))
+	if rows := office.Minutes.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
-	office.waitFor("the call", func() bool { return len(office.AssistanceRequests(m.id).Waiting) == 1 })
-	call := office.AssistanceRequests(m.id).Waiting[0]
-	office.mustSucceed(office.SetRequestState(m.id, call.ID, secretariat.Seen))
+	office.waitFor("the call", func() bool { return len(office.Requests.AssistanceRequests(m.id).Waiting) == 1 })
+	call := office.Requests.AssistanceRequests(m.id).Waiting[0]
+	office.mustSucceed(office.Requests.SetRequestState(m.id, call.ID, secretariat.Seen))
 	delegate.waitFor("that it was seen", func() bool {
-		mine := delegate.AssistanceRequests(m.id).Mine
+		mine := delegate.Requests.AssistanceRequests(m.id).Mine
 		return len(mine) == 1 && mine[0].State == secretariat.Seen
 	})
-	office.mustSucceed(office.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
-	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Announcements(m.id)) == 1 })
-	office.waitFor("the note on the server", func() bool { return office.Meeting(m.id).Status.Pending == 0 })
-	if rows := office.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
+	office.mustSucceed(office.Requests.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
+	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
+	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.Pending == 0 })
+	if rows := office.Minutes.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
 		t.Errorf("on the server: %+v", rows)
 	}
 	approveAndClose(office, delegate, m)
-	if v := delegate.NotesTaken(m.id, "", 9); v.CanTake || len(v.Rows) != 0 {
+	if v := delegate.Minutes.NotesTaken(m.id, "", 9); v.CanTake || len(v.Rows) != 0 {
 		t.Errorf("a delegate reads %+v", v)
 	}
 	if len(office.noticeCodes)+len(delegate.noticeCodes) != 0 {
@@ -63,16 +65,16 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 // each step.
 func approveAndClose(office, delegate *testDevice, m testMeeting) {
 	office.t.Helper()
-	row := func() agenda.ItemRow { return delegate.Conclusion(m.id, m.item).Item }
+	row := func() agenda.ItemRow { return delegate.Conclusions.Conclusion(m.id, m.item).Item }
 	delegate.waitFor("the conclusion", func() bool { return row().Conclusion.Text == "Thống nhất phương án 1" })
-	office.mustSucceed(office.ApproveConclusion(m.id, m.item, 1))
+	office.mustSucceed(office.Conclusions.ApproveConclusion(m.id, m.item, 1))
 	delegate.waitFor("the approval", func() bool { return !row().Conclusion.Approved.IsZero() })
-	office.mustSucceed(office.CloseMeeting(m.id))
+	office.mustSucceed(office.Chair.CloseMeeting(m.id))
 	office.waitFor("the close", func() bool {
-		return office.Meeting(m.id).Phase == meeting.Closed && office.Meeting(m.id).Status.Pending == 0
+		return office.Agenda.Meeting(m.id).Phase == meeting.Closed && office.Agenda.Meeting(m.id).Status.Pending == 0
 	})
-	office.AttachFile(m.id, m.item, pdf("Thông báo kết luận", 1))
+	office.MeetingAdmin.AttachFile(m.id, m.item, pdf("Thông báo kết luận", 1))
 	delegate.waitFor("the paper", func() bool { return len(row().Documents) == 2 && row().Documents[1].AddedAfterClose })
-	office.mustSucceed(office.RecordConclusion(m.id, m.item, "Thống nhất phương án 2"))
+	office.mustSucceed(office.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 2"))
 	delegate.waitFor("the correction", func() bool { return row().Conclusion.Correction && row().Conclusion.Number == 2 })
 }

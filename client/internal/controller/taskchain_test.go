@@ -37,7 +37,7 @@ func (c *taskScenario) advanceToMorning(day int) func(who string) string {
 func (c *taskScenario) assertEmail(letter, want string) {
 	c.Helper()
 	if !strings.Contains(letter, want) || want == "" && letter != "" {
-		c.Errorf("the letter is %q, want %q in it", letter, want)
+		c.Errorf("the text is %q, want it to contain %q", letter, want)
 	}
 }
 
@@ -75,72 +75,74 @@ func TestTaskLifecycle(t *testing.T) {
 func (c *taskScenario) conclude() {
 	c.Helper()
 	m := openTestMeeting(c.secretary, 1)
-	c.secretary.mustSucceed(c.secretary.RecordConclusion(m.id, m.item, "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản."))
-	all := c.secretary.SuggestConclusionTasks(m.id, m.item)
+	c.secretary.mustSucceed(c.secretary.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản."))
+	all := c.secretary.Tasks.SuggestConclusionTasks(m.id, m.item)
 	if len(all) != 2 || all[0].Assignee != servertest.Delegate || all[0].Due != "2040-02-08" || all[0].Assigner != servertest.Chair {
 		c.Fatalf("the conclusion gives %+v", all)
 	}
 	for i := range all {
-		id, code := c.secretary.AssignTask(all[i])
-		c.secretary.mustSucceed(code)
+		id, err := c.secretary.Tasks.AssignTask(all[i])
+		c.secretary.mustSucceed(err)
 		if i == 0 {
 			c.id = id
 		}
 	}
-	c.d.waitFor("it is there", func() bool { return len(c.d.Tasks().Mine) == 1 })
+	c.d.waitFor("it is there", func() bool { return len(c.d.Tasks.Board().Mine) == 1 })
 }
 
 // acceptAndReport accepts the task offline, reports with a file and gets an extension.
 func (c *taskScenario) acceptAndReport() {
 	c.Helper()
 	c.room.Stop()
-	c.d.waitFor("offline", func() bool { return c.d.Meetings().Status.Link == session.Offline })
-	c.d.mustSucceed(c.d.AcceptTask(c.id))
+	c.d.waitFor("offline", func() bool { return c.d.Agenda.Meetings().Status.ConnState == session.Offline })
+	c.d.mustSucceed(c.d.Tasks.AcceptTask(c.id))
 	c.room.Start()
-	c.d.waitFor("accepted", func() bool { row, _ := c.d.Task(c.id); return row.State == task.Accepted && !row.Unsent })
+	c.d.waitFor("accepted", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.State == task.Accepted && !row.Unsent })
 
-	c.d.AttachToStep("report", pdf("Tiến độ", 2))
-	_, code := c.d.SendStep("report", func(files []task.File) string { return c.d.ReportOnTask(c.id, "Đã họp với các sở", files...) })
-	c.d.mustSucceed(code)
-	c.secretary.waitFor("it is reported, with the file", func() bool { all := c.secretary.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })
-	c.d.mustSucceed(c.d.SetTaskDue(c.id, "2040-02-15", "Chờ số liệu của các xã"))
-	c.secretary.waitFor("it is wished", func() bool { row, _ := c.secretary.Task(c.id); return row.Extension.Due == "2040-02-15" })
-	c.secretary.mustSucceed(c.secretary.SetTaskDue(c.id, "2040-02-15", ""))
-	c.d.waitFor("it is granted", func() bool { row, _ := c.d.Task(c.id); return row.Due == "2040-02-15" && row.Extension.IsZero() })
+	c.d.Tasks.AttachToStep("report", pdf("Tiến độ", 2))
+	_, err := c.d.Tasks.SendStep("report", func(files []task.File) error {
+		return c.d.Tasks.ReportOnTask(c.id, "Đã họp với các sở", files...)
+	})
+	c.d.mustSucceed(err)
+	c.secretary.waitFor("it is reported, with the file", func() bool { all := c.secretary.Tasks.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })
+	c.d.mustSucceed(c.d.Tasks.SetTaskDue(c.id, "2040-02-15", "Chờ số liệu của các xã"))
+	c.secretary.waitFor("it is wished", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.Extension.Due == "2040-02-15" })
+	c.secretary.mustSucceed(c.secretary.Tasks.SetTaskDue(c.id, "2040-02-15", ""))
+	c.d.waitFor("it is granted", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.Due == "2040-02-15" && row.Extension.IsZero() })
 }
 
 // submitAndConfirm submits the result late and confirms it.
 func (c *taskScenario) submitAndConfirm() {
 	c.Helper()
 	c.room.DropConnections() // reconnect, so that the device learns the server time
-	c.d.waitFor("late", func() bool { row, _ := c.d.Task(c.id); return row.Late && row.Days == 3 })
-	c.d.mustSucceed(c.d.SubmitTaskResult(c.id, "Đã trình phương án"))
-	c.secretary.waitFor("it was handed in", func() bool { row, _ := c.secretary.Task(c.id); return row.State == task.Submitted })
-	row, _ := c.secretary.Task(c.id)
-	c.secretary.mustSucceed(c.secretary.ConfirmTask(row))
-	c.d.waitFor("confirmed", func() bool { row, _ := c.d.Task(c.id); return row.State == task.Confirmed })
+	c.d.waitFor("late", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.Late && row.Days == 3 })
+	c.d.mustSucceed(c.d.Tasks.SubmitTaskResult(c.id, "Đã trình phương án"))
+	c.secretary.waitFor("it was handed in", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.State == task.Submitted })
+	row, _ := c.secretary.Tasks.Task(c.id)
+	c.secretary.mustSucceed(c.secretary.Tasks.ConfirmTask(row))
+	c.d.waitFor("confirmed", func() bool { row, _ := c.d.Tasks.Task(c.id); return row.State == task.Confirmed })
 }
 
 // review reviews the task at the next meeting, together with the open ones.
 func (c *taskScenario) review() {
 	c.Helper()
-	next, code := c.secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 2"})
-	c.secretary.mustSucceed(code)
-	_, code = c.secretary.AddItem(next, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
-	c.secretary.mustSucceed(code)
-	said := make(chan string, 1)
+	next, err := c.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 2"})
+	c.secretary.mustSucceed(err)
+	_, err = c.secretary.MeetingAdmin.AddItem(next, admin.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
+	c.secretary.mustSucceed(err)
+	said := make(chan error, 1)
 	for range 2 { // the second call adds a new version of the list
-		c.secretary.AddTaskReviewItem(next, func(_ meeting.ItemID, code string) { said <- code })
+		c.secretary.MeetingAdmin.AddTaskReviewItem(next, func(_ meeting.ItemID, err error) { said <- err })
 		c.secretary.mustSucceed(<-said)
 		c.secretary.waitFor("the list is there", func() bool {
-			v := c.secretary.MeetingEditor(next)
+			v := c.secretary.MeetingAdmin.MeetingEditor(next)
 			return len(v.Items) == 2 && v.Items[0].Title == task.ReviewTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.Pending == 0
 		})
 	}
 	list := make(chan []byte, 1)
-	c.secretary.TaskReport("docx", session.TaskFilter{Review: true}, func(data []byte, code string) {
-		if code != "" {
-			c.Errorf("the list: %s", code)
+	c.secretary.Tasks.TaskReport("docx", session.TaskFilter{Review: true}, func(data []byte, err error) {
+		if err != nil {
+			c.Errorf("the list: %s", err)
 		}
 		list <- data
 	})

@@ -18,34 +18,34 @@ func TestTaskStepsWorkOffline(t *testing.T) {
 	d := startDevice(t, dir)
 	secretary.signIn(r, servertest.Secretary, false)
 	d.signIn(r, servertest.Delegate, false)
-	id, code := secretary.AssignTask(tasks.Draft{Description: "Trình phương án", Assignee: servertest.Delegate})
-	secretary.mustSucceed(code)
+	id, err := secretary.Tasks.AssignTask(tasks.Draft{Description: "Trình phương án", Assignee: servertest.Delegate})
+	secretary.mustSucceed(err)
 	d.waitFor("it is there", func() bool {
-		v := d.Tasks()
+		v := d.Tasks.Board()
 		return len(v.Mine) == 1 && v.Mine[0].NeedsAction && v.Mine[0].Assigner.Name != ""
 	})
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
-	d.mustSucceed(d.AcceptTask(id))
-	d.mustSucceed(d.AskOnTask(id, "Có gồm trụ sở cấp xã không?"))
-	if row, _ := d.Task(id); row.State != task.Accepted || !row.Unsent || row.Question.IsZero() {
-		t.Errorf("at once it looks %+v", row)
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
+	d.mustSucceed(d.Tasks.AcceptTask(id))
+	d.mustSucceed(d.Tasks.AskOnTask(id, "Có gồm trụ sở cấp xã không?"))
+	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.Unsent || row.Question.IsZero() {
+		t.Errorf("the immediate view is %+v", row)
 	}
-	d.Close()
+	d.Device.Close()
 	d = startDevice(t, dir)
-	d.waitFor("still so", func() bool { row, ok := d.Task(id); return ok && row.State == task.Accepted && row.Unsent })
-	d.mustSucceed(d.SubmitTaskResult(id, "Đã trình"))
+	d.waitFor("still so", func() bool { row, ok := d.Tasks.Task(id); return ok && row.State == task.Accepted && row.Unsent })
+	d.mustSucceed(d.Tasks.SubmitTaskResult(id, "Đã trình"))
 	r.Start()
 	secretary.waitFor("it was handed in", func() bool {
-		v := secretary.Tasks()
+		v := secretary.Tasks.Board()
 		return len(v.Assigned) == 1 && v.Assigned[0].State == task.Submitted
 	})
-	row, _ := secretary.Task(id)
+	row, _ := secretary.Tasks.Task(id)
 	if len(row.Steps) != 4 || !row.NeedsAction {
 		t.Errorf("the steps are %+v", row.Steps)
 	}
-	secretary.mustSucceed(secretary.ConfirmTask(row))
-	d.waitFor("confirmed", func() bool { row, _ := d.Task(id); return row.State == task.Confirmed && !row.Unsent })
+	secretary.mustSucceed(secretary.Tasks.ConfirmTask(row))
+	d.waitFor("confirmed", func() bool { row, _ := d.Tasks.Task(id); return row.State == task.Confirmed && !row.Unsent })
 	if len(d.noticeCodes)+len(secretary.noticeCodes) != 0 {
 		t.Errorf("told: %v, %v", d.noticeCodes, secretary.noticeCodes)
 	}

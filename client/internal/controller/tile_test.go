@@ -24,10 +24,10 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 	m := openTestMeetingWith(secretary, pdf(title, 2))
 	d = startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("all on the device", func() bool { s := d.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
-	d.mustSucceed(d.OpenDocument(m.id, m.item, m.doc, 0, 1))
-	d.waitFor("the document", func() bool { doc, _ = d.Document(m.id, m.item, m.hash); return doc != nil })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("all on the device", func() bool { s := d.Agenda.Meeting(m.id).Status; return s.Documents == 1 && s.Ready == 1 })
+	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
+	d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(m.id, m.item, m.hash); return doc != nil })
 	return r, d, doc
 }
 
@@ -52,27 +52,27 @@ func TestRejectedTilesLowerMaxWidth(t *testing.T) {
 }
 
 // Offline, a tile is built from the best cached image and returned with an error.
-func TestTilesWithoutTheServer(t *testing.T) {
+func TestTilesOffline(t *testing.T) {
 	r, d, doc := openDocumentFixture(t, servertest.TitleDense)
 	fine, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Stop()
-	d.waitFor("offline", func() bool { return d.Meetings().Status.Link == session.Offline })
+	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
 	again, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil || again.Bounds() != fine.Bounds() {
-		t.Errorf("what was read before: %v", err)
+		t.Errorf("previously read page: %v", err)
 	}
 	finer, err := doc.Tile(context.Background(), 1, 25600, 7, 6) // a quarter of it
 	if device.ErrorCode(err) != session.CodeNetwork || finer == nil || finer.Bounds() != image.Rect(0, 0, 512, 512) {
-		t.Fatalf("what stands in: %v", err)
+		t.Fatalf("fallback: %v", err)
 	}
 	if near(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.MaxTileWidth(1) != protocol.TileWidthFinest {
 		t.Errorf("%v of %v; tiles up to %d", finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5), doc.MaxTileWidth(1))
 	}
 	if img, err := doc.Tile(context.Background(), 1, 25600, 40, 60); device.ErrorCode(err) != session.CodeNetwork || img == nil {
-		t.Errorf("of the picture of the whole page: %v", err)
+		t.Errorf("from the whole page image: %v", err)
 	}
 }
 

@@ -19,11 +19,11 @@ import (
 func (d *testDevice) timePageTurn(m testMeeting, page int) time.Duration {
 	d.t.Helper()
 	from := time.Now()
-	d.mustSucceed(d.ShowPage(m.id, page))
-	v := d.Reader(m.id)
-	doc, code := d.Document(m.id, m.item, v.Hash)
+	d.mustSucceed(d.Reader.ShowPage(m.id, page))
+	v := d.Reader.View(m.id)
+	doc, err := d.Reader.Document(m.id, m.item, v.Hash)
 	if doc == nil || v.Page != page {
-		d.t.Fatalf("page %d of %v: %q", v.Page, doc, code)
+		d.t.Fatalf("page %d of %v: %q", v.Page, doc, err)
 	}
 	if img, err := doc.PageImage(context.Background(), page, 1600); err != nil || img.Bounds().Dx() != 1600 {
 		d.t.Fatal(err)
@@ -39,10 +39,10 @@ func (m testMeeting) ref() session.DocumentRef {
 func openOnNewDevice(b *testing.B, at string, m testMeeting) *testDevice {
 	d := startDevice(b, b.TempDir())
 	d.signIn(&servertest.Room{URL: at}, servertest.Delegate, false)
-	d.OpenMeeting(m.id)
-	d.waitFor("the meeting", func() bool { return d.Meeting(m.id).Current == m.item })
-	d.waitFor("opened", func() bool { return d.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
-	d.waitFor("the document", func() bool { doc, _ := d.Document(m.id, m.item, m.hash); return doc != nil })
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the meeting", func() bool { return d.Agenda.Meeting(m.id).Current == m.item })
+	d.waitFor("opened", func() bool { return d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
+	d.waitFor("the document", func() bool { doc, _ := d.Reader.Document(m.id, m.item, m.hash); return doc != nil })
 	return d
 }
 
@@ -56,16 +56,16 @@ func BenchmarkTapToPage(b *testing.B) {
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeetingWith(secretary, pdf(servertest.TitleDense+"Báo cáo", pages))
 	// Warm the server's render cache first.
-	secretary.waitFor("opened", func() bool { return secretary.OpenDocument(m.id, m.item, m.doc, 0, 1) == "" })
-	secretary.waitFor("the document", func() bool { doc, _ := secretary.Document(m.id, m.item, m.hash); return doc != nil })
-	doc, _ := secretary.Document(m.id, m.item, m.hash)
+	secretary.waitFor("opened", func() bool { return secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
+	secretary.waitFor("the document", func() bool { doc, _ := secretary.Reader.Document(m.id, m.item, m.hash); return doc != nil })
+	doc, _ := secretary.Reader.Document(m.id, m.item, m.hash)
 	for page := 1; page <= pages; page++ {
 		if _, err := doc.PageImage(context.Background(), page, 1600); err != nil {
 			b.Fatal(err)
 		}
 	}
 	kept := func(page int) []byte {
-		data, ok := secretary.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
+		data, ok := secretary.Device.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
 		if !ok {
 			b.Fatalf("page %d is not on the device", page)
 		}
@@ -101,7 +101,7 @@ func BenchmarkTapToPage(b *testing.B) {
 		for b.Loop() {
 			for page == 0 || d.hasPageCached(m, page) { // prefetch got this far, so start a device with an empty cache
 				if d != nil {
-					d.Close()
+					d.Device.Close()
 				}
 				d, page = openOnNewDevice(b, at.String(), m), pages
 			}
@@ -115,7 +115,7 @@ func BenchmarkTapToPage(b *testing.B) {
 
 // hasPageCached reports whether a page image is cached.
 func (d *testDevice) hasPageCached(m testMeeting, page int) bool {
-	_, ok := d.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
+	_, ok := d.Device.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
 	return ok
 }
 

@@ -31,34 +31,34 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				shared.signIn(h.room, servertest.Delegate, true)
 				h.member = shared
 				h.open()
-				if u := shared.Unsent(); u != (votes.UnsentCounts{}) {
+				if u := shared.Votes.Unsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("unsent %+v before the vote", u)
 				}
 				h.room.Stop()
-				shared.waitFor("offline", func() bool { return shared.SessionView().ConnState == session.Offline })
-				shared.mustSucceed(shared.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
-				shared.mustSucceed(shared.RequestPresenter(h.id))
-				if u := shared.Unsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
+				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.Offline })
+				shared.mustSucceed(shared.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+				shared.mustSucceed(shared.Chair.RequestPresenter(h.id))
+				if u := shared.Votes.Unsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
 					t.Errorf("unsent %+v", u)
 				}
 				if restarted {
-					shared.Close()
+					shared.Device.Close()
 					shared = startVoter(t, dir, 0) // a shared device signs out on restart
 				} else {
-					shared.SignOut()
+					shared.Device.SignOut()
 				}
 				h.room.Start()
 				other := shared
-				other.waitFor("sign-in", func() bool { return other.Stage() != device.StageSignedIn })
-				if u := other.Unsent(); u != (votes.UnsentCounts{}) {
-					t.Errorf("somebody else is told of %+v", u)
+				other.waitFor("sign-in", func() bool { return other.Device.Stage() != device.StageSignedIn })
+				if u := other.Votes.Unsent(); u != (votes.UnsentCounts{}) {
+					t.Errorf("another user sees %+v", u)
 				}
 				other.signIn(h.room, servertest.Delegate, true)
 				h.secretary.waitFor("it counts", func() bool { return h.row().Turnout == 1 })
-				other.waitFor("sent", func() bool { return other.Unsent() == (votes.UnsentCounts{}) })
-				h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
+				other.waitFor("sent", func() bool { return other.Votes.Unsent() == (votes.UnsentCounts{}) })
+				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 				if mode == poll.Secret {
-					other.waitFor("counted", func() bool { b, ok := other.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
+					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
 				}
 				h.announce()
 				if r := h.waitForResult(other); r.Cast != 1 || r.Outcomes[1].Count != 1 {
@@ -73,10 +73,10 @@ func TestCastBallotIsWipedOnSignOut(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 1)
-	area := h.member.CurrentLogin().Area
-	h.member.SignOut()
+	area := h.member.Device.CurrentLogin().Area
+	h.member.Device.SignOut()
 	if left := area.Records("ballot/"); len(left) > 0 {
-		t.Errorf("what was chosen is still on the device: %v", left)
+		t.Errorf("the choice is still on the device: %v", left)
 	}
 }
 
@@ -85,17 +85,17 @@ func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	other := startVoter(t, h.dir, 0)
 	other.waitFor("in by the same sign-in", func() bool {
-		return other.Stage() == device.StageSignedIn && other.SessionView().ConnState == session.Live
+		return other.Device.Stage() == device.StageSignedIn && other.Device.SessionView().ConnState == session.Live
 	})
 	h.open()
-	other.waitFor("the vote is open", func() bool { b, ok := other.Ballot(h.at); return ok && b.MayVote })
+	other.waitFor("the vote is open", func() bool { b, ok := other.Votes.Ballot(h.at); return ok && b.MayVote })
 	h.room.Stop()
 	for _, d := range []*testDevice{h.member, other} {
-		d.waitFor("offline", func() bool { return d.SessionView().ConnState == session.Offline })
+		d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
 	}
-	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
-	if code := other.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); code != "conflict" {
-		t.Errorf("the second ballot: %q", code)
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	if err := other.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); device.ErrorCode(err) != "conflict" {
+		t.Errorf("the second ballot: %q", err)
 	}
 	one, two := h.savedBallot(h.member), h.savedBallot(other)
 	if len(one.Seed) == 0 || !bytes.Equal(one.Seed, two.Seed) || !slices.Equal(two.Ballot.Marks, []int{1}) {

@@ -28,86 +28,86 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
-	item := secretary.MeetingEditor(id).Items[0].ID
-	secretary.AttachFile(id, item, pdf("Tờ trình", 8))
+	item := secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID
+	secretary.MeetingAdmin.AttachFile(id, item, pdf("Tờ trình", 8))
 	secretary.waitFor("the document", func() bool {
-		v := secretary.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditor(id)
 		return len(v.Items[0].Documents) == 1 && v.Status.Pending == 0
 	})
 	tablet, phone := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	for _, d := range []*testDevice{tablet, phone} {
 		d.signIn(r, servertest.Delegate, false)
 		d.waitFor("a meeting never looked at", func() bool {
-			return upcomingRow(d, id).New && len(d.Meeting(id).Items) == 1 && len(d.Meeting(id).Items[0].Documents) == 1
+			return upcomingRow(d, id).New && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
 		})
-		if v := d.ToRead(); len(v.Updates) > 0 {
-			t.Errorf("news of what was never looked at: %v", kinds(v.Updates))
+		if v := d.Agenda.ToRead(); len(v.Updates) > 0 {
+			t.Errorf("updates for a meeting that was never viewed: %v", kinds(v.Updates))
 		}
 	}
-	tablet.MarkMeetingSeen(id)
+	tablet.Agenda.MarkMeetingSeen(id)
 	phone.waitFor("seen on the other device", func() bool { return !upcomingRow(phone, id).New })
-	doc := phone.Meeting(id).Items[0].Documents[0].ID
-	phone.mustSucceed(phone.OpenDocument(id, item, doc, 0, 5))
-	phone.LeaveReader(id)
+	doc := phone.Agenda.Meeting(id).Items[0].Documents[0].ID
+	phone.mustSucceed(phone.Reader.OpenDocument(id, item, doc, 0, 5))
+	phone.Reader.LeaveReader(id)
 	tablet.waitFor("read to page 5", func() bool {
-		d := tablet.Meeting(id).Items[0].Documents[0]
+		d := tablet.Agenda.Meeting(id).Items[0].Documents[0]
 		return d.ReadPage == 5 && d.HasOpenedLatest()
 	})
 
 	// Change the time, and add an item, a document and a version.
-	f := secretary.MeetingEditor(id).Form
+	f := secretary.MeetingAdmin.MeetingEditor(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
-	secretary.mustSucceed(secretary.SetMeeting(id, f))
-	added, code := secretary.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
-	secretary.mustSucceed(code)
-	secretary.ReplaceFile(id, item, doc, pdf("Tờ trình (sửa)", 9))
-	secretary.AttachFile(id, item, pdf("Phụ lục", 3))
+	secretary.mustSucceed(secretary.MeetingAdmin.SetMeeting(id, f))
+	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
+	secretary.mustSucceed(err)
+	secretary.MeetingAdmin.ReplaceFile(id, item, doc, pdf("Tờ trình (sửa)", 9))
+	secretary.MeetingAdmin.AttachFile(id, item, pdf("Phụ lục", 3))
 	want := []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateVersion, agenda.UpdateDocument, agenda.UpdateItem}
 	for _, d := range []*testDevice{tablet, phone} {
-		d.waitFor("the news", func() bool { return slices.Equal(kinds(d.ToRead().Updates), want) })
-		if row := d.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.ReadPage != 5 {
+		d.waitFor("the news", func() bool { return slices.Equal(kinds(d.Agenda.ToRead().Updates), want) })
+		if row := d.Agenda.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.ReadPage != 5 {
 			t.Errorf("the replaced document: %+v", row)
 		}
-		if items := d.Meeting(id).Items; !items[1].New || !items[1].AddedLate || items[0].New {
+		if items := d.Agenda.Meeting(id).Items; !items[1].New || !items[1].AddedLate || items[0].New {
 			t.Errorf("the new item is not marked")
 		}
 	}
 	// Opening the new version clears its update; viewing the meeting clears the rest.
-	tablet.mustSucceed(tablet.OpenDocument(id, item, doc, 0, 5))
-	tablet.LeaveReader(id)
+	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
+	tablet.Reader.LeaveReader(id)
 	phone.waitFor("opened", func() bool {
-		return slices.Equal(kinds(phone.ToRead().Updates), []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateDocument, agenda.UpdateItem})
+		return slices.Equal(kinds(phone.Agenda.ToRead().Updates), []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateDocument, agenda.UpdateItem})
 	})
-	phone.waitFor("looked at again", func() bool { phone.MarkMeetingSeen(id); return len(phone.ToRead().Updates) == 0 })
-	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.ToRead().Updates) == 0 })
-	if !tablet.Meeting(id).Items[1].AddedLate || tablet.Meeting(id).Items[1].ID != added {
-		t.Error("an item that came later is not marked for everybody")
+	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.ToRead().Updates) == 0 })
+	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.ToRead().Updates) == 0 })
+	if !tablet.Agenda.Meeting(id).Items[1].AddedLate || tablet.Agenda.Meeting(id).Items[1].ID != added {
+		t.Error("an item added later is not marked for everyone")
 	}
 }
 
 // Priority documents are ordered by earliest meeting, with unopened ones first.
-func TestWhatToReadFirst(t *testing.T) {
+func TestReadingListPriority(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	far, near := publishFutureMeeting(secretary), publishFutureMeeting(secretary)
-	f := secretary.MeetingEditor(near).Form
+	f := secretary.MeetingAdmin.MeetingEditor(near).Form
 	f.Starts = time.Now().Add(24 * time.Hour)
-	secretary.mustSucceed(secretary.SetMeeting(near, f))
+	secretary.mustSucceed(secretary.MeetingAdmin.SetMeeting(near, f))
 	for _, id := range []string{far, near} {
-		vote, code := secretary.AddItem(id, admin.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
-		secretary.mustSucceed(code)
-		own, code := secretary.AddItem(id, admin.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
-		secretary.mustSucceed(code)
-		secretary.AttachFile(id, secretary.MeetingEditor(id).Items[0].ID, pdf("Không phải của tôi", 2))
-		secretary.AttachFile(id, vote, pdf("Dự thảo", 6))
-		secretary.AttachFile(id, own, pdf("Báo cáo", 6))
-		secretary.waitFor("three documents", func() bool { return secretary.MeetingEditor(id).Documents == 3 })
+		vote, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
+		secretary.mustSucceed(err)
+		own, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
+		secretary.mustSucceed(err)
+		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID, pdf("Không phải của tôi", 2))
+		secretary.MeetingAdmin.AttachFile(id, vote, pdf("Dự thảo", 6))
+		secretary.MeetingAdmin.AttachFile(id, own, pdf("Báo cáo", 6))
+		secretary.waitFor("three documents", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Documents == 3 })
 	}
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	list := func() (out []string) {
-		for _, e := range d.ToRead().Priority {
+		for _, e := range d.Agenda.ToRead().Priority {
 			where := "far"
 			if e.Meeting == near {
 				where = "near"
@@ -119,13 +119,13 @@ func TestWhatToReadFirst(t *testing.T) {
 	d.waitFor("what to read", func() bool {
 		return slices.Equal(list(), []string{"near vote", "near report", "far vote", "far report"})
 	})
-	first := d.ToRead().Priority[0].Document
-	d.mustSucceed(d.OpenDocument(near, first.Item, first.ID, 0, 2))
-	d.LeaveReader(near)
+	first := d.Agenda.ToRead().Priority[0].Document
+	d.mustSucceed(d.Reader.OpenDocument(near, first.Item, first.ID, 0, 2))
+	d.Reader.LeaveReader(near)
 	d.waitFor("begun comes after what was never opened", func() bool {
 		return slices.Equal(list(), []string{"near report", "near vote", "far vote", "far report"})
 	})
-	d.mustSucceed(d.ShowPage(near, 6))
-	d.LeaveReader(near)
+	d.mustSucceed(d.Reader.ShowPage(near, 6))
+	d.Reader.LeaveReader(near)
 	d.waitFor("read to the end", func() bool { return slices.Equal(list(), []string{"near report", "far vote", "far report"}) })
 }

@@ -23,8 +23,8 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
 		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, Seconds: 90, Document: h.doc, Page: 1, Choices: &c}
-		h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, at.Vote, f))
-		got, ok := h.secretary.VoteForm(at)
+		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, f))
+		got, ok := h.secretary.Votes.VoteForm(at)
 		if !ok || got.Choices == nil || !reflect.DeepEqual(*got.Choices, c) || got.Document != h.doc || got.Page != 1 || got.Seconds != 90 {
 			t.Errorf("%s came back as %+v with %+v", name, got, got.Choices)
 		}
@@ -34,20 +34,20 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
 			c := votes.VoteSettings{Answers: poll.AnswersOpinion, Electors: meeting.Members, Changes: true, Remarks: true, Hold: true}
 			f.Choices = &c
-			if code := h.secretary.PrepareVote(h.id, h.item, "", f); (code != "") != (template.IsWrittenOpinion() && mode == poll.Secret) {
-				t.Errorf("%s %s: %q", template, mode, code)
+			if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
+				t.Errorf("%s %s: %q", template, mode, err)
 			}
 		}
 	}
 	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Choices: &votes.VoteSettings{Electors: meeting.Named}}
-	if code := h.secretary.PrepareVote(h.id, h.item, "", f); code == "" {
-		t.Error("a vote of nobody was taken")
+	if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
+		t.Error("a vote without voters was accepted")
 	}
 }
 
 func TestEligibleVotersAreItemAudience(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	e := h.secretary.EligibleVoters(h.id, h.item)
+	e := h.secretary.Votes.EligibleVoters(h.id, h.item)
 	has := func(who meeting.PersonID) bool {
 		return slices.ContainsFunc(e.People, func(p votes.EligibleVoter) bool { return p.ID == who })
 	}
@@ -57,13 +57,13 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 	if n := e.Count(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
 		t.Errorf("%d members", n)
 	}
-	h.secretary.mustSucceed(h.secretary.SetParticipant(h.id, meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}))
-	e = h.secretary.EligibleVoters(h.id, h.item)
+	h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}))
+	e = h.secretary.Votes.EligibleVoters(h.id, h.item)
 	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].For == "" {
 		t.Errorf("with a stand-in: %+v", e)
 	}
 	if got := h.row().StandIns; len(got) != 1 {
-		t.Errorf("who runs the vote sees %+v", got)
+		t.Errorf("the person who runs the vote sees %+v", got)
 	}
 }
 
@@ -72,33 +72,35 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 	choices := votes.VoteSettings{Answers: poll.AnswersCouncil, Electors: meeting.Named, Named: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Choices: &choices})
 	h.secretary.waitFor("he is there", func() bool {
-		h.secretary.RefreshVoteStatus(h.at)
+		h.secretary.Votes.RefreshVoteStatus(h.at)
 		r := h.row()
 		return len(r.Electors) == 1 && r.Electors[0].Connected
 	})
-	h.secretary.mustSucceed(h.secretary.OpenVote(h.at))
-	h.member.waitFor("asked", func() bool { return len(h.member.ActiveBallots()) == 1 && h.member.ActiveBallots()[0].MayVote })
-	if b := h.member.ActiveBallots()[0]; b.AllowsChanges || phraseKey(b.Choices[2].Label) != "vote.option.blank" {
+	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.at))
+	h.member.waitFor("asked", func() bool {
+		return len(h.member.Votes.ActiveBallots()) == 1 && h.member.Votes.ActiveBallots()[0].MayVote
+	})
+	if b := h.member.Votes.ActiveBallots()[0]; b.AllowsChanges || phraseKey(b.Choices[2].Label) != "vote.option.blank" {
 		t.Errorf("asked %+v", b)
 	}
-	h.chair.waitFor("the vote is known", func() bool { b, ok := h.chair.Ballot(h.at); return ok && b.State == meeting.Polling })
-	if len(h.chair.ActiveBallots()) != 0 {
-		t.Error("who was not named is asked")
+	h.chair.waitFor("the vote is known", func() bool { b, ok := h.chair.Votes.Ballot(h.at); return ok && b.State == meeting.Polling })
+	if len(h.chair.Votes.ActiveBallots()) != 0 {
+		t.Error("a person who was not named is asked to vote")
 	}
-	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{2}}))
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{2}}))
 	h.secretary.waitFor("closed by itself", func() bool { r := h.row(); return r.State == meeting.Tallied && r.Cause == meeting.ClosedAllVoted })
 }
 
 // The subject stays on the version that was the latest when the vote opened.
 func TestVoteIsAboutTheVersionThatWasShown(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
 	h.open()
-	h.secretary.ReplaceFile(h.id, h.item, h.doc, pdf("Bản mới", 1))
-	newest := func(d *testDevice) int { return d.Meeting(h.id).Items[0].Documents[0].Version }
+	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, pdf("Bản mới", 1))
+	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }
 	for _, d := range []*testDevice{h.member, h.chair} {
 		d.waitFor("the newer version", func() bool { return newest(d) == 2 })
-		b, _ := d.Ballot(h.at)
+		b, _ := d.Votes.Ballot(h.at)
 		if b.Subject.Item != h.item || b.Subject.Place.Document != h.doc || b.Subject.Place.Page != 1 || b.Subject.Place.Version != 1 || b.SubjectTitle == "" || !b.SubjectOutdated {
 			t.Errorf("about %+v %q", b.Subject, b.SubjectTitle)
 		}

@@ -45,10 +45,10 @@ func newVoteFixture(t *testing.T, f votes.VoteForm) *voteFixture {
 		if p.Chairman {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		h.secretary.mustSucceed(h.secretary.SetParticipant(h.id, p))
+		h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, p))
 	}
-	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v1", f))
-	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingEditor(h.id).Status.Pending == 0 })
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", f))
+	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditor(h.id).Status.Pending == 0 })
 	h.at = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
 	h.chair, h.member = startVoter(t, t.TempDir(), 0), startVoter(t, h.dir, 0)
 	h.chair.signIn(h.room, servertest.Chair, false)
@@ -60,7 +60,7 @@ func (h *voteFixture) row() votes.VoteRow { return rowOf(h.t, h.secretary, h.at)
 
 func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) votes.VoteRow {
 	t.Helper()
-	for _, r := range d.Votes(at.Meeting).Votes {
+	for _, r := range d.Votes.List(at.Meeting).Votes {
 		if r.VoteRef == at {
 			return r
 		}
@@ -71,43 +71,43 @@ func rowOf(t *testing.T, d *testDevice, at agenda.VoteRef) votes.VoteRow {
 // open poses and opens the vote, and waits until both members see it.
 func (h *voteFixture) open() {
 	h.t.Helper()
-	h.secretary.mustSucceed(h.secretary.PoseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.PoseVote(h.at))
 	h.secretary.waitFor("who is ready is known", func() bool {
-		h.secretary.RefreshVoteStatus(h.at)
+		h.secretary.Votes.RefreshVoteStatus(h.at)
 		r := h.row()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 	})
-	h.secretary.mustSucceed(h.secretary.OpenVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.at))
 	h.secretary.waitFor("the vote is open", func() bool {
-		v, _ := h.secretary.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
+		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.at.Vote)
 		return v.State == meeting.Polling
 	})
 	for _, d := range []*testDevice{h.chair, h.member} {
-		d.waitFor("the vote", func() bool { return len(d.ActiveBallots()) == 1 && d.ActiveBallots()[0].MayVote })
+		d.waitFor("the vote", func() bool { return len(d.Votes.ActiveBallots()) == 1 && d.Votes.ActiveBallots()[0].MayVote })
 	}
 }
 
 func (h *voteFixture) cast(d *testDevice, option int) {
 	h.t.Helper()
-	d.mustSucceed(d.CastBallot(h.at, poll.Ballot{Marks: []int{option}}))
-	d.waitFor("counted", func() bool { b, _ := d.Ballot(h.at); return b.Ballot == votes.BallotCounted && !b.At.IsZero() })
+	d.mustSucceed(d.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{option}}))
+	d.waitFor("counted", func() bool { b, _ := d.Votes.Ballot(h.at); return b.Ballot == votes.BallotCounted && !b.At.IsZero() })
 }
 
 // announce closes the vote, waits for the result and announces it.
 func (h *voteFixture) announce() {
 	h.t.Helper()
-	h.secretary.mustSucceed(h.secretary.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
 	h.secretary.waitFor("the result, first of all on the chair's side", func() bool { return h.row().Result != nil })
 	if h.row().Public {
-		h.t.Error("it is public before it was announced")
+		h.t.Error("the result is public before it was announced")
 	}
-	h.secretary.mustSucceed(h.secretary.AnnounceVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.at))
 }
 
 func (h *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
 	h.t.Helper()
-	d.waitFor("the result", func() bool { b, ok := d.Ballot(h.at); return ok && b.Result != nil })
-	b, _ := d.Ballot(h.at)
+	d.waitFor("the result", func() bool { b, ok := d.Votes.Ballot(h.at); return ok && b.Result != nil })
+	b, _ := d.Votes.Ballot(h.at)
 	return *b.Result
 }
 
@@ -119,7 +119,7 @@ type ballotRecord struct {
 }
 
 func (h *voteFixture) savedBallot(d *testDevice) (b ballotRecord) {
-	data, ok := d.CurrentLogin().Area.Load("ballot/" + h.at.Name())
+	data, ok := d.Device.CurrentLogin().Area.Load("ballot/" + h.at.Name())
 	if ok && json.Unmarshal(data, &b) != nil {
 		h.t.Errorf("kept: %s", data)
 	}
@@ -138,14 +138,14 @@ func TestOpenVoteWithNames(t *testing.T) {
 		r := h.row()
 		return r.Turnout == 1 && len(r.Waiting) == 1 && r.Waiting[0].ID == servertest.Chair
 	})
-	h.secretary.mustSucceed(h.secretary.RemindVoters(h.at))
-	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Ballot(h.at); return b.Reminded == 1 })
-	if b, _ := h.member.Ballot(h.at); !b.MayChange || b.MayVote || b.Mine == nil || b.Mine.Marks[0] != 1 || b.At.IsZero() {
+	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.at))
+	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.at); return b.Reminded == 1 })
+	if b, _ := h.member.Votes.Ballot(h.at); !b.MayChange || b.MayVote || b.Mine == nil || b.Mine.Marks[0] != 1 || b.At.IsZero() {
 		t.Errorf("the voter sees %+v", b)
 	}
-	h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+	h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
 	h.member.waitFor("changed", func() bool {
-		b, _ := h.member.Ballot(h.at)
+		b, _ := h.member.Votes.Ballot(h.at)
 		return b.Ballot == votes.BallotCounted && b.Mine.Marks[0] == 0
 	})
 	h.cast(h.chair, 0)
@@ -154,8 +154,8 @@ func TestOpenVoteWithNames(t *testing.T) {
 	if r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 || len(r.Voted) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
-	if len(h.member.ActiveBallots()) != 0 {
-		t.Error("the vote still asks")
+	if len(h.member.Votes.ActiveBallots()) != 0 {
+		t.Error("the vote still asks for a ballot")
 	}
 }
 
@@ -164,11 +164,11 @@ func TestOpenVoteWithNamesAfterTheClose(t *testing.T) {
 	h.open()
 	h.cast(h.member, 2)
 	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
-	if v, _ := h.chair.SessionView().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
-		t.Error("a choice is known while it runs")
+	if v, _ := h.chair.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
+		t.Error("a choice is visible while the vote is open")
 	}
-	if b, _ := h.member.Ballot(h.at); b.Mine == nil || b.Mine.Marks[0] != 2 {
-		t.Errorf("the voter does not see his own choice: %+v", b.Mine)
+	if b, _ := h.member.Votes.Ballot(h.at); b.Mine == nil || b.Mine.Marks[0] != 2 {
+		t.Errorf("the voter does not see their own choice: %+v", b.Mine)
 	}
 	h.cast(h.chair, 0)
 	h.announce()
@@ -181,8 +181,8 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 1)
-	if code := h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); code == "" {
-		t.Error("a second secret ballot was taken")
+	if err := h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}); err == nil {
+		t.Error("a second secret ballot was accepted")
 	}
 	h.cast(h.chair, 0)
 	h.announce()
@@ -191,27 +191,27 @@ func TestSecretVoteIsFoundInTheList(t *testing.T) {
 		t.Errorf("result %+v", r)
 	}
 	for _, d := range []*testDevice{h.member, h.chair} {
-		d.waitFor("found in the list", func() bool { b, _ := d.Ballot(h.at); return b.Check == votes.ListFound })
-		if b, _ := d.Ballot(h.at); b.Mine != nil || b.Ballot != votes.BallotCounted {
+		d.waitFor("found in the list", func() bool { b, _ := d.Votes.Ballot(h.at); return b.Check == votes.ListFound })
+		if b, _ := d.Votes.Ballot(h.at); b.Mine != nil || b.Ballot != votes.BallotCounted {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
 	}
-	again, code := h.secretary.RepeatVote(h.at, true)
-	h.secretary.mustSucceed(code)
-	if all := h.secretary.Votes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
+	again, err := h.secretary.Votes.RepeatVote(h.at, true)
+	h.secretary.mustSucceed(err)
+	if all := h.secretary.Votes.List(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
 	// A second tap on any device must not create a third vote, but an opened repeat can be repeated again.
-	if same, code := h.secretary.RepeatVote(h.at, true); code != "" || same != again {
-		t.Errorf("asked again: %+v %q", same, code)
+	if same, err := h.secretary.Votes.RepeatVote(h.at, true); err != nil || same != again {
+		t.Errorf("asked again: %+v %q", same, err)
 	}
-	h.secretary.mustSucceed(h.secretary.OpenVote(again))
+	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(again))
 	h.secretary.waitFor("the repetition is open", func() bool {
-		v, _ := h.secretary.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
+		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
 		return v.State == meeting.Polling
 	})
-	if third, code := h.secretary.RepeatVote(h.at, true); code != "" || third == again {
-		t.Errorf("after the first repetition was opened: %+v %q", third, code)
+	if third, err := h.secretary.Votes.RepeatVote(h.at, true); err != nil || third == again {
+		t.Errorf("after the first repetition was opened: %+v %q", third, err)
 	}
 }
 
@@ -221,35 +221,35 @@ func TestWifiLostWhileVoting(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
 			h.room.Stop()
-			h.member.waitFor("offline", func() bool { return h.member.SessionView().ConnState == session.Offline })
-			h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.member.Ballot(h.at); b.Ballot != votes.BallotWaiting || len(h.member.ActiveBallots()) != 1 {
+			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
+			h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+			if b, _ := h.member.Votes.Ballot(h.at); b.Ballot != votes.BallotWaiting || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			}
 			h.room.Start()
-			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Ballot(h.at); return b.Ballot == votes.BallotCounted })
+			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.at); return b.Ballot == votes.BallotCounted })
 			h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
 		})
 	}
 }
 
 // The device is switched off with a pending ballot and restarts after the vote has closed.
-func TestBallotThatComesTooLate(t *testing.T) {
+func TestLateBallotIsNotCounted(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 			h.open()
 			h.room.Stop()
-			h.member.waitFor("offline", func() bool { return h.member.SessionView().ConnState == session.Offline })
-			h.member.mustSucceed(h.member.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
-			h.member.Close()
+			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
+			h.member.mustSucceed(h.member.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{0}}))
+			h.member.Device.Close()
 			h.room.Start()
-			h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
+			h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 			h.announce()
 			back := startVoter(t, h.dir, 0)
-			back.waitFor("too late", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == votes.BallotLate })
+			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.at); return ok && b.Ballot == votes.BallotLate })
 			if r := h.row().Result; r == nil || r.Cast != 0 {
-				t.Errorf("counted all the same: %+v", r)
+				t.Errorf("the ballot was counted anyway: %+v", r)
 			}
 		})
 	}
@@ -257,26 +257,26 @@ func TestBallotThatComesTooLate(t *testing.T) {
 
 func TestRestartBetweenCredentialAndCast(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.member.Close()
+	h.member.Device.Close()
 	slow := startVoter(t, h.dir, time.Hour)
-	slow.waitFor("live", func() bool { return slow.SessionView().ConnState == session.Live })
-	slow.OpenMeeting(h.id)
+	slow.waitFor("live", func() bool { return slow.Device.SessionView().ConnState == session.Live })
+	slow.Device.OpenMeeting(h.id)
 	h.member = slow
 	h.open()
-	slow.mustSucceed(slow.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
+	slow.mustSucceed(slow.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}))
 	slow.waitFor("the credential", func() bool { return h.savedBallot(slow).Stage == "signed" })
 	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
-	slow.Close()
+	slow.Device.Close()
 	h.room.Stop()
 	h.room.Start()
 	back := startVoter(t, h.dir, 0)
-	back.waitFor("counted", func() bool { b, ok := back.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
-	h.secretary.waitFor("back", func() bool { return h.secretary.SessionView().ConnState == session.Live })
+	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.at); return ok && b.Ballot == votes.BallotCounted })
+	h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 	h.announce()
 	if r := h.waitForResult(back); r.Cast != 1 || r.Outcomes[1].Count != 1 {
 		t.Errorf("result %+v", r)
 	}
-	back.waitFor("found", func() bool { b, _ := back.Ballot(h.at); return b.Check == votes.ListFound })
+	back.waitFor("found", func() bool { b, _ := back.Votes.Ballot(h.at); return b.Check == votes.ListFound })
 }
 
 // A user signed in on two devices gets only one secret ballot.
@@ -286,22 +286,25 @@ func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 	second.signIn(h.room, servertest.Delegate, false)
 	h.open()
 	h.cast(h.member, 0)
-	second.waitFor("known on the other device", func() bool { b, _ := second.Ballot(h.at); return b.Ballot == votes.BallotOnOtherDevice && !b.MayVote })
-	if code := second.CastBallot(h.at, poll.Ballot{Marks: []int{1}}); code == "" {
+	second.waitFor("known on the other device", func() bool {
+		b, _ := second.Votes.Ballot(h.at)
+		return b.Ballot == votes.BallotOnOtherDevice && !b.MayVote
+	})
+	if err := second.Votes.CastBallot(h.at, poll.Ballot{Marks: []int{1}}); err == nil {
 		t.Error("the second device votes too")
 	}
 }
 
-func TestChairsStepsThroughAVote(t *testing.T) {
+func TestChairStepsThroughVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Seconds: 300})
 	step := func(want chair.StepKind) {
 		t.Helper()
-		h.secretary.waitFor(string(want), func() bool { next := h.secretary.Chair(h.id).Next; return next.Kind == want && next.Enabled })
-		h.secretary.mustSucceed(h.secretary.PerformStep(h.id, h.secretary.Chair(h.id).Next))
+		h.secretary.waitFor(string(want), func() bool { next := h.secretary.Chair.Console(h.id).Next; return next.Kind == want && next.Enabled })
+		h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).Next))
 	}
 	step(chair.StepPose)
 	h.chair.waitFor("on the big screen", func() bool {
-		v := h.chair.Projector().Vote
+		v := h.chair.Chair.Projector().Vote
 		return v != nil && v.State == meeting.Posed
 	})
 	step(chair.StepOpenVote)
@@ -310,30 +313,30 @@ func TestChairsStepsThroughAVote(t *testing.T) {
 		return r.State == meeting.Polling && r.Timed && r.Remaining > 0 && r.CanExtend
 	})
 	before := h.row().Remaining
-	h.secretary.mustSucceed(h.secretary.ExtendVote(h.at, 2*time.Minute))
+	h.secretary.mustSucceed(h.secretary.Votes.ExtendVote(h.at, 2*time.Minute))
 	if got := h.row().Remaining; got <= before {
 		t.Errorf("extended from %s to %s", before, got)
 	}
 	step(chair.StepCloseVote)
 	h.secretary.waitFor("counted", func() bool { return h.row().State == meeting.Tallied })
 	step(chair.StepAnnounce)
-	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Projector().Vote; return v != nil && v.Result != nil })
+	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Chair.Projector().Vote; return v != nil && v.Result != nil })
 	h.secretary.waitFor("the step after the vote", func() bool {
-		next := h.secretary.Chair(h.id).Next.Kind
+		next := h.secretary.Chair.Console(h.id).Next.Kind
 		return next == chair.StepEnd || next == chair.StepClose
 	})
 }
 
-func TestVoteThatIsCancelled(t *testing.T) {
+func TestCancelledVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.open()
 	h.cast(h.member, 0)
-	if code := h.secretary.CancelVote(h.at, " "); code != string(meeting.NeedsReason) {
-		t.Errorf("without reason: %q", code)
+	if err := h.secretary.Votes.CancelVote(h.at, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
+		t.Errorf("without reason: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.CancelVote(h.at, "Nhầm nội dung"))
+	h.secretary.mustSucceed(h.secretary.Votes.CancelVote(h.at, "Nhầm nội dung"))
 	h.member.waitFor("cancelled", func() bool {
-		b, _ := h.member.Ballot(h.at)
+		b, _ := h.member.Votes.Ballot(h.at)
 		return b.State == meeting.Cancelled && b.Reason == "Nhầm nội dung"
 	})
 	h.member.waitFor("the choice is forgotten", func() bool { return h.savedBallot(h.member).Stage == "done" })
@@ -349,36 +352,36 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamedLive},
 		"mode":        {Question: "?", Template: meeting.TemplateResolution},
 	} {
-		if code := h.secretary.PrepareVote(h.id, h.item, "", f); code == "" {
+		if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
 			t.Errorf("%s: accepted", name)
 		}
 	}
 	f := votes.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, Seconds: 60}
-	h.secretary.mustSucceed(h.secretary.PrepareVote(h.id, h.item, "v2", f))
-	got, ok := h.secretary.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v2", f))
+	got, ok := h.secretary.Votes.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
 	if !ok || got.Template != f.Template || got.Seats != 2 || strings.Join(got.Options, "") != "ABC" || got.Seconds != 60 || got.Mode != poll.Secret {
-		t.Errorf("the form came back as %+v", got)
+		t.Errorf("the reloaded form is %+v", got)
 	}
 }
 
 func TestVoteReport(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	fetch := func(d *testDevice, form string) (data string, code string) {
+	fetch := func(d *testDevice, form string) (data string, err error) {
 		got := make(chan struct{})
-		d.VoteReport(h.at, form, func(b []byte, c string) { data, code = string(b), c; close(got) })
+		d.Votes.VoteReport(h.at, form, func(b []byte, c error) { data, err = string(b), c; close(got) })
 		<-got
-		return data, code
+		return data, err
 	}
-	if _, code := fetch(h.secretary, "pdf"); code != string(meeting.BadState) {
-		t.Errorf("before the vote: %q", code)
+	if _, err := fetch(h.secretary, "pdf"); device.ErrorCode(err) != string(meeting.BadState) {
+		t.Errorf("before the vote: %q", err)
 	}
 	h.open()
 	h.cast(h.member, 0)
 	h.announce()
 	h.waitForResult(h.member)
 	for form, begin := range map[string]string{"pdf": "%PDF-", "csv": "\ufeff", "json": "{"} {
-		if data, code := fetch(h.member, form); code != "" || !strings.HasPrefix(data, begin) {
-			t.Errorf("%s: %q, %.20q", form, code, data)
+		if data, err := fetch(h.member, form); err != nil || !strings.HasPrefix(data, begin) {
+			t.Errorf("%s: %q, %.20q", form, err, data)
 		}
 	}
 }
@@ -392,28 +395,28 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	away := func() {
 		t.Helper()
 		h.room.Stop()
-		h.secretary.waitFor("offline", func() bool { return h.secretary.Meeting(h.id).Status.Link == session.Offline })
+		h.secretary.waitFor("offline", func() bool { return h.secretary.Agenda.Meeting(h.id).Status.ConnState == session.Offline })
 	}
 	waits := func(state meeting.VoteState) {
 		t.Helper()
-		r, next, shown := h.row(), h.secretary.Chair(h.id).Next, h.secretary.Projector().Vote
+		r, next, shown := h.row(), h.secretary.Chair.Console(h.id).Next, h.secretary.Chair.Projector().Vote
 		if r.State != state || !r.Pending || r.Public || next.Enabled || !next.Pending {
-			t.Errorf("%s, and the wish waits: %+v, next %+v", state, r, next)
+			t.Errorf("%s, with the command pending: %+v, next %+v", state, r, next)
 		}
 		if shown != nil && shown.Result != nil {
-			t.Errorf("the big screen has a result: %+v", shown.Result)
+			t.Errorf("the projector shows a result: %+v", shown.Result)
 		}
 	}
 	away()
-	h.secretary.mustSucceed(h.secretary.CloseVote(h.at))
+	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.at))
 	waits(meeting.Polling)
 	h.room.Start()
 	h.secretary.waitFor("counted", func() bool { r := h.row(); return r.Result != nil && !r.Pending })
 	away()
-	h.secretary.mustSucceed(h.secretary.PerformStep(h.id, h.secretary.Chair(h.id).Next))
+	h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).Next))
 	waits(meeting.Tallied)
 	if r := h.row().Result; r == nil || r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 {
-		t.Errorf("what the chair knew is gone: %+v", r)
+		t.Errorf("the chair's undo state was lost: %+v", r)
 	}
 	h.room.Start()
 	h.secretary.waitFor("announced", func() bool { r := h.row(); return r.Public && r.Result.Verdict == poll.Passed && !r.Pending })

@@ -17,12 +17,12 @@ func (d *sessionScenario) verifyAgainstLedger() {
 	d.t.Helper()
 	fresh := startDevice(d.t, d.t.TempDir())
 	fresh.signIn(d.room, servertest.Secretary, false)
-	fresh.OpenMeeting(d.id)
+	fresh.Device.OpenMeeting(d.id)
 	fresh.waitFor("all of it", func() bool {
-		s := fresh.SessionView().Meetings[d.id]
+		s := fresh.Device.SessionView().Meetings[d.id]
 		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // plus one for general notes
 	})
-	s := fresh.SessionView().Meetings[d.id]
+	s := fresh.Device.SessionView().Meetings[d.id]
 	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.ledger.presided) {
 		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.ledger.presided)
 	}
@@ -35,7 +35,7 @@ func (d *sessionScenario) verifyAgainstLedger() {
 		d.compareGuests(id, s)
 	}
 	for _, own := range d.devices {
-		own.waitFor("the same on every device", func() bool { return own.SessionView().Meetings[d.id].Phase == meeting.Closed })
+		own.waitFor("the same on every device", func() bool { return own.Device.SessionView().Meetings[d.id].Phase == meeting.Closed })
 	}
 }
 

@@ -20,9 +20,9 @@ var update = flag.Bool("update", false, "write the minutes anew: read them befor
 func (d *sessionScenario) verifyMinutes() {
 	d.t.Helper()
 	got := make(chan []byte, 1)
-	d.secretary.GeneratedDocument(d.id, protocol.ReportMinutes, "docx", "", func(data []byte, code string) {
-		if code != "" {
-			d.t.Errorf("the minutes: %s", code)
+	d.secretary.RollCall.GeneratedDocument(d.id, protocol.ReportMinutes, "docx", "", func(data []byte, err error) {
+		if err != nil {
+			d.t.Errorf("the minutes: %s", err)
 		}
 		got <- data
 	})

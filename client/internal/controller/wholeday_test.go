@@ -82,19 +82,19 @@ func TestAWholeSession(t *testing.T) {
 	d.gatherAndOpen()
 	d.firstItems()
 	d.afterTheBreak()
-	d.mustSucceed(d.chair.CloseMeeting(d.id))
+	d.mustSucceed(d.chair.Chair.CloseMeeting(d.id))
 	d.chair.waitFor("the end", func() bool {
-		v := d.chair.Meeting(d.id)
+		v := d.chair.Agenda.Meeting(d.id)
 		return v.Phase == meeting.Closed && v.Status.Pending == 0
 	})
 	d.verifyAgainstLedger()
 	d.verifyMinutes()
 }
 
-func (d *sessionScenario) mustSucceed(code string) {
+func (d *sessionScenario) mustSucceed(err error) {
 	d.t.Helper()
-	if code != "" {
-		d.t.Fatalf("refused: %s, on %s", code, debug.Stack())
+	if err != nil {
+		d.t.Fatalf("refused: %s, on %s", err, debug.Stack())
 	}
 }
 
@@ -109,35 +109,35 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 	}}
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
-	var code string
-	d.id, code = d.secretary.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
-	d.mustSucceed(code)
+	var err error
+	d.id, err = d.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
+	d.mustSucceed(err)
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
 		if n <= 2 {
 			p.Roles = []meeting.Role{meeting.Chair}
 		}
-		d.mustSucceed(d.secretary.SetParticipant(d.id, p))
+		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.id, p))
 	}
-	d.mustSucceed(d.secretary.SetParticipant(d.id, meeting.Participant{Person: standIn, StandInFor: memberID(17)}))
+	d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.id, meeting.Participant{Person: standIn, StandInFor: memberID(17)}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
-		d.mustSucceed(d.secretary.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
-		item, code := d.secretary.AddItem(d.id, admin.ItemForm{
+		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.id, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
+		item, err := d.secretary.MeetingAdmin.AddItem(d.id, admin.ItemForm{
 			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscussion, Minutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
 		}, "")
-		d.mustSucceed(code)
+		d.mustSucceed(err)
 		d.items = append(d.items, item)
 	}
-	d.secretary.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
+	d.secretary.MeetingAdmin.AttachFile(d.id, d.items[0], pdf("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.mustSucceed(d.secretary.PrepareVote(d.id, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
+		d.mustSucceed(d.secretary.Votes.PrepareVote(d.id, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
-		v := d.secretary.MeetingEditor(d.id)
+		v := d.secretary.MeetingAdmin.MeetingEditor(d.id)
 		return v.Status.Pending == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
 	})
-	d.mustSucceed(d.secretary.Publish(d.id))
+	d.mustSucceed(d.secretary.Chair.Publish(d.id))
 	return d
 }
 
@@ -164,10 +164,10 @@ func (d *sessionScenario) checkIn(p meeting.PersonID) *testDevice {
 	d.t.Helper()
 	own := startDevice(d.t, d.t.TempDir())
 	own.signIn(d.room, p, false)
-	own.OpenMeeting(d.id)
-	own.waitFor("the meeting", func() bool { return own.Meeting(d.id).Exists })
-	d.mustSucceed(own.CheckIn(d.id))
-	own.waitFor("he is there", func() bool { return own.Meeting(d.id).Status.Pending == 0 })
+	own.Device.OpenMeeting(d.id)
+	own.waitFor("the meeting", func() bool { return own.Agenda.Meeting(d.id).Exists })
+	d.mustSucceed(own.RollCall.CheckIn(d.id))
+	own.waitFor("he is there", func() bool { return own.Agenda.Meeting(d.id).Status.Pending == 0 })
 	d.devices[p] = own
 	d.ledger.attendance[p] = append(d.ledger.attendance[p], attendance.Present)
 	return own
@@ -185,29 +185,29 @@ func (d *sessionScenario) gatherAndOpen() {
 	d.chair = d.devices[memberID(1)]
 	d.room.AdvanceClock(30 * time.Minute)
 	d.chair.waitFor("enough to open", func() bool {
-		q := d.chair.Chair(d.id).Quorum
+		q := d.chair.Chair.Console(d.id).Quorum
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.Met()
 	})
 	d.step(chair.StepOpen)
 	d.ledger.presided = append(d.ledger.presided, memberID(1))
-	d.mustSucceed(d.chair.AllowActing(d.id, servertest.Secretary, true))
+	d.mustSucceed(d.chair.Chair.AllowActing(d.id, servertest.Secretary, true))
 }
 
 // recordPresence has the secretary record a person's attendance.
 func (d *sessionScenario) recordPresence(p meeting.PersonID, as attendance.Presence) {
 	d.t.Helper()
-	d.mustSucceed(d.secretary.RecordPresence(d.id, p, as))
+	d.mustSucceed(d.secretary.RollCall.RecordPresence(d.id, p, as))
 	d.ledger.attendance[p] = append(d.ledger.attendance[p], as)
 }
 
 // step performs the chair's next step, which must be of the given kind.
 func (d *sessionScenario) step(kind chair.StepKind) {
 	d.t.Helper()
-	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair(d.id).Next; return n.Kind == kind && n.Enabled })
-	before := d.chair.Meeting(d.id).Current
-	d.mustSucceed(d.chair.PerformStep(d.id, d.chair.Chair(d.id).Next))
+	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair.Console(d.id).Next; return n.Kind == kind && n.Enabled })
+	before := d.chair.Agenda.Meeting(d.id).Current
+	d.mustSucceed(d.chair.Chair.PerformStep(d.id, d.chair.Chair.Console(d.id).Next))
 	d.chair.waitFor("it is done", func() bool {
-		v := d.chair.Chair(d.id)
+		v := d.chair.Chair.Console(d.id)
 		return v.Status.Pending == 0 && (v.Next.Kind != kind || kind == chair.StepNext && v.Current != before)
 	})
 }
@@ -215,46 +215,48 @@ func (d *sessionScenario) step(kind chair.StepKind) {
 // requestAndSpeak has a person request the floor and speak for some minutes.
 func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
-	now := d.chair.Meeting(d.id).Current
+	now := d.chair.Agenda.Meeting(d.id).Current
 	if own := d.devices[p]; own != nil {
-		own.waitFor("he can ask", func() bool { v := own.Floor(d.id); return v.Item == now && v.CanAsk })
-		d.mustSucceed(own.RequestFloor(d.id, "", kind))
+		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.id); return v.Item == now && v.CanAsk })
+		d.mustSucceed(own.Speakers.RequestFloor(d.id, "", kind))
 	} else {
-		d.secretary.waitFor("the item", func() bool { return d.secretary.Floor(d.id).Item == now })
-		d.mustSucceed(d.secretary.RequestFloor(d.id, p, kind)) // a participant on the phone
+		d.secretary.waitFor("the item", func() bool { return d.secretary.Speakers.Floor(d.id).Item == now })
+		d.mustSucceed(d.secretary.Speakers.RequestFloor(d.id, p, kind)) // a participant on the phone
 	}
-	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Floor(d.id).Queue; return len(q) == 1 && q[0].ID == p })
+	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Speakers.Floor(d.id).Queue; return len(q) == 1 && q[0].ID == p })
 	d.giveFloor(p, kind, minutes)
 }
 
 // giveFloor gives a person the floor. They end the speech, or the chair does if they have no device.
 func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
-	d.mustSucceed(d.chair.GiveFloor(d.id, p, false))
+	d.mustSucceed(d.chair.Speakers.GiveFloor(d.id, p, false))
 	ends := d.devices[p]
 	if ends == nil {
 		ends = d.chair
 	}
-	ends.waitFor("the floor", func() bool { return ends.Floor(d.id).Speaker.ID == p && ends.Meeting(d.id).Status.Pending == 0 })
+	ends.waitFor("the floor", func() bool {
+		return ends.Speakers.Floor(d.id).Speaker.ID == p && ends.Agenda.Meeting(d.id).Status.Pending == 0
+	})
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
 	d.room.DropConnections() // devices pick up the server time when they reconnect
 	d.takeNote(p)
-	d.mustSucceed(ends.EndFloor(d.id, p))
-	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" })
-	now := d.chair.Meeting(d.id).Current
+	d.mustSucceed(ends.Speakers.EndFloor(d.id, p))
+	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Speakers.Floor(d.id).Speaker.ID == "" })
+	now := d.chair.Agenda.Meeting(d.id).Current
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{p, kind, minutes})
 }
 
 // takeNote has the secretary take a note. The speaker is filled in automatically.
 func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	d.t.Helper()
-	now := d.chair.Meeting(d.id).Current
-	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Meeting(d.id).Now) < time.Minute })
+	now := d.chair.Agenda.Meeting(d.id).Current
+	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Agenda.Meeting(d.id).Now) < time.Minute })
 	d.secretary.waitFor("the speaker", func() bool {
-		return d.secretary.Floor(d.id).Speaker.ID == speaker && d.secretary.NotesTaken(d.id, "", 10).On.ID == now
+		return d.secretary.Speakers.Floor(d.id).Speaker.ID == speaker && d.secretary.Minutes.NotesTaken(d.id, "", 10).Target.ID == now
 	})
-	d.mustSucceed(d.secretary.TakeNote(d.id, "", "Đề nghị bổ sung số liệu"))
-	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Meeting(d.id).Status.Pending == 0 })
+	d.mustSucceed(d.secretary.Minutes.TakeNote(d.id, "", "Đề nghị bổ sung số liệu"))
+	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.id).Status.Pending == 0 })
 	d.ledger.notes[now] = append(d.ledger.notes[now], speaker)
 }
 
@@ -268,13 +270,13 @@ func (d *sessionScenario) nextItem() {
 // callInGuest calls in the running item's guest, who leaves when the item ends.
 func (d *sessionScenario) callInGuest() {
 	d.t.Helper()
-	now := d.chair.Meeting(d.id).Current
-	d.mustSucceed(d.chair.SetGuestPresence(d.id, now, attendance.Called))
-	d.secretary.waitFor("the call", func() bool { return len(d.secretary.SessionView().Meetings[d.id].Items[now].Guests) == 1 })
-	d.mustSucceed(d.secretary.SetGuestPresence(d.id, now, attendance.Present))
+	now := d.chair.Agenda.Meeting(d.id).Current
+	d.mustSucceed(d.chair.RollCall.SetGuestPresence(d.id, now, attendance.Called))
+	d.secretary.waitFor("the call", func() bool { return len(d.secretary.Device.SessionView().Meetings[d.id].Items[now].Guests) == 1 })
+	d.mustSucceed(d.secretary.RollCall.SetGuestPresence(d.id, now, attendance.Present))
 	d.chair.waitFor("the guest", func() bool {
-		for p := range d.chair.SessionView().Meetings[d.id].Items[now].Guests {
-			return d.chair.SessionView().Meetings[d.id].Items[now].Guests.Latest(p).As == attendance.Present
+		for p := range d.chair.Device.SessionView().Meetings[d.id].Items[now].Guests {
+			return d.chair.Device.SessionView().Meetings[d.id].Items[now].Guests.Latest(p).As == attendance.Present
 		}
 		return false
 	})
@@ -285,16 +287,22 @@ func (d *sessionScenario) callInGuest() {
 func (d *sessionScenario) askQuestion(p, to meeting.PersonID, minutes int) {
 	d.t.Helper()
 	own := d.devices[p]
-	own.waitFor("questions are taken", func() bool { return own.Questions(d.id).CanAsk && own.Floor(d.id).Item == d.chair.Floor(d.id).Item })
-	d.mustSucceed(own.AskQuestion(d.id, to, "Bao giờ hoàn thành?"))
-	d.chair.waitFor("the question", func() bool { return len(d.chair.Questions(d.id).Rows) == 1 })
-	q := d.chair.Questions(d.id).Rows[0].ID
-	d.mustSucceed(d.chair.CallQuestion(d.id, q))
-	d.chair.waitFor("the answer", func() bool { return d.chair.Floor(d.id).Speaker.ID == to && d.chair.Meeting(d.id).Status.Pending == 0 })
+	own.waitFor("questions are taken", func() bool {
+		return own.Speakers.Questions(d.id).CanAsk && own.Speakers.Floor(d.id).Item == d.chair.Speakers.Floor(d.id).Item
+	})
+	d.mustSucceed(own.Speakers.AskQuestion(d.id, to, "Bao giờ hoàn thành?"))
+	d.chair.waitFor("the question", func() bool { return len(d.chair.Speakers.Questions(d.id).Rows) == 1 })
+	q := d.chair.Speakers.Questions(d.id).Rows[0].ID
+	d.mustSucceed(d.chair.Speakers.CallQuestion(d.id, q))
+	d.chair.waitFor("the answer", func() bool {
+		return d.chair.Speakers.Floor(d.id).Speaker.ID == to && d.chair.Agenda.Meeting(d.id).Status.Pending == 0
+	})
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
-	d.mustSucceed(d.chair.MarkQuestionAnswered(d.id, q))
-	d.chair.waitFor("it is answered", func() bool { return d.chair.Floor(d.id).Speaker.ID == "" && len(d.chair.Questions(d.id).Rows) == 0 })
-	now := d.chair.Meeting(d.id).Current
+	d.mustSucceed(d.chair.Speakers.MarkQuestionAnswered(d.id, q))
+	d.chair.waitFor("it is answered", func() bool {
+		return d.chair.Speakers.Floor(d.id).Speaker.ID == "" && len(d.chair.Speakers.Questions(d.id).Rows) == 0
+	})
+	now := d.chair.Agenda.Meeting(d.id).Current
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{to, floor.NewPoint, minutes})
 	d.ledger.answered[now]++
 }
@@ -312,20 +320,20 @@ func (d *sessionScenario) presentMembers() (n int) {
 // runVote runs the current item's vote. The voters cycle through the three answers.
 func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) {
 	d.t.Helper()
-	at := agenda.VoteRef{Meeting: d.id, Item: d.chair.Meeting(d.id).Current, Vote: id}
+	at := agenda.VoteRef{Meeting: d.id, Item: d.chair.Agenda.Meeting(d.id).Current, Vote: id}
 	d.step(chair.StepPose)
 	d.step(chair.StepOpenVote)
 	counted := &voteRecord{d.presentMembers(), make([]int, 3)}
 	d.ledger.votes[id] = counted
 	for n, p := range voters {
 		own, choice := d.devices[p], min(n%5, 2)
-		own.waitFor("the vote", func() bool { b, ok := own.Ballot(at); return ok && b.MayVote })
-		d.mustSucceed(own.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
+		own.waitFor("the vote", func() bool { b, ok := own.Votes.Ballot(at); return ok && b.MayVote })
+		d.mustSucceed(own.Votes.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
 		counted.ballots[choice]++
 	}
 	for _, p := range voters {
 		own := d.devices[p]
-		own.waitFor("counted", func() bool { b, _ := own.Ballot(at); return b.Ballot == votes.BallotCounted })
+		own.waitFor("counted", func() bool { b, _ := own.Votes.Ballot(at); return b.Ballot == votes.BallotCounted })
 	}
 	d.step(chair.StepCloseVote)
 	d.step(chair.StepAnnounce)
@@ -336,12 +344,12 @@ func (d *sessionScenario) firstItems() {
 	d.t.Helper()
 	d.step(chair.StepStart)
 	d.callInGuest()
-	d.mustSucceed(d.chair.GivePresenter(d.id, memberID(3)))
+	d.mustSucceed(d.chair.Chair.GivePresenter(d.id, memberID(3)))
 	third := d.devices[memberID(3)]
-	third.waitFor("he presents", func() bool { return third.Reader(d.id).CanTurnForAll })
-	d.mustSucceed(third.PresentPosition(d.id, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
+	third.waitFor("he presents", func() bool { return third.Reader.View(d.id).CanTurnForAll })
+	d.mustSucceed(third.Reader.PresentPosition(d.id, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.id).Items[0].Documents[0].ID, Page: 4}}))
 	for _, own := range d.devices {
-		own.waitFor("page 4", func() bool { return own.Reader(d.id).Page == 4 })
+		own.waitFor("page 4", func() bool { return own.Reader.View(d.id).Page == 4 })
 	}
 	d.requestAndSpeak(memberID(4), floor.NewPoint, 5)
 	d.requestAndSpeak(memberID(5), floor.NewPoint, 3)
@@ -355,8 +363,8 @@ func (d *sessionScenario) firstItems() {
 	d.requestAndSpeak(memberID(15), floor.Reply, 4)
 	d.runVote("early", d.memberRange(1, 16))
 	d.nextItem()
-	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Questions(d.id).CanChange })
-	d.mustSucceed(d.secretary.SetQuestionsEnabled(d.id, true))
+	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.id).CanChange })
+	d.mustSucceed(d.secretary.Speakers.SetQuestionsEnabled(d.id, true))
 	d.askQuestion(memberID(6), "guest-3", 6)
 	d.askQuestion(memberID(7), memberID(2), 3)
 	d.requestAndSpeak(standIn, floor.NewPoint, 4)
@@ -373,15 +381,15 @@ func (d *sessionScenario) memberRange(from, to int) (out []meeting.PersonID) {
 // fails, and the chair returns.
 func (d *sessionScenario) afterTheBreak() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Pause(d.id, d.room.Now().Add(15*time.Minute)))
-	d.secretary.waitFor("the break", func() bool { return d.secretary.Meeting(d.id).Phase == meeting.Paused })
+	d.mustSucceed(d.chair.Chair.Pause(d.id, d.room.Now().Add(15*time.Minute)))
+	d.secretary.waitFor("the break", func() bool { return d.secretary.Agenda.Meeting(d.id).Phase == meeting.Paused })
 	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
 	d.ledger.late = append(d.ledger.late, memberID(19))
 	d.step(chair.StepResume)
 	d.nextItem()
 	d.requestFloorOffline()
-	d.mustSucceed(d.chair.PassChair(d.id, memberID(2)))
+	d.mustSucceed(d.chair.Chair.PassChair(d.id, memberID(2)))
 	deputy := d.devices[memberID(2)]
 	d.chair = deputy
 	d.waitUntilPresiding(memberID(2))
@@ -390,9 +398,9 @@ func (d *sessionScenario) afterTheBreak() {
 	d.requestAndSpeak(memberID(19), floor.NewPoint, 3)
 	d.recordPresence(memberID(13), attendance.Left)
 	d.chair.waitFor("one who went", func() bool {
-		return d.chair.SessionView().Meetings[d.id].Attendance.Latest(memberID(13)).As == attendance.Left
+		return d.chair.Device.SessionView().Meetings[d.id].Attendance.Latest(memberID(13)).As == attendance.Left
 	})
-	d.devices[memberID(13)].Close()
+	d.devices[memberID(13)].Device.Close()
 	delete(d.devices, memberID(13))
 	d.runVote("late", append(d.memberRange(1, 12), memberID(14), memberID(19)))
 	d.failChairDevice()
@@ -409,12 +417,12 @@ func (d *sessionScenario) requestFloorOffline() {
 	d.room.Stop()
 	for n := 9; n <= 10; n++ {
 		own := d.devices[memberID(n)]
-		own.waitFor("offline", func() bool { return own.Meeting(d.id).Status.Link == session.Offline })
-		d.mustSucceed(own.RequestFloor(d.id, "", floor.NewPoint))
+		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.id).Status.ConnState == session.Offline })
+		d.mustSucceed(own.Speakers.RequestFloor(d.id, "", floor.NewPoint))
 	}
 	d.room.Start()
-	d.chair.waitFor("both wishes", func() bool { return d.chair.Floor(d.id).Waiting == 2 })
-	first, second := d.chair.Floor(d.id).Queue[0].ID, d.chair.Floor(d.id).Queue[1].ID
+	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.id).Waiting == 2 })
+	first, second := d.chair.Speakers.Floor(d.id).Queue[0].ID, d.chair.Speakers.Floor(d.id).Queue[1].ID
 	d.giveFloor(first, floor.NewPoint, 2)
 	d.giveFloor(second, floor.NewPoint, 2)
 }
@@ -423,7 +431,7 @@ func (d *sessionScenario) requestFloorOffline() {
 func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.t.Helper()
 	d.chair.waitFor(string(p)+" presides", func() bool {
-		return d.chair.SessionView().Meetings[d.id].Presiding == p && d.chair.Meeting(d.id).Status.Pending == 0
+		return d.chair.Device.SessionView().Meetings[d.id].Presiding == p && d.chair.Agenda.Meeting(d.id).Status.Pending == 0
 	})
 	d.ledger.presided = append(d.ledger.presided, p)
 }
@@ -432,12 +440,12 @@ func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 // takes over.
 func (d *sessionScenario) failChairDevice() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.AllowActing(d.id, servertest.Secretary, false))
-	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Meeting(d.id).Status.Pending == 0 })
-	d.chair.Close()
+	d.mustSucceed(d.chair.Chair.AllowActing(d.id, servertest.Secretary, false))
+	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Agenda.Meeting(d.id).Status.Pending == 0 })
+	d.chair.Device.Close()
 	delete(d.devices, memberID(2))
 	d.chair = d.devices[memberID(1)]
-	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.ChairAbsence(); return a.Meeting == d.id && a.CanPreside })
-	d.mustSucceed(d.chair.ContinueWithoutChair(d.chair.ChairAbsence()))
+	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.Chair.ChairAbsence(); return a.Meeting == d.id && a.CanPreside })
+	d.mustSucceed(d.chair.Chair.ContinueWithoutChair(d.chair.Chair.ChairAbsence()))
 	d.waitUntilPresiding(memberID(1))
 }

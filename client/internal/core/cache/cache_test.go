@@ -47,7 +47,7 @@ func TestSaveAndLoad(t *testing.T) {
 			t.Error("dropped, and there")
 		}
 		if err := errors.Join(a.Delete("outbox"), a.Delete("never")); err != nil {
-			t.Errorf("drop what is not there: %v", err)
+			t.Errorf("deleting a missing record: %v", err)
 		}
 	})
 }
@@ -78,14 +78,14 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	}
 	for n := range 20 {
 		if !a.Has("open", fmt.Sprint(n)) {
-			t.Errorf("page %d of the open document went first", n)
+			t.Errorf("page %d of the protected document was evicted first", n)
 		}
 	}
 	if !a.Has("other", "0") || a.Has("other", "1") {
-		t.Error("not the least used went")
+		t.Error("the evicted page is not the least recently used")
 	}
 	if s.Evictions() == 0 {
-		t.Error("nothing is told of it")
+		t.Error("no notice was posted")
 	}
 	for n := range 60 {
 		put("open", 100+n)
@@ -119,7 +119,7 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	}
 	for n := range 20 {
 		if !a.Has("later", fmt.Sprint("p", n)) {
-			t.Errorf("page %d of what was read later went before tiles", n)
+			t.Errorf("page %d of a more recent document was evicted before tiles", n)
 		}
 	}
 }
@@ -139,10 +139,10 @@ func TestRetainRemovesAndRefuses(t *testing.T) {
 			t.Error("the wrong one is gone")
 		}
 		if !other.Has("secret", "p1") {
-			t.Error("another area lost its own")
+			t.Error("another area lost its data")
 		}
 		if err := a.Put("secret", "p2", []byte("late")); !errors.Is(err, ErrNotRetained) || a.Has("secret", "p2") {
-			t.Errorf("what comes late is kept: %v", err)
+			t.Errorf("a late write was stored: %v", err)
 		}
 		if err := a.Wipe(); err != nil {
 			t.Fatal(err)
@@ -184,14 +184,14 @@ func TestFullDiskEvictsPagesForRecords(t *testing.T) {
 		}
 	}
 	if err := a.Save("outbox", make([]byte, 5000)); err != nil {
-		t.Errorf("a record has no room beside pages: %v", err)
+		t.Errorf("cannot save a record in a cache full of pages: %v", err)
 	}
 	a.Protect([]string{"doc"})
 	if err := a.Save("outbox", make([]byte, 20_000)); err == nil {
-		t.Error("more than there is room for")
+		t.Error("the size limit is exceeded")
 	}
 	if got, ok := a.Load("outbox"); !ok || len(got) != 5000 {
-		t.Errorf("the record before is lost: %d bytes", len(got))
+		t.Errorf("the previous record is lost: %d bytes", len(got))
 	}
 }
 
@@ -276,7 +276,7 @@ func TestDataSurvivesReopen(t *testing.T) {
 		s := open(1 << 20)
 		a := s.Area("x")
 		if !s.IsPersistent() {
-			t.Error("it does not last")
+			t.Error("the store is not persistent")
 		}
 		if err := errors.Join(a.Put("doc", "p1", []byte("page")), a.Put("doc", "info", []byte("about")), a.SaveAsync("s", []byte("soon")), a.Save("r", []byte("record"))); err != nil {
 			t.Fatal(err)

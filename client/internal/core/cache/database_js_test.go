@@ -48,12 +48,12 @@ func TestTabsShareTheDatabase(t *testing.T) {
 		t.Errorf("left behind: %v, the page %v", got, late.Area("x").Has("doc", "p1"))
 	}
 	if !late.Area("y").Has("doc", "p1") || len(late.Area("y").Records("")) != 1 {
-		t.Error("another person's part went along")
+		t.Error("another person's data was deleted too")
 	}
 }
 
 // Without IndexedDB, the store still works in memory.
-func TestWithoutADatabase(t *testing.T) {
+func TestStoreFallsBackToMemoryWithoutDatabase(t *testing.T) {
 	factory := js.Global().Get("IDBFactory").Get("prototype")
 	was := factory.Get("open")
 	t.Cleanup(func() { factory.Set("open", was) })
@@ -61,7 +61,7 @@ func TestWithoutADatabase(t *testing.T) {
 	factory.Set("open", refuse)
 	s := Open("", 0)
 	if s.IsPersistent() {
-		t.Error("it is said to last")
+		t.Error("the store claims to be persistent")
 	}
 	a := s.Area("x")
 	if err := errors.Join(a.Save("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
@@ -74,7 +74,7 @@ func TestWithoutADatabase(t *testing.T) {
 }
 
 // A page that does not fit is not reported as cached, and a record that fits is still saved.
-func TestAFullDatabase(t *testing.T) {
+func TestFullDatabase(t *testing.T) {
 	s := freshDatabase()(1 << 30)
 	prototype := js.Global().Get("IDBObjectStore").Get("prototype")
 	was := prototype.Get("put")
@@ -85,18 +85,18 @@ func TestAFullDatabase(t *testing.T) {
 	}`).Invoke(was))
 	a := s.Area("x")
 	if err := a.Put("doc", "p1", make([]byte, 200_000)); err != nil {
-		t.Fatalf("it was waited for: %v", err)
+		t.Fatalf("the call blocked: %v", err)
 	}
 	if err := a.Save("r", []byte("record")); err != nil {
 		t.Errorf("a record: %v", err)
 	}
 	for deadline := time.Now().Add(time.Minute); a.Has("doc", "p1"); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatal("it is said to be there")
+			t.Fatal("it is reported as cached")
 		}
 	}
 	if err := a.Put("doc", "p2", make([]byte, 200_000)); err == nil {
-		t.Error("the next one is said to be kept")
+		t.Error("the next one is reported as cached")
 	}
 	if err := a.Put("doc", "p3", make([]byte, 1000)); err != nil || !a.Has("doc", "p3") {
 		t.Errorf("one that fits: %v", err)

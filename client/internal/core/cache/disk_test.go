@@ -32,7 +32,7 @@ func TestTempFilesAreCleanedUp(t *testing.T) {
 	}
 	Open(filepath.Dir(leftover), 1<<20)
 	if _, err := os.Stat(leftover); !errors.Is(err, fs.ErrNotExist) {
-		t.Error("an unfinished file stays")
+		t.Error("an incomplete file was not deleted")
 	}
 }
 
@@ -63,10 +63,10 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 				t.Fatal(err)
 			}
 			if _, ok := a.Load("r"); ok {
-				t.Error("a damaged record is given out")
+				t.Error("a corrupt record was returned")
 			}
 			if _, ok := a.Get("doc", "p1"); ok || a.Has("doc", "p1") {
-				t.Error("a damaged page is given out")
+				t.Error("a corrupt page was returned")
 			}
 			if err := a.Put("doc", "p1", []byte("again")); err != nil {
 				t.Fatal(err)
@@ -133,7 +133,7 @@ func FuzzUnseal(f *testing.F) {
 	f.Add(addChecksum([]byte("page")))
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		if data, ok := verifyChecksum(raw); ok && !bytes.Equal(addChecksum(data), raw) {
-			t.Errorf("%x is taken for a whole file", raw)
+			t.Errorf("%x was accepted as a valid file", raw)
 		}
 	})
 }

@@ -76,7 +76,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	}
 	for name, data := range files {
 		if bytes.Contains(data, []byte(secret)) {
-			t.Errorf("%s is in the clear", name)
+			t.Errorf("%s is not encrypted", name)
 		}
 	}
 	copied := t.TempDir()
@@ -115,7 +115,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	a = Open(dir, 1<<20).Area("x")
 	assertReadable(t, a, true, false)
 	if got, ok := a.Load("late"); !ok || string(got) != "wish" {
-		t.Errorf("what another window kept after the wipe: %q %v", got, ok)
+		t.Errorf("data that another instance saved after the wipe: %q %v", got, ok)
 	}
 	restoreFiles(t, dir, files, keysDir)
 	assertReadable(t, Open(dir, 1<<20).Area("x"), false, false)
@@ -139,7 +139,7 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	b := Open(dir, 1<<20).Area("x")
 	assertReadable(t, b, false, false)
 	if err := b.Save("more", nil); err == nil {
-		t.Error("kept without a key")
+		t.Error("saved without a key")
 	}
 	if err := errors.Join(os.Remove(file), os.Rename(aside, file)); err != nil {
 		t.Fatal(err)
@@ -161,7 +161,7 @@ func TestLegacyFilesAreEncrypted(t *testing.T) {
 	s.encryptLegacyFiles()
 	for name, data := range readTree(t, dir) {
 		if bytes.Contains(data, []byte(secret)) {
-			t.Errorf("%s is in the clear", name)
+			t.Errorf("%s is not encrypted", name)
 		}
 	}
 	if info, err := os.Stat(old.path(page)); err != nil || !info.ModTime().Equal(used) {

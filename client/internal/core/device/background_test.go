@@ -27,6 +27,6 @@ func TestBackgroundMeetings(t *testing.T) {
 		v.List = append(v.List, protocol.MeetingSummary{ID: "x", Phase: "open"})
 	}
 	if got := backgroundMeetings(v, held, agendatest.Noon); len(got) != maxBackgroundMeetings {
-		t.Errorf("%d are followed", len(got))
+		t.Errorf("%d meetings are subscribed", len(got))
 	}
 }

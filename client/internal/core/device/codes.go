@@ -8,6 +8,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// CodeTemplateTooLarge is the code for a template over protocol.MaxTemplate. It has its own code because
+// protocol.CodeTooLarge is shown with the much higher limit for documents.
+const CodeTemplateTooLarge = "template_too_large"
+
 // uiCodes maps protocol and session error codes to codes that the UI can translate. Other codes pass through
 // unchanged.
 var uiCodes = map[string]string{
@@ -20,6 +24,7 @@ var uiCodes = map[string]string{
 	session.CodeBadResponse: session.CodeOther,
 	session.CodeFile:        session.CodeOther,
 	string(meeting.Exists):  "conflict",
+	CodeTemplateTooLarge:    protocol.CodeTooLarge,
 }
 
 // UICode converts a protocol or session error code to one that the UI can translate.
@@ -30,8 +35,11 @@ func UICode(code string) string {
 	return code
 }
 
-// ErrorCode returns the UI code (message key "refusal." + code) for an error from this package: "" for nil and
-// "canceled" for context.Canceled.
+// NewError returns a *session.Error with the given code, for an action that is refused on the device.
+func NewError[Code ~string](code Code) error { return &session.Error{Code: string(code)} }
+
+// ErrorCode returns the UI code (message key "refusal." + code) of any error: "" for nil, the code of a wrapped
+// *session.Error or *meeting.Refusal, "canceled" for context.Canceled, and "other" for the rest.
 func ErrorCode(err error) string {
 	var refused *meeting.Refusal
 	if errors.As(err, &refused) {

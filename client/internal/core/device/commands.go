@@ -9,56 +9,64 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// signedOutCode returns the error code for commands submitted while nobody is signed in.
-func signedOutCode() string { return ErrorCode(&session.Error{Code: protocol.CodeSignIn}) }
+// ErrSignedOut is the error of an action that is started while nobody is signed in.
+var ErrSignedOut = NewError(protocol.CodeSignIn)
 
-// Submit validates a command locally and queues it. It returns an error code, or "" on success.
-func (c *Device) Submit(id string, item meeting.ItemID, cmd meeting.Command) string {
-	login := c.CurrentLogin()
+// Submit validates a command locally and queues it. It returns a *meeting.Refusal or a *session.Error.
+func (d *Device) Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error {
+	login := d.CurrentLogin()
 	if login == nil {
-		return signedOutCode()
+		return ErrSignedOut
 	}
-	return ErrorCode(login.Session.Submit(id, item, cmd))
+	return login.Session.Submit(meetingID, item, cmd)
 }
 
 // SubmitInk is like Submit for a document's shared layer or, if private is set, the user's own notes.
-func (c *Device) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
-	login := c.CurrentLogin()
+func (d *Device) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error {
+	login := d.CurrentLogin()
 	if login == nil {
-		return signedOutCode()
+		return ErrSignedOut
 	}
-	return ErrorCode(login.Session.SubmitInk(id, sheet, private, cmd))
+	return login.Session.SubmitInk(meetingID, layerID, private, cmd)
 }
 
 // SubmitTask is like Submit for a task command.
-func (c *Device) SubmitTask(cmd task.Command) string {
-	login := c.CurrentLogin()
+func (d *Device) SubmitTask(cmd task.Command) error {
+	login := d.CurrentLogin()
 	if login == nil {
-		return signedOutCode()
+		return ErrSignedOut
 	}
-	return ErrorCode(login.Session.SubmitTask(cmd))
+	return login.Session.SubmitTask(cmd)
 }
 
-// RunRequest runs do in a goroutine with the current server client, or calls out with an error code if nobody is
-// signed in. Exactly one of the two is called.
-func (c *Device) RunRequest(do func(context.Context, *session.Server), out func(code string)) {
-	c.mu.Lock()
-	login := c.login
-	can := login != nil && !c.closed
+// RunRequest runs do in a goroutine with the current server client, or calls fail with ErrSignedOut if nobody is signed
+// in. Exactly one of the two is called.
+func (d *Device) RunRequest(do func(context.Context, *session.Server), fail func(error)) {
+	d.mu.Lock()
+	login := d.login
+	can := login != nil && !d.closed
 	if can {
-		c.wg.Go(func() { do(login.Context, login.Session.Server()) })
+		d.wg.Go(func() { do(login.Context, login.Session.Server()) })
 	}
-	c.mu.Unlock()
+	d.mu.Unlock()
 	if !can {
-		out(signedOutCode())
+		fail(ErrSignedOut)
 	}
+}
+
+// Fetch runs fetch in a goroutine and passes its result to done. done is called exactly once, on any goroutine.
+func Fetch[T any](h Host, done func(T, error), fetch func(context.Context, *session.Server) (T, error)) {
+	h.RunRequest(func(ctx context.Context, s *session.Server) { done(fetch(ctx, s)) }, func(err error) {
+		var zero T
+		done(zero, err)
+	})
 }
 
 // Go runs f in a goroutine that Close waits for. It does nothing after Close.
-func (c *Device) Go(f func()) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if !c.closed {
-		c.wg.Go(f)
+func (d *Device) Go(f func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if !d.closed {
+		d.wg.Go(f)
 	}
 }

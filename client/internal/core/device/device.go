@@ -51,15 +51,15 @@ type Options struct {
 	// Resumed means that this start continues the previous one, as after a page reload, so nobody else used the device
 	// in between.
 	Resumed bool
-	// Shared means that an existing sign-in found at HomeURL is on a shared device.
-	Shared bool
+	// SharedDevice means that an existing sign-in found at HomeURL is on a shared device.
+	SharedDevice bool
 	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
 	// rooms in process.
 	OpenRoomPage func(base, meeting string, shared bool)
 	// Now is the device's clock; nil means time.Now.
 	Now func() time.Time
-	// Find starts room discovery. If nil, multicast DNS is used where the platform supports it.
-	Find func(probe discovery.Prober) RoomFinder
+	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
+	FindRooms func(probe discovery.Prober) RoomFinder
 }
 
 // Notice is a one-time message for the user about a rejected command or a background failure.
@@ -141,91 +141,91 @@ func New(opt Options) *Device {
 		opt.Now = time.Now
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	c := &Device{
+	d := &Device{
 		opt: opt, ctx: ctx, cancel: cancel,
 		dirty: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
 		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(Notice){},
 	}
-	c.store = cache.Open(opt.Dir, opt.CacheBytes)
-	c.deviceArea = c.store.Area()
-	c.id, c.key = loadOrCreateDeviceID(c.deviceArea, recordDevice), loadOrCreateDeviceID(c.deviceArea, recordKey)
-	c.outbox = instanceOutboxName()
-	c.rooms = loadKnownRooms(c.deviceArea)
-	return c
+	d.store = cache.Open(opt.Dir, opt.CacheBytes)
+	d.deviceArea = d.store.Area()
+	d.id, d.key = loadOrCreateDeviceID(d.deviceArea, recordDevice), loadOrCreateDeviceID(d.deviceArea, recordKey)
+	d.outbox = instanceOutboxName()
+	d.rooms = loadKnownRooms(d.deviceArea)
+	return d
 }
 
 // AddHooks registers a feature's callbacks. Hooks run in registration order.
-func (c *Device) AddHooks(p Hooks) { c.hooks = append(c.hooks, p) }
+func (d *Device) AddHooks(hooks Hooks) { d.hooks = append(d.hooks, hooks) }
 
 // Start starts room discovery and re-enters the last room if the user is still signed in.
-func (c *Device) Start() {
-	c.wipeShared()
-	c.wg.Go(c.dispatchLoop)
-	c.startDiscovery()
+func (d *Device) Start() {
+	d.wipeShared()
+	d.wg.Go(d.dispatchLoop)
+	d.startDiscovery()
 	switch {
-	case c.opt.HomeURL != "":
-		c.resumeHome()
-	case len(c.rooms) > 0 && c.rooms[0].Token != "":
-		c.startLogin(c.rooms[0], nil)
+	case d.opt.HomeURL != "":
+		d.resumeHome()
+	case len(d.rooms) > 0 && d.rooms[0].Token != "":
+		d.startLogin(d.rooms[0], nil)
 	}
 }
 
 // Close saves the pending commands, stops all goroutines and waits for them.
-func (c *Device) Close() {
-	c.mu.Lock()
-	if c.closed {
-		c.mu.Unlock()
+func (d *Device) Close() {
+	d.mu.Lock()
+	if d.closed {
+		d.mu.Unlock()
 		return
 	}
-	c.closed = true
-	login := c.login
-	c.mu.Unlock()
-	c.cancel()
-	c.leave(login)
-	c.wipeShared()
-	if c.finder != nil {
-		c.finder.Stop()
+	d.closed = true
+	login := d.login
+	d.mu.Unlock()
+	d.cancel()
+	d.leave(login)
+	d.wipeShared()
+	if d.finder != nil {
+		d.finder.Stop()
 	}
-	c.wg.Wait()
+	d.wg.Wait()
 }
 
 // Subscribe registers f to be called when the view models may have changed. Calls are coalesced and made one at a time
 // on the device's goroutine. f may call any method except Close. cancel unsubscribes.
-func (c *Device) Subscribe(f func()) (cancel func()) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	n := c.nextSubscriberID
-	c.nextSubscriberID++
-	c.subscribers[n] = f
+func (d *Device) Subscribe(f func()) (cancel func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	n := d.nextSubscriberID
+	d.nextSubscriberID++
+	d.subscribers[n] = f
 	return func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		delete(c.subscribers, n)
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		delete(d.subscribers, n)
 	}
 }
 
 // OnNotice registers f to be called with each notice for the user, on the device's goroutine.
-func (c *Device) OnNotice(f func(Notice)) (cancel func()) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	n := c.nextSubscriberID
-	c.nextSubscriberID++
-	c.noticeHandlers[n] = f
+func (d *Device) OnNotice(f func(Notice)) (cancel func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	n := d.nextSubscriberID
+	d.nextSubscriberID++
+	d.noticeHandlers[n] = f
 	return func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		delete(c.noticeHandlers, n)
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		delete(d.noticeHandlers, n)
 	}
 }
 
 // Stage returns the stage that determines which screens to show.
-func (c *Device) Stage() Stage {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+func (d *Device) Stage() Stage {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	switch {
-	case c.login != nil || c.switchingRooms:
+	case d.login != nil || d.switchingRooms:
 		return StageSignedIn
-	case c.signIn.connected || c.opt.HomeURL != "":
+	case d.signIn.connected || d.opt.HomeURL != "":
 		return StageSignIn
 	}
 	return StageRooms
@@ -233,69 +233,69 @@ func (c *Device) Stage() Stage {
 
 // Wake reconnects immediately. Call it when the device wakes from sleep, the app returns to the foreground, or the
 // network comes back.
-func (c *Device) Wake() {
-	if login := c.CurrentLogin(); login != nil {
+func (d *Device) Wake() {
+	if login := d.CurrentLogin(); login != nil {
 		login.Session.Wake()
 	}
 }
 
 // CurrentLogin returns the active login, or nil if nobody is signed in.
-func (c *Device) CurrentLogin() *Login {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.login
+func (d *Device) CurrentLogin() *Login {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.login
 }
 
 // SessionView returns the session's latest view.
-func (c *Device) SessionView() session.View {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.view
+func (d *Device) SessionView() session.View {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.view
 }
 
 // Now returns the device's local time.
-func (c *Device) Now() time.Time { return c.opt.Now() }
+func (d *Device) Now() time.Time { return d.opt.Now() }
 
 // DeviceCache returns the cache area that is shared by all users of the device.
-func (c *Device) DeviceCache() *cache.Area { return c.deviceArea }
+func (d *Device) DeviceCache() *cache.Area { return d.deviceArea }
 
 // MarkChanged signals that the view models may have changed.
-func (c *Device) MarkChanged() {
+func (d *Device) MarkChanged() {
 	select {
-	case c.dirty <- struct{}{}:
+	case d.dirty <- struct{}{}:
 	default:
 	}
 }
 
 // PostNotice queues a notice for the user.
-func (c *Device) PostNotice(n Notice) {
-	c.mu.Lock()
-	c.notices = append(c.notices, n)
-	c.mu.Unlock()
+func (d *Device) PostNotice(n Notice) {
+	d.mu.Lock()
+	d.notices = append(d.notices, n)
+	d.mu.Unlock()
 	select {
-	case c.noticeReady <- struct{}{}:
+	case d.noticeReady <- struct{}{}:
 	default:
 	}
 }
 
 // dispatchLoop reconciles after changes and calls the subscribers and notice handlers.
-func (c *Device) dispatchLoop() {
+func (d *Device) dispatchLoop() {
 	for {
 		select {
-		case <-c.ctx.Done():
+		case <-d.ctx.Done():
 			return
-		case <-c.dirty:
-			c.reconcile()
-			for _, f := range snapshotValues(&c.mu, c.subscribers) {
+		case <-d.dirty:
+			d.reconcile()
+			for _, f := range snapshotValues(&d.mu, d.subscribers) {
 				f()
 			}
-		case <-c.noticeReady:
-			c.mu.Lock()
-			all := c.notices
-			c.notices = nil
-			c.mu.Unlock()
+		case <-d.noticeReady:
+			d.mu.Lock()
+			all := d.notices
+			d.notices = nil
+			d.mu.Unlock()
 			for _, n := range all {
-				for _, f := range snapshotValues(&c.mu, c.noticeHandlers) {
+				for _, f := range snapshotValues(&d.mu, d.noticeHandlers) {
 					f(n)
 				}
 			}

@@ -14,7 +14,7 @@ import (
 // for tests without a server.
 type Host interface {
 	// AddHooks registers a feature's callbacks. Hooks run in registration order.
-	AddHooks(p Hooks)
+	AddHooks(hooks Hooks)
 
 	// SessionView returns the session's latest view, and Now the device's local time.
 	SessionView() session.View
@@ -26,18 +26,18 @@ type Host interface {
 	// JoinInfo returns the details for joining the current room.
 	JoinInfo() JoinInfo
 
-	// Submit validates a command, applies it optimistically and queues it. It returns an error code, or "" on success.
-	Submit(id string, item meeting.ItemID, cmd meeting.Command) (code string)
+	// Submit validates a command, applies it optimistically and queues it.
+	Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error
 	// SubmitInk is like Submit for a document's shared layer or, if private is set, the user's own notes.
-	SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) (code string)
+	SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error
 	// SubmitTask is like Submit for a task command.
-	SubmitTask(cmd task.Command) (code string)
-	// RunRequest runs do in a goroutine, or calls out with an error code if it cannot start.
-	RunRequest(do func(context.Context, *session.Server), out func(code string))
+	SubmitTask(cmd task.Command) error
+	// RunRequest runs do in a goroutine, or calls fail if it cannot start.
+	RunRequest(do func(context.Context, *session.Server), fail func(error))
 	// Go runs f in a goroutine that the device waits for on Close.
 	Go(f func())
 	// OpenMeeting subscribes the session to a meeting.
-	OpenMeeting(id string)
+	OpenMeeting(meetingID string)
 
 	// MarkChanged signals that the view models may have changed. RefreshFeatures runs every feature's OnChange hook.
 	// PostNotice queues a notice for the user.

@@ -16,10 +16,10 @@ type JoinInfo struct {
 }
 
 // JoinInfo returns the details for joining the current room, or the zero value if nobody is signed in.
-func (c *Device) JoinInfo() (out JoinInfo) {
-	c.mu.Lock()
-	login, elsewhere := c.login, c.view.Address
-	c.mu.Unlock()
+func (d *Device) JoinInfo() (out JoinInfo) {
+	d.mu.Lock()
+	login, elsewhere := d.login, d.view.Address
+	d.mu.Unlock()
 	if login == nil {
 		return out
 	}
@@ -27,8 +27,8 @@ func (c *Device) JoinInfo() (out JoinInfo) {
 	a := parseBaseURL(login.Session.Server().BaseURL())
 	if others, err := discovery.ParseAddress(elsewhere); err == nil {
 		a = others
-	} else if (isLoopback(a.Host) || strings.Contains(a.Host, ":")) && c.finder != nil {
-		for _, r := range c.finder.Rooms() {
+	} else if (isLoopback(a.Host) || strings.Contains(a.Host, ":")) && d.finder != nil {
+		for _, r := range d.finder.Rooms() {
 			if isSameRoom(login.room, r.ID, r.Fingerprint) {
 				to := preferIPv4(r)
 				a = discovery.Address{Host: to.Addr().String(), Port: to.Port()}

@@ -75,42 +75,42 @@ func loadKnownRooms(a *cache.Area) []knownRoom {
 	return slices.DeleteFunc(out, func(r knownRoom) bool { return r.ID == "" || r.Address == "" })
 }
 
-// remember moves a room to the front of the list and saves the list. The caller holds c.mu.
-func (c *Device) remember(r knownRoom) {
-	r.LastUsed = c.Now()
-	if old, ok := c.findKnownRoom(r.ID, r.Key); ok {
+// remember moves a room to the front of the list and saves the list. The caller holds d.mu.
+func (d *Device) remember(r knownRoom) {
+	r.LastUsed = d.Now()
+	if old, ok := d.findKnownRoom(r.ID, r.Key); ok {
 		for _, p := range old.People {
 			if !slices.Contains(r.People, p) {
 				r.People = append(r.People, p)
 			}
 		}
 	}
-	c.rooms = slices.DeleteFunc(c.rooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.Key) })
-	c.rooms = slices.Insert(c.rooms, 0, r)
-	c.rooms = c.rooms[:min(len(c.rooms), maxRooms)]
-	c.saveRooms()
+	d.rooms = slices.DeleteFunc(d.rooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.Key) })
+	d.rooms = slices.Insert(d.rooms, 0, r)
+	d.rooms = d.rooms[:min(len(d.rooms), maxRooms)]
+	d.saveRooms()
 }
 
-// saveRoomAddresses saves the current room's address and standby address if they changed. The caller holds c.mu.
-func (c *Device) saveRoomAddresses(login *Login) {
+// saveRoomAddresses saves the current room's address and standby address if they changed. The caller holds d.mu.
+func (d *Device) saveRoomAddresses(login *Login) {
 	at := login.Session.Server().BaseURL()
-	for i, r := range c.rooms {
-		if isSameRoom(r, login.room.ID, login.room.Key) && c.view.ConnState == session.Live && (r.Address != at || r.Standby != c.view.Standby) {
-			c.rooms[i].Address, c.rooms[i].Standby = at, c.view.Standby
-			c.saveRooms()
+	for i, r := range d.rooms {
+		if isSameRoom(r, login.room.ID, login.room.Key) && d.view.ConnState == session.Live && (r.Address != at || r.Standby != d.view.Standby) {
+			d.rooms[i].Address, d.rooms[i].Standby = at, d.view.Standby
+			d.saveRooms()
 		}
 	}
 }
 
-// saveRooms writes the room list to the cache. The caller holds c.mu.
-func (c *Device) saveRooms() {
-	saved := make([]knownRoom, len(c.rooms))
-	for i, r := range c.rooms {
+// saveRooms writes the room list to the cache. The caller holds d.mu.
+func (d *Device) saveRooms() {
+	saved := make([]knownRoom, len(d.rooms))
+	for i, r := range d.rooms {
 		saved[i] = r.forStorage()
 	}
 	data, err := json.Marshal(saved)
 	if err == nil {
-		_ = c.deviceArea.SaveAsync(recordRooms, data) // the session reports a full disk
+		_ = d.deviceArea.SaveAsync(recordRooms, data) // the session reports a full disk
 	}
 }
 
@@ -119,9 +119,9 @@ func isSameRoom(r knownRoom, id string, key keypin.Fingerprint) bool {
 	return r.ID == id && r.Key.Equal(key)
 }
 
-// findKnownRoom looks up a remembered room. The caller holds c.mu.
-func (c *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bool) {
-	for _, r := range c.rooms {
+// findKnownRoom looks up a remembered room. The caller holds d.mu.
+func (d *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bool) {
+	for _, r := range d.rooms {
 		if isSameRoom(r, id, key) {
 			return r, true
 		}
@@ -130,20 +130,20 @@ func (c *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bo
 }
 
 // userArea returns the cache area of one user in one room.
-func (c *Device) userArea(r knownRoom, who meeting.PersonID) *cache.Area {
-	return c.store.Area("person", r.ID, r.Key.String(), string(who))
+func (d *Device) userArea(r knownRoom, who meeting.PersonID) *cache.Area {
+	return d.store.Area("person", r.ID, r.Key.String(), string(who))
 }
 
 // wipeShared deletes the data of users who signed in on this device as a shared one. Unsent commands and ballots exist
 // nowhere else, so they stay, hidden from other users, until their owner signs in again. A page reload does not
 // trigger the wipe.
-func (c *Device) wipeShared() {
-	c.mu.Lock()
-	rooms := slices.Clone(c.rooms)
-	c.mu.Unlock()
+func (d *Device) wipeShared() {
+	d.mu.Lock()
+	rooms := slices.Clone(d.rooms)
+	d.mu.Unlock()
 	for _, r := range rooms {
-		if r.Shared && r.Person.ID != "" && !(r.Cookie && c.opt.Resumed) {
-			_ = c.userArea(r, r.Person.ID).Wipe(c.unsentRecords(r)...) // retried at the next start
+		if r.Shared && r.Person.ID != "" && !(r.Cookie && d.opt.Resumed) {
+			_ = d.userArea(r, r.Person.ID).Wipe(d.unsentRecords(r)...) // retried at the next start
 		}
 	}
 }

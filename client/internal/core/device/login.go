@@ -15,122 +15,122 @@ import (
 )
 
 // startLogin starts a session for the room's signed-in user. If server is nil, it creates a client.
-func (c *Device) startLogin(room knownRoom, server *session.Server) {
+func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if server == nil {
 		server = session.NewServer(room.Address, keypin.New(room.Key))
 		server.SetToken(room.Token)
 	}
 	server.SetExpectedPerson(string(room.Person.ID))
-	room.Cookie, room.SignOutPending, room.Lost = c.opt.HomeURL != "", false, false
+	room.Cookie, room.SignOutPending, room.Lost = d.opt.HomeURL != "", false, false
 	if !slices.Contains(room.People, room.Person.ID) {
 		room.People = append(slices.Clone(room.People), room.Person.ID)
 	}
-	login := &Login{device: c, room: room, Area: c.userArea(room, room.Person.ID), displayed: map[string]bool{}, subscribed: map[string]bool{}}
-	login.Context, login.cancel = context.WithCancel(c.ctx)
-	c.enterMu.Lock()
-	defer c.enterMu.Unlock()
-	defer c.MarkChanged()
-	if !c.canEnter() {
+	login := &Login{device: d, room: room, Area: d.userArea(room, room.Person.ID), displayed: map[string]bool{}, subscribed: map[string]bool{}}
+	login.Context, login.cancel = context.WithCancel(d.ctx)
+	d.enterMu.Lock()
+	defer d.enterMu.Unlock()
+	defer d.MarkChanged()
+	if !d.canEnter() {
 		login.cancel()
 		return
 	}
-	for _, p := range c.hooks {
-		if p.OnEnter != nil {
-			p.OnEnter(login)
+	for _, hooks := range d.hooks {
+		if hooks.OnEnter != nil {
+			hooks.OnEnter(login)
 		}
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.closed {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.closed {
 		login.cancel()
 		return
 	}
-	c.signIn.cancelIfAny()
-	c.signIn = signInState{}
-	c.remember(room)
-	c.login = login
-	// Callbacks from the starting session block until c.mu is released.
+	d.signIn.cancelIfAny()
+	d.signIn = signInState{}
+	d.remember(room)
+	d.login = login
+	// Callbacks from the starting session block until d.mu is released.
 	login.Session = session.Start(session.Options{
-		Server: server, Me: room.Person, Area: login.Area, Client: c.id, Program: c.opt.Program, Now: c.Now,
-		Outbox: c.outbox, Claim: claimOutbox,
-		OnChange:   func() { c.onSessionChange(login) },
-		OnRefused:  c.onRefused,
-		OnDeferred: c.onDeferred,
+		Server: server, Me: room.Person, Area: login.Area, Client: d.id, Program: d.opt.Program, Now: d.Now,
+		Outbox: d.outbox, Claim: claimOutbox,
+		OnChange:   func() { d.onSessionChange(login) },
+		OnRefused:  d.onRefused,
+		OnDeferred: d.onDeferred,
 	})
-	c.view = login.Session.View()
-	c.wg.Go(func() { c.requestPersistence(room.Shared) })
+	d.view = login.Session.View()
+	d.wg.Go(func() { d.requestPersistence(room.Shared) })
 }
 
 // canEnter reports whether the device is open and nobody is signed in.
-func (c *Device) canEnter() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return !c.closed && c.login == nil
+func (d *Device) canEnter() bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return !d.closed && d.login == nil
 }
 
 // requestPersistence asks for persistent storage on a personal device, and warns once if the browser cannot store
 // data.
-func (c *Device) requestPersistence(shared bool) {
+func (d *Device) requestPersistence(shared bool) {
 	if !shared {
-		c.store.RequestPersistence()
+		d.store.RequestPersistence()
 	}
-	c.mu.Lock()
-	changed := c.opt.HomeURL != "" && !c.store.IsPersistent() && !c.warnedNoStorage
-	c.warnedNoStorage = c.warnedNoStorage || changed
-	c.mu.Unlock()
+	d.mu.Lock()
+	changed := d.opt.HomeURL != "" && !d.store.IsPersistent() && !d.warnedNoStorage
+	d.warnedNoStorage = d.warnedNoStorage || changed
+	d.mu.Unlock()
 	if changed {
-		c.PostNotice(Notice{Code: "not_kept_here"})
+		d.PostNotice(Notice{Code: "not_kept_here"})
 	}
 }
 
 // leave ends a login. Cached data is not deleted.
-func (c *Device) leave(login *Login) {
+func (d *Device) leave(login *Login) {
 	if login == nil {
 		return
 	}
-	for _, p := range c.hooks {
-		if p.OnLeave != nil {
-			p.OnLeave(login)
+	for _, hooks := range d.hooks {
+		if hooks.OnLeave != nil {
+			hooks.OnLeave(login)
 		}
 	}
-	c.mu.Lock()
-	if c.login == login {
-		c.login = nil
-		c.view = session.View{}
+	d.mu.Lock()
+	if d.login == login {
+		d.login = nil
+		d.view = session.View{}
 	}
-	c.mu.Unlock()
+	d.mu.Unlock()
 	login.cancel()
 	login.Session.Close()
 }
 
 // onSessionChange stores the session's latest view and runs the OnChange hooks.
-func (c *Device) onSessionChange(login *Login) {
-	c.mu.Lock()
-	if c.login != login {
-		c.mu.Unlock()
+func (d *Device) onSessionChange(login *Login) {
+	d.mu.Lock()
+	if d.login != login {
+		d.mu.Unlock()
 		return
 	}
-	c.view = login.Session.View()
-	c.saveRoomAddresses(login)
-	c.mu.Unlock()
-	for _, p := range c.hooks {
-		if p.OnChange != nil {
-			p.OnChange(login)
+	d.view = login.Session.View()
+	d.saveRoomAddresses(login)
+	d.mu.Unlock()
+	for _, hooks := range d.hooks {
+		if hooks.OnChange != nil {
+			hooks.OnChange(login)
 		}
 	}
-	c.MarkChanged()
+	d.MarkChanged()
 }
 
 // RefreshFeatures runs the OnChange hooks as if the session had changed, e.g. after the user turns a page.
-func (c *Device) RefreshFeatures() {
-	if login := c.CurrentLogin(); login != nil {
-		c.onSessionChange(login)
+func (d *Device) RefreshFeatures() {
+	if login := d.CurrentLogin(); login != nil {
+		d.onSessionChange(login)
 	}
 }
 
-func (c *Device) onRefused(r replica.Refused) {
-	for _, p := range c.hooks {
-		if p.OnRefused != nil && p.OnRefused(r) {
+func (d *Device) onRefused(r replica.Refused) {
+	for _, hooks := range d.hooks {
+		if hooks.OnRefused != nil && hooks.OnRefused(r) {
 			return
 		}
 	}
@@ -138,33 +138,33 @@ func (c *Device) onRefused(r replica.Refused) {
 	if name, ok := protocol.ParseStream(r.Stream); ok {
 		n.Meeting = name.Meeting
 	}
-	c.PostNotice(n)
+	d.PostNotice(n)
 }
 
 // onDeferred shows a notice only if the server's storage is full, which needs human action. Other deferred commands
 // are retried silently.
-func (c *Device) onDeferred(code string) {
+func (d *Device) onDeferred(code string) {
 	if code == protocol.CodeStorageFull {
-		c.PostNotice(Notice{Code: UICode(code)})
+		d.PostNotice(Notice{Code: UICode(code)})
 	}
 }
 
 // reconcile handles an ended sign-in, updates the meeting subscriptions and runs the Reconcile hooks.
-func (c *Device) reconcile() {
-	c.mu.Lock()
-	login, v := c.login, c.view
-	c.mu.Unlock()
+func (d *Device) reconcile() {
+	d.mu.Lock()
+	login, v := d.login, d.view
+	d.mu.Unlock()
 	if login == nil {
 		return
 	}
 	if v.ConnState == session.Ended && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignIn {
-		c.handleSignedOut(login, v.EndErr.Wipe, v.EndErr.Detail == protocol.RemovedFromRoom)
+		d.handleSignedOut(login, v.EndErr.Wipe, v.EndErr.Detail == protocol.RemovedFromRoom)
 		return
 	}
-	c.updateSubscriptions(login, v)
-	for _, p := range c.hooks {
-		if p.Reconcile != nil {
-			p.Reconcile(login, v)
+	d.updateSubscriptions(login, v)
+	for _, hooks := range d.hooks {
+		if hooks.Reconcile != nil {
+			hooks.Reconcile(login, v)
 		}
 	}
 }
@@ -172,35 +172,35 @@ func (c *Device) reconcile() {
 // handleSignedOut returns to the sign-in screen after the server ended the sign-in, and wipes data as instructed.
 // Unsent commands survive unless the device was reported lost. If here is set, the user was removed from this room
 // only and stays signed in to the others.
-func (c *Device) handleSignedOut(login *Login, wipe string, here bool) {
-	c.leave(login)
+func (d *Device) handleSignedOut(login *Login, wipe string, here bool) {
+	d.leave(login)
 	room := login.room
-	elsewhere, lost := c.signedOutInOtherTab(room)
+	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
 	case lost || wipe == protocol.WipeAll:
-		_ = errors.Join(c.wipeAll(room), c.wipeSiblingRooms(room, login.Session.Server().Token()))
+		_ = errors.Join(d.wipeAll(room), d.wipeSiblingRooms(room, login.Session.Server().Token()))
 		room.Lost = true
 	case here:
-		_ = c.wipeSynced(room)
+		_ = d.wipeSynced(room)
 	case elsewhere || wipe != "": // wipe again, because this tab may have saved data since the other one did
-		_ = errors.Join(c.wipeSynced(room), c.signOutOfSiblingRooms(login))
+		_ = errors.Join(d.wipeSynced(room), d.signOutOfSiblingRooms(login))
 	}
 	if !elsewhere {
-		c.clearSignIn(room)
+		d.clearSignIn(room)
 	}
-	why := ErrorCode(&session.Error{Code: protocol.CodeSignIn})
+	code := ErrorCode(ErrSignedOut)
 	if room.Lost {
-		why = "reported_lost"
+		code = "reported_lost"
 	}
 	if wipe != "" {
-		c.sendSignOut(login, room)
+		d.sendSignOut(login, room)
 	}
-	if c.opt.HomeURL != "" { // the home address may now serve another room or user
-		c.beginSignIn(roomTarget{key: c.opt.HomeURL, base: c.opt.HomeURL, keyTrusted: true}, why)
+	if d.opt.HomeURL != "" { // the home address may now serve another room or user
+		d.beginSignIn(roomTarget{key: d.opt.HomeURL, base: d.opt.HomeURL, keyTrusted: true}, code)
 		return
 	}
 	room.Token = ""
-	c.beginSignIn(roomTarget{key: roomKey(room.ID, room.Key), base: login.Session.Server().BaseURL(), id: room.ID, pin: room.Key, keyTrusted: true, room: room}, why)
+	d.beginSignIn(roomTarget{key: roomKey(room.ID, room.Key), base: login.Session.Server().BaseURL(), id: room.ID, pin: room.Key, keyTrusted: true, room: room}, code)
 }
 
 // maxBackgroundMeetings limits the subscriptions to meetings that no screen shows.
@@ -213,11 +213,11 @@ const (
 	subscribeAfterStart  = 48 * time.Hour
 )
 
-func (c *Device) updateSubscriptions(login *Login, v session.View) {
+func (d *Device) updateSubscriptions(login *Login, v session.View) {
 	held := login.Session.CachedMeetingPhases()
-	c.mu.Lock()
+	d.mu.Lock()
 	want := maps.Clone(login.displayed)
-	for _, id := range backgroundMeetings(v, held, v.Now(c.Now())) {
+	for _, id := range backgroundMeetings(v, held, v.Now(d.Now())) {
 		want[id] = true
 	}
 	var open, end []string
@@ -232,7 +232,7 @@ func (c *Device) updateSubscriptions(login *Login, v session.View) {
 		}
 	}
 	login.subscribed = want
-	c.mu.Unlock()
+	d.mu.Unlock()
 	if len(open) > 0 {
 		login.Session.SubscribeMeetings(open...)
 	}
@@ -265,33 +265,33 @@ func backgroundMeetings(v session.View, held map[string]meeting.Phase, now time.
 }
 
 // OpenMeeting subscribes to a meeting and starts downloading its documents. It is idempotent.
-func (c *Device) OpenMeeting(id string) {
-	c.mu.Lock()
-	login := c.login
+func (d *Device) OpenMeeting(meetingID string) {
+	d.mu.Lock()
+	login := d.login
 	if login == nil {
-		c.mu.Unlock()
+		d.mu.Unlock()
 		return
 	}
-	login.displayed[id] = true
-	login.subscribed[id] = true
-	c.mu.Unlock()
-	login.Session.SubscribeMeetings(id)
+	login.displayed[meetingID] = true
+	login.subscribed[meetingID] = true
+	d.mu.Unlock()
+	login.Session.SubscribeMeetings(meetingID)
 }
 
 // LeaveMeeting marks a meeting as no longer shown. It stays subscribed if it is in progress or starts soon, so that
 // its documents arrive in time.
-func (c *Device) LeaveMeeting(id string) {
-	c.mu.Lock()
-	if c.login != nil {
-		delete(c.login.displayed, id)
+func (d *Device) LeaveMeeting(meetingID string) {
+	d.mu.Lock()
+	if d.login != nil {
+		delete(d.login.displayed, meetingID)
 	}
-	c.mu.Unlock()
-	c.MarkChanged()
+	d.mu.Unlock()
+	d.MarkChanged()
 }
 
 // IsDisplayed reports whether a screen shows the meeting.
-func (login *Login) IsDisplayed(id string) bool {
+func (login *Login) IsDisplayed(meetingID string) bool {
 	login.device.mu.Lock()
 	defer login.device.mu.Unlock()
-	return login.displayed[id]
+	return login.displayed[meetingID]
 }

@@ -58,10 +58,10 @@ type PersonRow struct {
 	Name     string
 	Position string
 	Unit     string
-	// Screen is true for the room's projector account.
-	Screen bool
-	// Desk is true for an administrator, who may edit the roster and create meetings.
-	Desk bool
+	// IsProjector is true for the room's projector account.
+	IsProjector bool
+	// IsAdmin is true for an administrator, who may edit the roster and create meetings.
+	IsAdmin bool
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int
 }
@@ -71,10 +71,10 @@ type SignInView struct {
 	Room string // room name
 	// FirstTime means that the device does not know the room yet. The user must compare KeyCode with the code on the
 	// room's screen and then call ConfirmKeyCode.
-	FirstTime bool
-	KeyCode   string
-	People    []PersonRow // by precedence
-	Last      meeting.PersonID
+	FirstTime  bool
+	KeyCode    string
+	People     []PersonRow // by precedence
+	LastPerson meeting.PersonID
 	// Busy is true while a PIN is being checked.
 	Busy bool
 	// Code is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if the
@@ -86,5 +86,5 @@ type SignInView struct {
 
 // NewPersonRow converts a roster entry to a PersonRow.
 func NewPersonRow(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Kind == roster.KindProjector, Desk: p.Admin, Order: p.Order}
+	return PersonRow{ID: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector, IsAdmin: p.Admin, Order: p.Order}
 }

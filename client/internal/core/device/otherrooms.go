@@ -15,18 +15,18 @@ import (
 // The rooms of one installation share a host, each on its own port. One sign-in is valid for all of them, so switching
 // rooms needs no PIN.
 
-// SwitchRoom goes to a meeting in another room. done receives "" on success or an error code. In a browser it opens
-// the other room's page instead.
-func (c *Device) SwitchRoom(to protocol.OtherRoom, meeting string, done func(code string)) {
-	login := c.CurrentLogin()
+// SwitchRoom goes to a meeting in another room. done is called once, on any goroutine. In a browser it opens the other
+// room's page instead.
+func (d *Device) SwitchRoom(to protocol.OtherRoom, meeting string, done func(error)) {
+	login := d.CurrentLogin()
 	if login == nil {
-		done(signedOutCode())
+		done(ErrSignedOut)
 		return
 	}
-	c.Go(func() { done(ErrorCode(c.switchRoom(login, to, meeting))) })
+	d.Go(func() { done(d.switchRoom(login, to, meeting)) })
 }
 
-func (c *Device) switchRoom(login *Login, to protocol.OtherRoom, meeting string) error {
+func (d *Device) switchRoom(login *Login, to protocol.OtherRoom, meeting string) error {
 	from := login.Session.Server()
 	base, err := withPort(from.BaseURL(), to.Port)
 	if to.Host != "" {
@@ -36,46 +36,46 @@ func (c *Device) switchRoom(login *Login, to protocol.OtherRoom, meeting string)
 	if err := errors.Join(err, bad); err != nil {
 		return &session.Error{Code: session.CodeBadResponse, Err: err}
 	}
-	if c.opt.OpenRoomPage != nil {
-		if c.SessionView().ConnState != session.Live { // the browser would replace the list with its own error page
+	if d.opt.OpenRoomPage != nil {
+		if d.SessionView().ConnState != session.Live { // the browser would replace the list with its own error page
 			return &session.Error{Code: session.CodeNetwork}
 		}
-		c.opt.OpenRoomPage(base, meeting, login.room.Shared)
+		d.opt.OpenRoomPage(base, meeting, login.room.Shared)
 		return nil
 	}
 	server := session.NewServer(base, keypin.New(key))
 	server.SetToken(from.Token())
-	c.mu.Lock()
-	room, _ := c.findKnownRoom(to.ID, key)
-	c.mu.Unlock()
+	d.mu.Lock()
+	room, _ := d.findKnownRoom(to.ID, key)
+	d.mu.Unlock()
 	room.ID, room.Name, room.Address, room.Key = to.ID, to.Name, base, key
 	room.Token, room.Shared = from.Token(), login.room.Shared
 	// A cached meeting can be opened offline.
-	if me := login.room.Person.ID; room.Person.ID != me || !session.IsMeetingCached(c.userArea(room, me), meeting) {
+	if me := login.room.Person.ID; room.Person.ID != me || !session.IsMeetingCached(d.userArea(room, me), meeting) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
 		if room.Person, err = server.Me(ctx); err != nil {
 			return err
 		}
 	}
-	return c.replaceLogin(login, room, server)
+	return d.replaceLogin(login, room, server)
 }
 
 // replaceLogin leaves one room and enters another without showing the screens in between.
-func (c *Device) replaceLogin(login *Login, room knownRoom, server *session.Server) error {
-	c.mu.Lock()
-	if c.login != login || c.closed {
-		c.mu.Unlock()
+func (d *Device) replaceLogin(login *Login, room knownRoom, server *session.Server) error {
+	d.mu.Lock()
+	if d.login != login || d.closed {
+		d.mu.Unlock()
 		return context.Canceled
 	}
-	c.switchingRooms = true
-	c.mu.Unlock()
-	c.leave(login)
-	c.startLogin(room, server)
-	c.mu.Lock()
-	c.switchingRooms = false
-	c.mu.Unlock()
-	c.MarkChanged()
+	d.switchingRooms = true
+	d.mu.Unlock()
+	d.leave(login)
+	d.startLogin(room, server)
+	d.mu.Lock()
+	d.switchingRooms = false
+	d.mu.Unlock()
+	d.MarkChanged()
 	return nil
 }
 
@@ -89,46 +89,46 @@ func withPort(base string, port uint16) (string, error) {
 }
 
 // signOutOfSiblingRooms clears the token of the other rooms that share this sign-in and wipes their synced data.
-func (c *Device) signOutOfSiblingRooms(login *Login) (err error) {
+func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 	token := login.Session.Server().Token()
-	c.mu.Lock()
+	d.mu.Lock()
 	var others []knownRoom
-	for i, r := range c.rooms {
+	for i, r := range d.rooms {
 		if token != "" && r.Token == token && !isSameRoom(r, login.room.ID, login.room.Key) {
 			others = append(others, r)
-			c.rooms[i].Token = ""
+			d.rooms[i].Token = ""
 		}
 	}
 	if len(others) > 0 {
-		c.saveRooms()
+		d.saveRooms()
 	}
-	c.mu.Unlock()
+	d.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, c.wipeSynced(r))
+		err = errors.Join(err, d.wipeSynced(r))
 	}
 	return err
 }
 
 // wipeSiblingRooms deletes all the user's data of the installation's other rooms after the device was reported lost.
 // Rooms match by token or by host, because either may have changed.
-func (c *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
-	c.mu.Lock()
+func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
+	d.mu.Lock()
 	var others []knownRoom
-	for i, r := range c.rooms {
+	for i, r := range d.rooms {
 		near := token != "" && r.Token == token || hostOf(r.Address) == hostOf(room.Address)
 		if !near || isSameRoom(r, room.ID, room.Key) {
 			continue
 		}
 		if others = append(others, r); r.Person.ID == room.Person.ID {
-			c.rooms[i].Token = ""
+			d.rooms[i].Token = ""
 		}
 	}
 	if len(others) > 0 {
-		c.saveRooms()
+		d.saveRooms()
 	}
-	c.mu.Unlock()
+	d.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, c.userArea(r, room.Person.ID).Wipe())
+		err = errors.Join(err, d.userArea(r, room.Person.ID).Wipe())
 	}
 	return err
 }
@@ -142,9 +142,9 @@ func hostOf(base string) string {
 }
 
 // wipeSynced deletes the user's cached data of a room, except unsent records.
-func (c *Device) wipeSynced(r knownRoom) error {
-	return c.userArea(r, r.Person.ID).Wipe(c.unsentRecords(r)...)
+func (d *Device) wipeSynced(r knownRoom) error {
+	return d.userArea(r, r.Person.ID).Wipe(d.unsentRecords(r)...)
 }
 
 // wipeAll deletes the user's cached data of a room, including unsent records.
-func (c *Device) wipeAll(r knownRoom) error { return c.userArea(r, r.Person.ID).Wipe() }
+func (d *Device) wipeAll(r knownRoom) error { return d.userArea(r, r.Person.ID).Wipe() }

@@ -21,18 +21,18 @@ const (
 	probeTimeout  = 3 * time.Second
 )
 
-func (c *Device) startDiscovery() {
-	c.wg.Go(c.probeLoop)
-	if c.opt.HomeURL != "" {
+func (d *Device) startDiscovery() {
+	d.wg.Go(d.probeLoop)
+	if d.opt.HomeURL != "" {
 		return
 	}
-	find := c.opt.Find
+	find := d.opt.FindRooms
 	if find == nil {
 		find = browse
 	}
-	c.finder = find(probe)
-	if c.finder != nil {
-		c.wg.Go(c.discoveryLoop)
+	d.finder = find(probe)
+	if d.finder != nil {
+		d.wg.Go(d.discoveryLoop)
 	}
 }
 
@@ -43,27 +43,27 @@ func browse(p discovery.Prober) RoomFinder {
 func roomURL(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
 
 // discoveryLoop handles discovery updates, including address changes of the current room.
-func (c *Device) discoveryLoop() {
+func (d *Device) discoveryLoop() {
 	for {
 		select {
-		case <-c.ctx.Done():
+		case <-d.ctx.Done():
 			return
-		case <-c.finder.Updates():
+		case <-d.finder.Updates():
 		}
-		c.followAddressChange()
-		c.MarkChanged()
+		d.followAddressChange()
+		d.MarkChanged()
 	}
 }
 
 // followAddressChange points a disconnected session to the room's newly discovered address.
-func (c *Device) followAddressChange() {
-	c.mu.Lock()
-	login, link := c.login, c.view.ConnState
-	c.mu.Unlock()
-	if login == nil || login.Session == nil || link == session.Live {
+func (d *Device) followAddressChange() {
+	d.mu.Lock()
+	login, connState := d.login, d.view.ConnState
+	d.mu.Unlock()
+	if login == nil || login.Session == nil || connState == session.Live {
 		return
 	}
-	for _, r := range c.finder.Rooms() {
+	for _, r := range d.finder.Rooms() {
 		server := login.Session.Server()
 		if isSameRoom(login.room, r.ID, r.Fingerprint) && r.Status == discovery.Reachable && roomURL(r) != server.BaseURL() {
 			server.SetBaseURL(roomURL(r))
@@ -74,19 +74,19 @@ func (c *Device) followAddressChange() {
 
 // tryStandby switches a disconnected session to the standby server if that has taken over. Discovery is not enough,
 // because many networks block multicast.
-func (c *Device) tryStandby() {
-	c.mu.Lock()
-	login, link := c.login, c.view.ConnState
+func (d *Device) tryStandby() {
+	d.mu.Lock()
+	login, connState := d.login, d.view.ConnState
 	var at string
 	if login != nil {
-		r, _ := c.findKnownRoom(login.room.ID, login.room.Key)
+		r, _ := d.findKnownRoom(login.room.ID, login.room.Key)
 		at = r.Standby
 	}
-	c.mu.Unlock()
-	if login == nil || login.Session == nil || link == session.Live || at == "" || c.opt.HomeURL != "" {
+	d.mu.Unlock()
+	if login == nil || login.Session == nil || connState == session.Live || at == "" || d.opt.HomeURL != "" {
 		return
 	}
-	ctx, cancel := context.WithTimeout(c.ctx, probeTimeout)
+	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
 	server, other := login.Session.Server(), "https://"+at
 	if server.BaseURL() != other && session.Probe(ctx, other, login.room.Key, login.room.ID) == nil {
@@ -97,35 +97,35 @@ func (c *Device) tryStandby() {
 
 // probeLoop periodically probes the remembered rooms, because many networks block multicast. In a browser it retries
 // the home room.
-func (c *Device) probeLoop() {
+func (d *Device) probeLoop() {
 	t := time.NewTicker(probeInterval)
 	defer t.Stop()
 	for {
-		c.mu.Lock()
-		lost := c.opt.HomeURL != "" && c.login == nil && !c.signIn.connected && c.signIn.joining == "" && c.signIn.server != nil
-		c.mu.Unlock()
+		d.mu.Lock()
+		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.connected && d.signIn.joining == "" && d.signIn.server != nil
+		d.mu.Unlock()
 		if lost {
-			c.beginHomeSignIn()
+			d.beginHomeSignIn()
 		}
-		c.tryStandby()
-		if c.Stage() == StageRooms {
-			c.mu.Lock()
-			rooms := slices.Clone(c.rooms)
-			c.mu.Unlock()
+		d.tryStandby()
+		if d.Stage() == StageRooms {
+			d.mu.Lock()
+			rooms := slices.Clone(d.rooms)
+			d.mu.Unlock()
 			for _, r := range rooms {
-				c.wg.Go(func() { c.probeKnownRoom(r) })
+				d.wg.Go(func() { d.probeKnownRoom(r) })
 			}
 		}
 		select {
-		case <-c.ctx.Done():
+		case <-d.ctx.Done():
 			return
 		case <-t.C:
 		}
 	}
 }
 
-func (c *Device) probeKnownRoom(r knownRoom) {
-	ctx, cancel := context.WithTimeout(c.ctx, probeTimeout)
+func (d *Device) probeKnownRoom(r knownRoom) {
+	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
 	answer := RoomReachable
 	if err := session.Probe(ctx, r.Address, r.Key, r.ID); err != nil {
@@ -134,44 +134,44 @@ func (c *Device) probeKnownRoom(r knownRoom) {
 			answer = RoomKeyChanged
 		}
 	}
-	c.mu.Lock()
-	changed := c.roomStatus[r.Address] != answer
-	c.roomStatus[r.Address] = answer
-	c.mu.Unlock()
+	d.mu.Lock()
+	changed := d.roomStatus[r.Address] != answer
+	d.roomStatus[r.Address] = answer
+	d.mu.Unlock()
 	if changed {
-		c.MarkChanged()
+		d.MarkChanged()
 	}
 }
 
 // Rooms returns the view model of the room list.
-func (c *Device) Rooms() RoomsView {
+func (d *Device) Rooms() RoomsView {
 	var found []discovery.Room
-	if c.finder != nil {
-		found = c.finder.Rooms()
+	if d.finder != nil {
+		found = d.finder.Rooms()
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	out := RoomsView{Searching: c.finder != nil, Joining: c.signIn.joining, Code: c.signIn.code, MismatchedRoom: c.signIn.mismatchedRoom}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	out := RoomsView{Searching: d.finder != nil, Joining: d.signIn.joining, Code: d.signIn.code, MismatchedRoom: d.signIn.mismatchedRoom}
 	listed := map[string]bool{}
 	for _, r := range found {
 		key := roomKey(r.ID, r.Fingerprint)
 		listed[key] = true
 		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: discoveryStatuses[r.Status], OnNetwork: true}
-		if k, ok := c.findKnownRoom(r.ID, r.Fingerprint); ok {
+		if k, ok := d.findKnownRoom(r.ID, r.Fingerprint); ok {
 			row.Known, row.LastPerson = true, lastPerson(k)
 		} else {
-			row.KeyMismatch = slices.ContainsFunc(c.rooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
+			row.KeyMismatch = slices.ContainsFunc(d.rooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
 		}
 		out.Rooms = append(out.Rooms, row)
 	}
-	for _, r := range c.rooms {
+	for _, r := range d.rooms {
 		key := roomKey(r.ID, r.Key)
 		if listed[key] {
 			continue
 		}
 		host := strings.TrimPrefix(r.Address, "https://")
 		out.Rooms = append(out.Rooms, RoomRow{Key: key, Name: cmp.Or(r.Name, host), Address: host, Known: true, LastPerson: lastPerson(r),
-			Status: cmp.Or(c.roomStatus[r.Address], RoomChecking), KeyMismatch: c.roomStatus[r.Address] == RoomKeyChanged})
+			Status: cmp.Or(d.roomStatus[r.Address], RoomChecking), KeyMismatch: d.roomStatus[r.Address] == RoomKeyChanged})
 	}
 	slices.SortStableFunc(out.Rooms, func(a, b RoomRow) int {
 		if a.OnNetwork != b.OnNetwork {
@@ -197,17 +197,17 @@ func lastPerson(r knownRoom) string {
 }
 
 // ChooseRoom starts entering a listed room. The result appears in Rooms (Joining, Code) and Stage.
-func (c *Device) ChooseRoom(key string) {
+func (d *Device) ChooseRoom(key string) {
 	t := roomTarget{key: key}
-	if c.finder != nil {
-		for _, r := range c.finder.Rooms() {
+	if d.finder != nil {
+		for _, r := range d.finder.Rooms() {
 			if roomKey(r.ID, r.Fingerprint) == key {
 				t.base, t.id, t.pin = roomURL(r), r.ID, r.Fingerprint
 			}
 		}
 	}
-	c.mu.Lock()
-	for _, r := range c.rooms {
+	d.mu.Lock()
+	for _, r := range d.rooms {
 		if roomKey(r.ID, r.Key) == key {
 			if t.base != "" {
 				r.Address = t.base
@@ -215,26 +215,26 @@ func (c *Device) ChooseRoom(key string) {
 			t = roomTarget{key: key, base: r.Address, id: r.ID, pin: r.Key, keyTrusted: true, room: r}
 		}
 	}
-	c.mu.Unlock()
+	d.mu.Unlock()
 	if t.base != "" {
-		c.enter(t)
+		d.enter(t)
 	}
 }
 
-// EnterAddress is like ChooseRoom for a typed or scanned address. It returns "address" (message join.address_bad) if
-// the text is not a valid address.
-func (c *Device) EnterAddress(text string) (code string) {
+// EnterAddress is like ChooseRoom for a typed or scanned address. It fails with the code "address" if the text is not a
+// valid address.
+func (d *Device) EnterAddress(text string) error {
 	a, err := discovery.ParseAddress(text)
 	if err != nil {
-		return codeAddress
+		return &session.Error{Code: codeAddress, Err: err}
 	}
 	// Spaces inside an IP address are a typo, but several words are not a host name.
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
-		return codeAddress
+		return NewError(codeAddress)
 	}
 	t := roomTarget{key: a.URL(), base: a.URL(), id: a.Room, pin: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
-	c.mu.Lock()
-	for _, r := range c.rooms {
+	d.mu.Lock()
+	for _, r := range d.rooms {
 		// A remembered address must have the remembered key, so that the user is warned if another server responds
 		// there.
 		if r.Address == t.base && (t.pin.IsZero() || t.pin.Equal(r.Key)) || t.keyTrusted && t.pin.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
@@ -243,49 +243,49 @@ func (c *Device) EnterAddress(text string) (code string) {
 			break
 		}
 	}
-	c.mu.Unlock()
-	c.enter(t)
-	return ""
+	d.mu.Unlock()
+	d.enter(t)
+	return nil
 }
 
 const codeAddress = "address"
 
 // ForgetRoom removes a room from the known rooms and deletes all its cached data.
-func (c *Device) ForgetRoom(key string) {
-	c.mu.Lock()
+func (d *Device) ForgetRoom(key string) {
+	d.mu.Lock()
 	var removed []knownRoom
-	c.rooms = slices.DeleteFunc(c.rooms, func(r knownRoom) bool {
+	d.rooms = slices.DeleteFunc(d.rooms, func(r knownRoom) bool {
 		if roomKey(r.ID, r.Key) == key {
 			removed = append(removed, r)
 			return true
 		}
 		return false
 	})
-	c.saveRooms()
-	c.mu.Unlock()
+	d.saveRooms()
+	d.mu.Unlock()
 	for _, r := range removed {
 		for _, who := range append(r.People, r.Person.ID) {
-			if err := c.userArea(r, who).Wipe(); err != nil {
-				c.PostNotice(Notice{Code: session.CodeOther})
+			if err := d.userArea(r, who).Wipe(); err != nil {
+				d.PostNotice(Notice{Code: session.CodeOther})
 			}
 		}
 	}
-	c.MarkChanged()
+	d.MarkChanged()
 }
 
 // LeaveRoom returns to the room list without signing out, so the room can be re-entered without a PIN. If the server's
 // key has changed, the list shows that error.
-func (c *Device) LeaveRoom() {
-	c.mu.Lock()
-	login := c.login
-	c.signIn.cancelIfAny()
-	c.signIn = signInState{}
-	if login != nil && c.view.ConnState == session.Ended && c.view.EndErr != nil && c.view.EndErr.Code == session.CodeKeyChanged {
-		c.signIn = signInState{code: session.CodeKeyChanged, mismatchedRoom: roomKey(login.room.ID, login.room.Key)}
+func (d *Device) LeaveRoom() {
+	d.mu.Lock()
+	login := d.login
+	d.signIn.cancelIfAny()
+	d.signIn = signInState{}
+	if login != nil && d.view.ConnState == session.Ended && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
+		d.signIn = signInState{code: session.CodeKeyChanged, mismatchedRoom: roomKey(login.room.ID, login.room.Key)}
 	}
-	c.mu.Unlock()
-	c.leave(login)
-	c.MarkChanged()
+	d.mu.Unlock()
+	d.leave(login)
+	d.MarkChanged()
 }
 
 // parseBaseURL parses a base URL for display and QR codes. It returns the zero value on error.
@@ -299,4 +299,10 @@ func parseBaseURL(base string) discovery.Address {
 		return discovery.Address{}
 	}
 	return a
+}
+
+// probe checks that a discovered room responds with its announced key.
+func probe(ctx context.Context, r discovery.Room, at netip.AddrPort) error {
+	r.Addr = at
+	return session.Probe(ctx, roomURL(r), r.Fingerprint, r.ID)
 }

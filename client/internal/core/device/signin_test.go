@@ -21,7 +21,7 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		t.Fatal(err)
 	}
 	desk.SetToken(login.Token)
-	d := New(Options{Find: func(discovery.Prober) RoomFinder { return nil }})
+	d := New(Options{FindRooms: func(discovery.Prober) RoomFinder { return nil }})
 	d.Start()
 	t.Cleanup(d.Close)
 	changed := make(chan struct{}, 1)
@@ -31,8 +31,8 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		default:
 		}
 	})
-	if code := d.EnterAddress(r.URL); code != "" {
-		t.Fatal(code)
+	if err := d.EnterAddress(r.URL); err != nil {
+		t.Fatal(err)
 	}
 	for d.Stage() != StageSignIn {
 		<-changed
@@ -49,6 +49,6 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 	}
 	d.LeaveRoom()
 	if d.refreshPeople(d.ctx, server) {
-		t.Error("goes on asking for a list that nobody sees")
+		t.Error("the list is still polled after it was closed")
 	}
 }

@@ -153,13 +153,13 @@ func (s *Server) SetRoomName(ctx context.Context, name string) error {
 }
 
 // PINHandouts generates a printable document with newly set PINs.
-func (s *Server) PINHandouts(ctx context.Context, slips protocol.PINHandoutRequest) ([]byte, error) {
-	return s.post(ctx, "/v1/slips", slips, maxReportBytes)
+func (s *Server) PINHandouts(ctx context.Context, request protocol.PINHandoutRequest) ([]byte, error) {
+	return s.post(ctx, "/v1/slips", request, maxReportBytes)
 }
 
 // SetList replaces one of the room's suggestion lists.
-func (s *Server) SetList(ctx context.Context, list roster.ListName, words protocol.SuggestionList) error {
-	return s.call(ctx, http.MethodPut, "/v1/lists/"+url.PathEscape(string(list)), words, nil)
+func (s *Server) SetList(ctx context.Context, list roster.ListName, suggestions protocol.SuggestionList) error {
+	return s.call(ctx, http.MethodPut, "/v1/lists/"+url.PathEscape(string(list)), suggestions, nil)
 }
 
 func personPath(id roster.PersonID) string { return "/v1/people/" + url.PathEscape(string(id)) }

@@ -40,11 +40,11 @@ func (b *backoff) next(retry protocol.Retry) time.Duration {
 
 // recordConnection adjusts the backoff after a connection ends. A stable connection resets it. A short one mostly
 // resets it if the network dropped it, but not if the server closed it.
-func (b *backoff) recordConnection(welcome bool, long time.Duration, err error) {
+func (b *backoff) recordConnection(welcome bool, lasted time.Duration, err error) {
 	var closed *CloseError
 	switch {
 	case !welcome:
-	case long >= stableConnDuration:
+	case lasted >= stableConnDuration:
 		b.tries = 0
 	case !errors.As(err, &closed):
 		b.tries = min(b.tries, 1)
@@ -97,15 +97,15 @@ func (s *Session) connectLoop() {
 	}
 }
 
-func hasCode(p *Error, code string) bool { return p != nil && p.Code == code }
+func hasCode(e *Error, code string) bool { return e != nil && e.Code == code }
 
 // fetchSignOutReason asks the server whether the device must wipe its data, which the close code does not convey. It
 // returns nil if the sign-out is not confirmed; the caller then retries.
 func (s *Session) fetchSignOutReason() *Error {
 	_, err := s.opt.Server.Me(s.ctx)
-	var p *Error
-	if errors.As(err, &p) && p.Code == protocol.CodeSignIn {
-		return p
+	var e *Error
+	if errors.As(err, &e) && e.Code == protocol.CodeSignIn {
+		return e
 	}
 	return nil
 }
@@ -114,7 +114,7 @@ func (s *Session) fetchSignOutReason() *Error {
 // called.
 func classifyDisconnect(err error) (protocol.Retry, *Error) {
 	var closed *CloseError
-	var p *Error
+	var e *Error
 	switch {
 	case errors.As(err, &closed):
 		retry := protocol.RetryAfterClose(closed.Code)
@@ -127,10 +127,10 @@ func classifyDisconnect(err error) (protocol.Retry, *Error) {
 		return retry, nil
 	case errors.Is(err, replica.ErrOtherRoom):
 		return protocol.RetryNever, &Error{Code: codeWrongUser, Detail: "another room or person", Err: err}
-	case errors.As(err, &p):
-		switch p.Code {
+	case errors.As(err, &e):
+		switch e.Code {
 		case CodeKeyChanged, protocol.CodeSignIn, protocol.CodeVersion, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
-			return protocol.RetryNever, p
+			return protocol.RetryNever, e
 		case protocol.CodeUnavailable, protocol.CodeSlowDown:
 			return retryBusy, nil
 		}
@@ -170,9 +170,9 @@ func (s *Session) setOffline() {
 }
 
 // setEnded stops automatic reconnection until Wake is called.
-func (s *Session) setEnded(p *Error) {
+func (s *Session) setEnded(e *Error) {
 	s.mu.Lock()
-	s.connState, s.endErr = Ended, p
+	s.connState, s.endErr = Ended, e
 	s.rebuildView()
 	s.mu.Unlock()
 	s.notifyChanged()

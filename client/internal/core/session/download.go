@@ -17,8 +17,8 @@ const (
 )
 
 // Download writes a document to the writer as a PDF.
-func (s *Server) Download(ctx context.Context, r DocumentRef, which DownloadVariant, to io.Writer) error {
-	req, err := s.newRequest(ctx, http.MethodGet, which.path(r), nil)
+func (s *Server) Download(ctx context.Context, r DocumentRef, variant DownloadVariant, to io.Writer) error {
+	req, err := s.newRequest(ctx, http.MethodGet, variant.path(r), nil)
 	if err != nil {
 		return err
 	}
@@ -41,8 +41,8 @@ func (s *Server) Download(ctx context.Context, r DocumentRef, which DownloadVari
 }
 
 // DownloadURL returns the URL from which a browser can download the document.
-func (s *Server) DownloadURL(r DocumentRef, which DownloadVariant) string {
-	return s.BaseURL() + which.path(r)
+func (s *Server) DownloadURL(r DocumentRef, variant DownloadVariant) string {
+	return s.BaseURL() + variant.path(r)
 }
 
 func (c DownloadVariant) path(r DocumentRef) string {

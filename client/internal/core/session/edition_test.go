@@ -27,7 +27,7 @@ func TestNewEditionIsRefetched(t *testing.T) {
 				t.Fatalf("%s: %v", when, err)
 			}
 			if c, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || c.Width != want {
-				t.Errorf("%s: a picture of %d pixels (%v), want %d", when, c.Width, err, want)
+				t.Errorf("%s: an image of %d pixels (%v), want %d", when, c.Width, err, want)
 			}
 		}
 		width(s, "at first", 40)
@@ -52,7 +52,7 @@ func TestNewEditionIsRefetched(t *testing.T) {
 			t.Errorf("loading: %v", s.View().Documents)
 		}
 		if area.Has(hash(1), "p1-800") {
-			t.Error("the old picture is still there")
+			t.Error("the old image is still cached")
 		}
 
 		s.Close()

@@ -22,8 +22,8 @@ const (
 	CodeOther        = "other"
 )
 
-// Error is the type of all errors from this package that can be shown to the user. Code is stable, and the UI
-// translates it.
+// Error is a failure that can be shown to the user. The device and feature packages return it too. Code is stable, and
+// the UI translates it.
 type Error struct {
 	Code string
 	// Detail names the field or cause, for logs and developers.
@@ -38,24 +38,24 @@ type Error struct {
 	Err error
 }
 
-func (p *Error) Error() string {
-	s := p.Code
-	if p.Detail != "" {
-		s += ": " + p.Detail
+func (e *Error) Error() string {
+	s := e.Code
+	if e.Detail != "" {
+		s += ": " + e.Detail
 	}
-	if p.Err != nil {
-		s += ": " + p.Err.Error()
+	if e.Err != nil {
+		s += ": " + e.Err.Error()
 	}
 	return s
 }
 
 // Unwrap returns the underlying error.
-func (p *Error) Unwrap() error { return p.Err }
+func (e *Error) Unwrap() error { return e.Err }
 
 // Is makes errors.Is compare errors by Code only.
-func (p *Error) Is(target error) bool {
+func (e *Error) Is(target error) bool {
 	o, ok := target.(*Error)
-	return ok && o.Code == p.Code
+	return ok && o.Code == e.Code
 }
 
 // IsVersionMismatch reports whether code means that the client and server versions are incompatible.
@@ -65,12 +65,12 @@ func IsVersionMismatch(code string) bool {
 
 // CodeOf returns the code of an error from this package: "" for nil and "canceled" for context.Canceled.
 func CodeOf(err error) string {
-	var p *Error
+	var e *Error
 	switch {
 	case err == nil:
 		return ""
-	case errors.As(err, &p):
-		return p.Code
+	case errors.As(err, &e):
+		return e.Code
 	case errors.Is(err, context.Canceled):
 		return "canceled"
 	}
@@ -82,9 +82,9 @@ func CodeOf(err error) string {
 func wrapTransportError(ctx context.Context, err error) error {
 	var changed *keypin.KeyChangedError
 	var chain *keypin.ChainError
-	var p *Error
+	var e *Error
 	switch {
-	case err == nil || errors.As(err, &p):
+	case err == nil || errors.As(err, &e):
 		return err
 	case errors.As(err, &changed), errors.As(err, &chain):
 		return &Error{Code: CodeKeyChanged, Err: err}

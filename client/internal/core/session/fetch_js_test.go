@@ -48,14 +48,14 @@ func TestBrowserFetchSendsRequest(t *testing.T) {
 	with := func(r *http.Request) { r.Header.Set("X-Header", "quận 1") }
 	want := echoedRequest{http.MethodPost, "", "me", strings.Repeat("Phượng", 50_000)}
 	if got := postEcho(t, want.Body, nil); got != want {
-		t.Errorf("the server heard %.200v", got)
+		t.Errorf("the server received %.200v", got)
 	}
 	if got := postEcho(t, "", makeAnonymous); got.Cookie != "" {
-		t.Errorf("a nameless request came with the cookie of %q", got.Cookie)
+		t.Errorf("an anonymous request carried the cookie of %q", got.Cookie)
 	}
 	r, err := doFetch(t, t.Context(), http.MethodPost, "/heard", nil, with)
 	if err == nil {
-		t.Errorf("a header that cannot be sent was: %v", r.Status)
+		t.Errorf("an invalid header was accepted: %v", r.Status)
 	}
 }
 
@@ -66,21 +66,21 @@ func TestBrowserFetchReadsWholeBody(t *testing.T) {
 	}
 	data, err := io.ReadAll(resp.Body)
 	if err != nil || !bytes.Equal(data, bytes.Repeat([]byte("0123456789"), 500_000)) || resp.ContentLength != int64(len(data)) {
-		t.Errorf("%d of %d bytes came, %v", len(data), resp.ContentLength, err)
+		t.Errorf("received %d of %d bytes, %v", len(data), resp.ContentLength, err)
 	}
 	if n, err := resp.Body.Read(make([]byte, 10)); n != 0 || err != io.EOF {
 		t.Errorf("after the end: %d, %v", n, err)
 	}
 	resp, err = doFetch(t, t.Context(), http.MethodGet, "/missing", nil, nil)
 	if err != nil || resp.StatusCode != http.StatusNotFound || resp.Header.Get("Retry-After") != "7" {
-		t.Errorf("an answer that is an error: %+v, %v", resp, err)
+		t.Errorf("error response: %+v, %v", resp, err)
 	}
 	resp, err = doFetch(t, t.Context(), http.MethodDelete, "/nothing", nil, nil)
 	if err != nil || resp.StatusCode != http.StatusNoContent {
 		t.Fatal(resp, err)
 	}
 	if data, err := io.ReadAll(resp.Body); len(data) != 0 || err != nil {
-		t.Errorf("an answer without a body has %q, %v", data, err)
+		t.Errorf("a response without a body has %q, %v", data, err)
 	}
 }
 
@@ -99,7 +99,7 @@ func TestBrowserFetchEndsWithItsContext(t *testing.T) {
 	ctx, cancel = context.WithCancel(t.Context())
 	cancel()
 	if _, err := doFetch(t, ctx, http.MethodGet, "/stalls", nil, nil); !errors.Is(err, context.Canceled) {
-		t.Errorf("given up before it was sent: %v", err)
+		t.Errorf("cancelled before sending: %v", err)
 	}
 }
 

@@ -13,31 +13,31 @@ import (
 // FormatCustomTemplate requests a document as a DOCX based on the office's own template.
 const FormatCustomTemplate = "own"
 
-func generatedDocPath(id, paper string) string {
-	return "/v1/meetings/" + url.PathEscape(id) + "/papers/" + url.PathEscape(paper)
+func generatedDocPath(id, kind string) string {
+	return "/v1/meetings/" + url.PathEscape(id) + "/papers/" + url.PathEscape(kind)
 }
 
 // GeneratedDocument fetches one of a meeting's generated documents (see protocol.ReportKinds) as "pdf", "docx" or
 // FormatCustomTemplate. A non-empty item limits the minutes to that item.
-func (s *Server) GeneratedDocument(ctx context.Context, id, paper, format string, item meeting.ItemID) ([]byte, error) {
+func (s *Server) GeneratedDocument(ctx context.Context, meetingID, kind, format string, item meeting.ItemID) ([]byte, error) {
 	query := url.Values{"item": {string(item)}}
 	if format == FormatCustomTemplate {
 		format = "docx"
 		query.Set("own", "")
 	}
-	return s.fetch(ctx, generatedDocPath(id, paper+"."+format)+"?"+query.Encode(), maxReportBytes)
+	return s.fetch(ctx, generatedDocPath(meetingID, kind+"."+format)+"?"+query.Encode(), maxReportBytes)
 }
 
 // Templates returns the office's custom templates for a meeting's generated documents.
-func (s *Server) Templates(ctx context.Context, id string) (f protocol.ReportTemplates, err error) {
-	return f, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(id)+"/papers", nil, &f)
+func (s *Server) Templates(ctx context.Context, meetingID string) (f protocol.ReportTemplates, err error) {
+	return f, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/papers", nil, &f)
 }
 
 // SaveTemplate uploads a custom template for a generated document, replacing the previous one.
-func (s *Server) SaveTemplate(ctx context.Context, paper, name string, data []byte) error {
+func (s *Server) SaveTemplate(ctx context.Context, kind, name string, data []byte) error {
 	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
-	r, err := s.newRequest(reqCtx, http.MethodPut, "/v1/forms/"+url.PathEscape(paper)+"?name="+url.QueryEscape(name), bytes.NewReader(data))
+	r, err := s.newRequest(reqCtx, http.MethodPut, "/v1/forms/"+url.PathEscape(kind)+"?name="+url.QueryEscape(name), bytes.NewReader(data))
 	if err != nil {
 		return err
 	}
@@ -50,16 +50,16 @@ func (s *Server) SaveTemplate(ctx context.Context, paper, name string, data []by
 }
 
 // DeleteTemplate deletes the custom template for a generated document.
-func (s *Server) DeleteTemplate(ctx context.Context, paper string) error {
-	return s.call(ctx, http.MethodDelete, "/v1/forms/"+url.PathEscape(paper), nil, nil)
+func (s *Server) DeleteTemplate(ctx context.Context, kind string) error {
+	return s.call(ctx, http.MethodDelete, "/v1/forms/"+url.PathEscape(kind), nil, nil)
 }
 
 // GeneratedText returns the text of a generated document, including manual edits.
-func (s *Server) GeneratedText(ctx context.Context, id, paper string, item meeting.ItemID) (t protocol.ReportText, err error) {
-	return t, s.call(ctx, http.MethodGet, generatedDocPath(id, paper)+"/text?item="+url.QueryEscape(string(item)), nil, &t)
+func (s *Server) GeneratedText(ctx context.Context, meetingID, kind string, item meeting.ItemID) (t protocol.ReportText, err error) {
+	return t, s.call(ctx, http.MethodGet, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), nil, &t)
 }
 
 // EditGeneratedText replaces one passage of a generated document and returns the whole text.
-func (s *Server) EditGeneratedText(ctx context.Context, id, paper string, item meeting.ItemID, c protocol.PassageChange) (t protocol.ReportText, err error) {
-	return t, s.call(ctx, http.MethodPut, generatedDocPath(id, paper)+"/text?item="+url.QueryEscape(string(item)), c, &t)
+func (s *Server) EditGeneratedText(ctx context.Context, meetingID, kind string, item meeting.ItemID, c protocol.PassageChange) (t protocol.ReportText, err error) {
+	return t, s.call(ctx, http.MethodPut, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), c, &t)
 }

@@ -59,16 +59,16 @@ func newInkState() inkState {
 	return inkState{layers: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsent: map[string]*StrokeSegment{}}
 }
 
-func inkStream(id string, sheet meeting.LayerID) string {
-	return protocol.InkStream(id, string(sheet.Item), string(sheet.Document))
+func inkStream(id string, layerID meeting.LayerID) string {
+	return protocol.InkStream(id, string(layerID.Item), string(layerID.Document))
 }
 
 // SubscribeLayer subscribes to the shared annotation layer of the displayed document, replacing the previous
-// subscription. A zero sheet only unsubscribes.
-func (s *Session) SubscribeLayer(id string, sheet meeting.LayerID) {
+// subscription. A zero layerID only unsubscribes.
+func (s *Session) SubscribeLayer(id string, layerID meeting.LayerID) {
 	s.update(func(e *effects) {
 		was, ok := s.ink.layers[id]
-		if was == sheet && ok {
+		if was == layerID && ok {
 			return
 		}
 		if ok {
@@ -76,30 +76,30 @@ func (s *Session) SubscribeLayer(id string, sheet meeting.LayerID) {
 			delete(s.ink.liveStrokes, inkStream(id, was))
 			e.add(s.replica.CloseLayer(id, was))
 		}
-		if sheet != (meeting.LayerID{}) {
-			s.ink.layers[id] = sheet
-			e.add(s.replica.OpenLayer(id, sheet))
+		if layerID != (meeting.LayerID{}) {
+			s.ink.layers[id] = layerID
+			e.add(s.replica.OpenLayer(id, layerID))
 		}
 	})
 }
 
 // SubmitInk is like Submit for an annotation command on the shared layer or, if private is set, on the user's own
 // notes.
-func (s *Session) SubmitInk(id string, sheet meeting.LayerID, private bool, c meeting.Command) error {
-	stream := inkStream(id, sheet)
+func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, c meeting.Command) error {
+	stream := inkStream(meetingID, layerID)
 	if private {
-		stream = protocol.PrivateStream(id)
+		stream = protocol.PrivateStream(meetingID)
 	}
 	var failure error
 	s.update(func(e *effects) {
 		now := s.opt.Now()
 		if private {
-			failure = s.replica.TryNotes(now, id, c)
+			failure = s.replica.TryNotes(now, meetingID, c)
 		} else {
-			failure = s.replica.Try(now, id, c)
+			failure = s.replica.Try(now, meetingID, c)
 		}
 		if failure == nil {
-			failure = s.enqueue(e, id, stream, c)
+			failure = s.enqueue(e, meetingID, stream, c)
 		}
 	})
 	return failure
@@ -130,13 +130,13 @@ func (s *Session) afterEnqueue(e *effects, got replica.Effects, err error) error
 
 // SendStrokeSegment broadcasts part of an in-progress stroke to the layer's other subscribers. It never blocks: on a
 // slow network, segments are merged.
-func (s *Session) SendStrokeSegment(id string, sheet meeting.LayerID, p StrokeSegment) {
+func (s *Session) SendStrokeSegment(id string, layerID meeting.LayerID, p StrokeSegment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.conn == nil || !s.replica.Ready() || len(p.Points) == 0 {
 		return
 	}
-	stream := inkStream(id, sheet)
+	stream := inkStream(id, layerID)
 	if !slices.Contains(s.ink.ownIDs, p.Stroke.ID) {
 		s.ink.ownIDs = append(s.ink.ownIDs[max(0, len(s.ink.ownIDs)-maxOwnStrokeIDs+1):], p.Stroke.ID)
 	}

@@ -19,8 +19,8 @@ func (s *Server) Invitations(ctx context.Context, meeting string) (out protocol.
 }
 
 // SendInvitations sends invitation e-mails and returns the same status as Invitations.
-func (s *Server) SendInvitations(ctx context.Context, meeting string, which protocol.SendInvitations) (out protocol.Invitations, err error) {
-	return out, s.call(ctx, http.MethodPost, invitationsPath(meeting), which, &out)
+func (s *Server) SendInvitations(ctx context.Context, meeting string, request protocol.SendInvitations) (out protocol.Invitations, err error) {
+	return out, s.call(ctx, http.MethodPost, invitationsPath(meeting), request, &out)
 }
 
 // PhoneList fetches the contact details of a meeting's invitees as a spreadsheet.

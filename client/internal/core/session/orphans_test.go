@@ -106,10 +106,10 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 		one, two := open("one"), open("two")
 		synctest.Wait()
 		if n := one.View().Pending + two.View().Pending; n != 1 {
-			t.Errorf("%d commands were taken over without a network", n)
+			t.Errorf("%d commands were adopted while offline", n)
 		}
 		if got := area.Records(RecordOutbox); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
-			t.Errorf("kept after that: %v", got)
+			t.Errorf("saved after that: %v", got)
 		}
 		alive.Close() // which must not send the other's commands
 		f.configure(func() { f.down = false })
@@ -119,13 +119,13 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if n := one.View().Pending + two.View().Pending; n != 0 {
-			t.Errorf("%d commands still wait", n)
+			t.Errorf("%d commands are still pending", n)
 		}
 		if got := f.commands(); len(got) != 1 {
 			t.Errorf("%d commands were sent", len(got))
 		}
 		if got := area.Records(RecordOutbox); !slices.Equal(got, []string{"outbox/alive"}) {
-			t.Errorf("kept at the end: %v", got)
+			t.Errorf("saved at the end: %v", got)
 		}
 	})
 }
@@ -163,10 +163,10 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
 		if n := s.View().Pending; n != 0 {
-			t.Errorf("%d commands still wait", n)
+			t.Errorf("%d commands are still pending", n)
 		}
 		if got := area.Records(RecordOutbox); !slices.Contains(got, "outbox/other") {
-			t.Errorf("what had no room is gone: kept are %v", got)
+			t.Errorf("the outbox that did not fit was deleted; remaining: %v", got)
 		}
 		s.Redial()
 		time.Sleep(maxBackoff)
@@ -175,7 +175,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 			t.Errorf("%d commands were sent", len(got))
 		}
 		if got := area.Records(RecordOutbox); len(got) != 0 {
-			t.Errorf("kept at the end: %v", got)
+			t.Errorf("saved at the end: %v", got)
 		}
 	})
 }
@@ -188,7 +188,7 @@ func assertSentOnce(t *testing.T, f *fakeServer, area *cache.Area) {
 		t.Errorf("sent: %v", got)
 	}
 	if got := area.Records(RecordOutbox); len(got) != 0 {
-		t.Errorf("kept at the end: %v", got)
+		t.Errorf("saved at the end: %v", got)
 	}
 }
 
@@ -210,7 +210,7 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 		s.Wake()
 		synctest.Wait()
 		if n := len(f.commands()); n != 0 {
-			t.Errorf("%d commands of tabs that live were sent", n)
+			t.Errorf("%d commands of running tabs were sent", n)
 		}
 		before := f.dialCount()
 		if err := area.Delete("outbox/idle"); err != nil { // it has sent them
@@ -219,7 +219,7 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 		l.release("outbox/idle")
 		synctest.Wait()
 		if n := f.dialCount() - before; n != 0 {
-			t.Errorf("connected anew %d times for nothing", n)
+			t.Errorf("reconnected %d times needlessly", n)
 		}
 		l.release("outbox/other")
 		synctest.Wait()
@@ -301,7 +301,7 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 			}
 			synctest.Wait()
 			if n := s.View().Pending; n != 0 {
-				t.Fatalf("%d commands wait", n)
+				t.Fatalf("%d commands are pending", n)
 			}
 			time.Sleep(after)
 			f.configure(func() { f.down = true })
@@ -321,7 +321,7 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		f, area, l, s := firstTab(t)
 		submitAckedAndUnacked(t, f, s)
 		if n := s.View().Pending; n != 1 {
-			t.Fatalf("%d commands wait", n)
+			t.Fatalf("%d commands are pending", n)
 		}
 		f.configure(func() { f.down = true })
 		before, _ := area.Load("outbox/mine")
@@ -331,22 +331,22 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		synctest.Wait()
 		v := next.View()
 		if m := v.Meetings[testMeeting]; m.Phase != meeting.Open {
-			t.Errorf("what was acknowledged is not shown: %q", m.Phase)
+			t.Errorf("the acknowledged command is not shown: %q", m.Phase)
 		}
 		if v.Pending != 1 {
-			t.Errorf("%d commands wait, not the one that nobody answered", v.Pending)
+			t.Errorf("%d commands are pending, want only the unanswered one", v.Pending)
 		}
 		f.configure(func() { f.down, f.silent = false, false })
 		next.Redial()
 		time.Sleep(2 * stateSaveDelay)
 		if n := next.View().Pending; n != 0 {
-			t.Errorf("with the network %d commands wait", n)
+			t.Errorf("%d commands are pending while online", n)
 		}
 		if got := area.Records(RecordOutbox); len(got) != 0 {
-			t.Errorf("%v is kept, though all is done", got)
+			t.Errorf("%v is still saved although all commands are done", got)
 		}
 		if !strings.Contains(string(before), "sitting.open") {
-			t.Errorf("what was acknowledged was not kept before the states: %s", before)
+			t.Errorf("the acknowledged command was dropped before the state was saved: %s", before)
 		}
 	})
 }
@@ -384,7 +384,7 @@ func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 		next.Redial()
 		synctest.Wait()
 		if n := len(f.commands()); n != 1 {
-			t.Errorf("%d commands came", n)
+			t.Errorf("the server received %d commands", n)
 		}
 	})
 }

@@ -13,7 +13,7 @@ func TestPresenceWaitsForTheCommandsBeforeIt(t *testing.T) {
 	c.queue = []outgoing{{protocol.Message{Type: protocol.TypeCommand}, 1}}
 	c.presence = []protocol.Message{{Type: protocol.TypePresence}}
 	if m, _, ok := s.nextOutgoing(c, true); ok {
-		t.Fatalf("%s goes out before the command is kept", m.Type)
+		t.Fatalf("%s was sent before the command was saved", m.Type)
 	}
 	s.persist.savedSeq = 1
 	for _, want := range []string{protocol.TypeCommand, protocol.TypePresence} {

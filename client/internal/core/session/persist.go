@@ -67,9 +67,9 @@ func newPersistState() persistState {
 }
 
 // outboxesIn returns the sorted names of the other outboxes that are in the given state.
-func (k *persistState) outboxesIn(far adoptionState) (names []string) {
+func (k *persistState) outboxesIn(state adoptionState) (names []string) {
 	for name, now := range k.otherOutboxes {
-		if now == far {
+		if now == state {
 			names = append(names, name)
 		}
 	}
@@ -304,8 +304,8 @@ func (s *Session) resetReplica() {
 		fresh.Open(id)
 		fresh.OpenNotes(id)
 	}
-	for id, sheet := range s.ink.layers {
-		fresh.OpenLayer(id, sheet)
+	for id, layerID := range s.ink.layers {
+		fresh.OpenLayer(id, layerID)
 	}
 	if s.tasksSubscribed {
 		fresh.OpenTasks()

@@ -65,10 +65,10 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		f.configure(func() { f.down = false })
 		time.Sleep(time.Minute)
 		if got := s.View().Documents[hash(1)]; got != (DownloadProgress{2, 3}) {
-			t.Errorf("with one page that came damaged: %v", got)
+			t.Errorf("with one corrupt page: %v", got)
 		}
 		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: hash(1)}, 2, 800); err != nil || len(data) == 0 {
-			t.Errorf("asked for again: %v", err)
+			t.Errorf("requested again: %v", err)
 		}
 		if got := s.View().Documents[hash(1)]; !got.Complete() {
 			t.Errorf("then: %v", got)
@@ -102,7 +102,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
 		if !area.Has(hash(1), imageName(1, 800)) {
-			t.Fatal("not fetched ahead")
+			t.Fatal("not prefetched")
 		}
 		f.executeAsSecretary(meeting.SetAudience{ID: "item-1", Restricted: true})
 		synctest.Wait()
@@ -114,7 +114,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		}
 		saved, _ := area.Load(recordMeeting + testMeeting)
 		if len(saved) == 0 || strings.Contains(string(saved), hash(1)) {
-			t.Errorf("the kept meeting of %d bytes still names the document", len(saved))
+			t.Errorf("the cached meeting of %d bytes still names the document", len(saved))
 		}
 		s.Close()
 
@@ -124,7 +124,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Second)
 		if area.Has(hash(2), imageName(1, 800)) {
-			t.Error("what was restricted meanwhile stays on the device")
+			t.Error("a newly restricted item stays on the device")
 		}
 	})
 }
@@ -150,7 +150,7 @@ func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 		time.Sleep(time.Millisecond)
 		cancel()
 		if err := <-impatient; CodeOf(err) != "canceled" {
-			t.Errorf("who gave up: %v", err)
+			t.Errorf("the cancelled caller got %v", err)
 		}
 		close(f.gate)
 		if err := <-slow; err != nil {
@@ -177,7 +177,7 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute / 4) // less than the request timeout
 		if got := f.requested(); len(got) != 0 {
-			t.Errorf("fetched ahead meanwhile: %v", got)
+			t.Errorf("prefetched meanwhile: %v", got)
 		}
 		close(f.gate)
 		if err := <-done; err != nil {
@@ -213,7 +213,7 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 		t.Errorf("%d parts were tried, page 7 twice: %t", len(got), slices.Contains(got, 7))
 	}
 	if looked > 3*pages {
-		t.Errorf("looked at %d parts for %d", looked, pages)
+		t.Errorf("visited %d parts for %d", looked, pages)
 	}
 	f.unmarkTried(prefetchItem{ref: ref, page: 9, width: 800})
 	f.unmarkTried(prefetchItem{ref: ref, page: 4, width: 800})

@@ -137,14 +137,14 @@ func (s *Server) call(ctx context.Context, method, path string, in, out any) err
 	defer cancel()
 	for tries := 0; ; tries++ {
 		err := s.callOnce(ctx, reqCtx, method, path, in, out)
-		var p *Error
-		if tries >= maxCallRetries || !errors.As(err, &p) || p.Code != protocol.CodeUnavailable || p.RetryAfter <= 0 || p.RetryAfter > maxCallRetryDelay {
+		var e *Error
+		if tries >= maxCallRetries || !errors.As(err, &e) || e.Code != protocol.CodeUnavailable || e.RetryAfter <= 0 || e.RetryAfter > maxCallRetryDelay {
 			return err
 		}
 		select {
 		case <-reqCtx.Done():
 			return err
-		case <-time.After(p.RetryAfter):
+		case <-time.After(e.RetryAfter):
 		}
 	}
 }
@@ -267,9 +267,9 @@ func errorFromResponse(resp *http.Response) error {
 		seconds = header
 	}
 	wait := min(time.Duration(max(seconds, 0))*time.Second, maxRetryAfter)
-	p := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, Wipe: body.Wipe}
+	e := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, Wipe: body.Wipe}
 	if body.Message != "" {
-		p.Err = errors.New(body.Message)
+		e.Err = errors.New(body.Message)
 	}
-	return p
+	return e
 }

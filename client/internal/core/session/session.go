@@ -180,12 +180,12 @@ func (s *Session) SubscribeMeetings(ids ...string) {
 }
 
 // UnsubscribeMeeting unsubscribes from a meeting. Its state stays cached.
-func (s *Session) UnsubscribeMeeting(id string) {
+func (s *Session) UnsubscribeMeeting(meetingID string) {
 	s.update(func(e *effects) {
-		delete(s.subscribed, id)
-		delete(s.ink.layers, id)
-		e.add(s.replica.CloseNotes(id))
-		e.add(s.replica.Close(id))
+		delete(s.subscribed, meetingID)
+		delete(s.ink.layers, meetingID)
+		e.add(s.replica.CloseNotes(meetingID))
+		e.add(s.replica.Close(meetingID))
 	})
 }
 
@@ -203,26 +203,26 @@ func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 }
 
 // CachedMeeting returns a meeting's last confirmed state, whether or not it is subscribed.
-func (s *Session) CachedMeeting(id string) (meeting.State, bool) {
+func (s *Session) CachedMeeting(meetingID string) (meeting.State, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.replica.Confirmed(id)
+	return s.replica.Confirmed(meetingID)
 }
 
 // Submit validates a command locally and queues it for the item's stream, or for the meeting's stream if item is "".
 // It returns a *meeting.Refusal or an *Error.
-func (s *Session) Submit(id string, item meeting.ItemID, c meeting.Command) error {
-	stream := protocol.MeetingStream(id)
+func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Command) error {
+	stream := protocol.MeetingStream(meetingID)
 	if item != "" {
-		stream = protocol.ItemStream(id, string(item))
+		stream = protocol.ItemStream(meetingID, string(item))
 	}
 	var failure error
 	s.update(func(e *effects) {
 		now := s.opt.Now()
-		if failure = s.replica.Try(now, id, c); failure != nil {
+		if failure = s.replica.Try(now, meetingID, c); failure != nil {
 			return
 		}
-		failure = s.enqueue(e, id, stream, c)
+		failure = s.enqueue(e, meetingID, stream, c)
 	})
 	return failure
 }

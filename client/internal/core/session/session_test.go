@@ -27,13 +27,13 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		f.dropConnections(0)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != Live {
-			t.Fatalf("after a cut of no length: %s", v.ConnState)
+			t.Fatalf("after a brief disconnection: %s", v.ConnState)
 		}
 		var query []protocol.Position
 		f.configure(func() { query = f.helloPositions })
 		for _, p := range query {
 			if p.Epoch != "e1" && p.Stream != protocol.RoomStream {
-				t.Errorf("%s is asked for from the beginning", p.Stream)
+				t.Errorf("%s was requested from the beginning", p.Stream)
 			}
 		}
 		// The device keeps retrying during an outage and reconnects soon after it.
@@ -48,11 +48,11 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != Live || len(v.Meetings[testMeeting].Agenda) != 2 {
-			t.Errorf("%s after the network's return: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeeting].Agenda))
+			t.Errorf("%s after reconnecting: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeeting].Agenda))
 		}
 		tries := f.dialCount()
 		if tries < 200 || tries > 700 {
-			t.Errorf("%d tries in ten minutes", tries)
+			t.Errorf("%d attempts in ten minutes", tries)
 		}
 	})
 }
@@ -71,13 +71,13 @@ func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != Offline || v.Pending != 1 {
-			t.Errorf("%s, %d wishes wait", v.ConnState, v.Pending)
+			t.Errorf("%s, %d commands are pending", v.ConnState, v.Pending)
 		}
 		f.configure(func() { f.silent, f.down = false, false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != Live || v.Pending != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("back: %s, %d wishes wait", v.ConnState, v.Pending)
+			t.Errorf("after reconnecting: %s, %d commands are pending", v.ConnState, v.Pending)
 		}
 	})
 }
@@ -107,7 +107,7 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		f.dropConnections(protocol.CloseSignIn)
 		time.Sleep(time.Minute)
 		if v := s.View(); v.ConnState != Offline {
-			t.Errorf("while nobody answers: %s %v", v.ConnState, v.EndErr)
+			t.Errorf("while the server does not respond: %s %v", v.ConnState, v.EndErr)
 		}
 		f.configure(func() { f.down, f.dialErr = false, &CloseError{protocol.CloseSignIn} })
 		time.Sleep(time.Minute)
@@ -145,7 +145,7 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 				before := f.dialCount()
 				time.Sleep(time.Hour)
 				if after := f.dialCount(); c.link == Ended && after != before || c.link != Ended && s.View().ConnState != Live {
-					t.Errorf("an hour later: %s, %d tries more", s.View().ConnState, after-before)
+					t.Errorf("an hour later: %s, %d more attempts", s.View().ConnState, after-before)
 				}
 			})
 		})
@@ -174,7 +174,7 @@ func TestRepeatedClosesBackOff(t *testing.T) {
 			time.Sleep(10 * time.Millisecond)
 		}
 		if n := f.dialCount(); n > 30 {
-			t.Errorf("%d tries in ten seconds", n)
+			t.Errorf("%d attempts in ten seconds", n)
 		}
 	})
 }
@@ -195,10 +195,10 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		}
 		synctest.Wait()
 		if len(f.commands()) != 1 {
-			t.Fatalf("%d commands came", len(f.commands()))
+			t.Fatalf("the server received %d commands", len(f.commands()))
 		}
 		if data, ok := area.Load(RecordOutbox); !ok || !strings.Contains(string(data), f.commands()[0].Command) {
-			t.Error("it was sent without being kept")
+			t.Error("the command was sent without being saved")
 		}
 		s.Close()
 
@@ -216,7 +216,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		time.Sleep(2 * stateSaveDelay) // removed on the next save
 		synctest.Wait()
 		if _, ok := area.Load(RecordOutbox); ok {
-			t.Error("the outbox is still kept")
+			t.Error("the outbox is still saved")
 		}
 	})
 }
@@ -240,7 +240,7 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 		}
 		var refused *meeting.Refusal
 		if err := s.Submit(testMeeting, "", meeting.PauseSitting{}); !errors.As(err, &refused) {
-			t.Errorf("what makes no sense here is sent: %v", err)
+			t.Errorf("an invalid command was sent: %v", err)
 		}
 	})
 }
@@ -269,7 +269,7 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		s.SubscribeMeetings(testMeeting)
 		time.Sleep(time.Minute)
 		if v := s.View(); v.Pending != 2 || v.Meetings[testMeeting].Phase != meeting.Paused {
-			t.Fatalf("%d wait, %s is shown", v.Pending, v.Meetings[testMeeting].Phase)
+			t.Fatalf("%d pending, %s is shown", v.Pending, v.Meetings[testMeeting].Phase)
 		}
 		f.configure(func() { f.refuseCode = "" })
 		time.Sleep(maxRetryDelay + time.Second)

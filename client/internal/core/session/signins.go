@@ -54,7 +54,7 @@ func (s *Server) ReportDeviceLost(ctx context.Context, id roster.PersonID, devic
 	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(device), nil, nil)
 }
 
-// Admit asks for a code that lets a blocked person try the PIN on one device.
+// Admit requests an admission code that lets a blocked person try the PIN on one device.
 func (s *Server) Admit(ctx context.Context, id roster.PersonID) (out protocol.Admission, err error) {
 	return out, s.call(ctx, http.MethodPost, personPath(id)+"/admission", nil, &out)
 }

@@ -12,12 +12,12 @@ import (
 
 // SendCommand sends a command over HTTP to a meeting that the session is not subscribed to, and waits for the result.
 // It is idempotent for a given command ID.
-func (s *Server) SendCommand(ctx context.Context, id, command string, c meeting.Command) error {
+func (s *Server) SendCommand(ctx context.Context, meetingID, command string, c meeting.Command) error {
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
 		return &Error{Code: CodeOther, Err: err}
 	}
-	return s.call(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(id)+"/commands",
+	return s.call(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(meetingID)+"/commands",
 		protocol.CommandRequest{Client: command, Command: command, Body: body}, nil)
 }
 

@@ -63,14 +63,14 @@ func (l TaskFilter) query() string {
 }
 
 // TaskList fetches the tasks visible to the user as "xlsx", "pdf" or "docx".
-func (s *Server) TaskList(ctx context.Context, format string, look TaskFilter) ([]byte, error) {
-	return s.fetch(ctx, "/v1/tasks?form="+url.QueryEscape(format)+"&"+look.query(), maxReportBytes)
+func (s *Server) TaskList(ctx context.Context, format string, filter TaskFilter) ([]byte, error) {
+	return s.fetch(ctx, "/v1/tasks?form="+url.QueryEscape(format)+"&"+filter.query(), maxReportBytes)
 }
 
 // TaskStatistics returns task counts by unit and month.
-func (s *Server) TaskStatistics(ctx context.Context, look TaskFilter) ([]task.Stats, error) {
+func (s *Server) TaskStatistics(ctx context.Context, filter TaskFilter) ([]task.Stats, error) {
 	var out protocol.TaskStats
-	err := s.call(ctx, http.MethodGet, "/v1/task-figures?"+look.query(), nil, &out)
+	err := s.call(ctx, http.MethodGet, "/v1/task-figures?"+filter.query(), nil, &out)
 	return out.Stats, err
 }
 

@@ -77,12 +77,12 @@ func TestReadTimesOutOnSilentServer(t *testing.T) {
 			t.Fatal("something was read")
 		}
 		if took := time.Since(start); took != readIdleTimeout {
-			t.Errorf("given up after %s, want %s", took, readIdleTimeout)
+			t.Errorf("timed out after %s, want %s", took, readIdleTimeout)
 		}
 	})
 }
 
-func TestAProbeEndsADeadConnectionSoon(t *testing.T) {
+func TestProbeDetectsDeadConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := dialPipe(t, discardMessages)
 		start := time.Now()
@@ -91,7 +91,7 @@ func TestAProbeEndsADeadConnectionSoon(t *testing.T) {
 			t.Fatal("something was read")
 		}
 		if took := time.Since(start); took != probeTimeout {
-			t.Errorf("given up after %s, want %s", took, probeTimeout)
+			t.Errorf("timed out after %s, want %s", took, probeTimeout)
 		}
 	})
 }

@@ -27,8 +27,8 @@ type UploadFile struct {
 	Size int64 // in bytes, or -1 if unknown
 	// Open opens the file at its start. It is called once or twice per attempt.
 	Open func() (io.ReadCloser, error)
-	// Progress, if not nil, is called with the number of bytes sent so far, from one goroutine at a time. After the last call
-	// the server may still be processing the file.
+	// Progress, if not nil, is called with the number of bytes sent so far, from one goroutine at a time. After the
+	// last call the server may still be processing the file.
 	Progress func(sent int64)
 	// Resume means that an earlier attempt may have left partial data on the server.
 	Resume bool

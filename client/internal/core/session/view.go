@@ -66,7 +66,7 @@ type View struct {
 	OtherRoomMeetings []protocol.OtherRoomMeeting
 	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
 	Maintenance *protocol.MaintenanceAlerts
-	// RecoveryPage is the URL of the recovery sheet while Upkeep asks for it to be stored.
+	// RecoveryPage is the URL of the recovery sheet while Maintenance asks for it to be stored.
 	RecoveryPage string
 	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
 	Meetings map[string]meeting.State
@@ -102,7 +102,7 @@ type View struct {
 }
 
 // Now converts the device's time to server time.
-func (v View) Now(device time.Time) time.Time { return device.Add(v.ClockOffset) }
+func (v View) Now(deviceTime time.Time) time.Time { return deviceTime.Add(v.ClockOffset) }
 
 // withEntry returns a copy of m with k set to v.
 func withEntry[K comparable, V any](m map[K]V, k K, v V) map[K]V {

@@ -26,39 +26,39 @@ func (v VoteRef) path() string {
 }
 
 // Vote fetches the details of a vote that are not in the item's stream.
-func (s *Server) Vote(ctx context.Context, at VoteRef) (v protocol.VoteView, err error) {
-	return v, s.call(ctx, http.MethodGet, at.path(), nil, &v)
+func (s *Server) Vote(ctx context.Context, ref VoteRef) (v protocol.VoteView, err error) {
+	return v, s.call(ctx, http.MethodGet, ref.path(), nil, &v)
 }
 
 // Credential asks the server to sign a blinded token for the signed-in user.
-func (s *Server) Credential(ctx context.Context, at VoteRef, blinded []byte) (signature []byte, err error) {
+func (s *Server) Credential(ctx context.Context, ref VoteRef, blinded []byte) (signature []byte, err error) {
 	var out protocol.CredentialResponse
-	err = s.call(ctx, http.MethodPost, at.path()+"/credential", protocol.CredentialRequest{Blinded: blinded}, &out)
+	err = s.call(ctx, http.MethodPost, ref.path()+"/credential", protocol.CredentialRequest{Blinded: blinded}, &out)
 	return out.Signature, err
 }
 
 // BallotList fetches the published ballot list of a secret vote.
-func (s *Server) BallotList(ctx context.Context, at VoteRef) (l protocol.BallotList, err error) {
-	return l, s.call(ctx, http.MethodGet, at.path()+"/ballots", nil, &l)
+func (s *Server) BallotList(ctx context.Context, ref VoteRef) (l protocol.BallotList, err error) {
+	return l, s.call(ctx, http.MethodGet, ref.path()+"/ballots", nil, &l)
 }
 
 // maxReportBytes limits the size of a generated document.
 const maxReportBytes = 32 << 20
 
 // VoteReport fetches the record of a vote as "pdf", "docx", "csv" or "json".
-func (s *Server) VoteReport(ctx context.Context, at VoteRef, format string) ([]byte, error) {
-	return s.fetch(ctx, at.path()+"/report?form="+url.QueryEscape(format), maxReportBytes)
+func (s *Server) VoteReport(ctx context.Context, ref VoteRef, format string) ([]byte, error) {
+	return s.fetch(ctx, ref.path()+"/report?form="+url.QueryEscape(format), maxReportBytes)
 }
 
 // AttendanceReport fetches the attendance list of a meeting's last sitting as "pdf" or "xlsx".
-func (s *Server) AttendanceReport(ctx context.Context, id, format string) ([]byte, error) {
-	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(id)+"/attendance?form="+url.QueryEscape(format), maxReportBytes)
+func (s *Server) AttendanceReport(ctx context.Context, meetingID, format string) ([]byte, error) {
+	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/attendance?form="+url.QueryEscape(format), maxReportBytes)
 }
 
 // SeatCards fetches a PDF with the QR codes for a meeting's door and seats. address is the room address to encode; ""
 // means the one this device uses.
-func (s *Server) SeatCards(ctx context.Context, id, address string) ([]byte, error) {
-	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(id)+"/seat-cards?address="+url.QueryEscape(address), maxReportBytes)
+func (s *Server) SeatCards(ctx context.Context, meetingID, address string) ([]byte, error) {
+	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/seat-cards?address="+url.QueryEscape(address), maxReportBytes)
 }
 
 // maxOriginalBytes limits the size of a downloaded original file.
@@ -71,13 +71,13 @@ func (s *Server) OriginalFile(ctx context.Context, r DocumentRef) ([]byte, error
 
 // OpinionReport fetches a document with all written opinions. format is protocol.OpinionSummary or
 // protocol.OpinionForms.
-func (s *Server) OpinionReport(ctx context.Context, at VoteRef, format string) ([]byte, error) {
-	return s.fetch(ctx, at.path()+"/opinions?form="+url.QueryEscape(format), maxReportBytes)
+func (s *Server) OpinionReport(ctx context.Context, ref VoteRef, format string) ([]byte, error) {
+	return s.fetch(ctx, ref.path()+"/opinions?form="+url.QueryEscape(format), maxReportBytes)
 }
 
 // OpinionForm fetches one person's written opinion form.
-func (s *Server) OpinionForm(ctx context.Context, at VoteRef, person string) ([]byte, error) {
-	return s.fetch(ctx, at.path()+"/opinions/"+url.PathEscape(person), maxReportBytes)
+func (s *Server) OpinionForm(ctx context.Context, ref VoteRef, person string) ([]byte, error) {
+	return s.fetch(ctx, ref.path()+"/opinions/"+url.PathEscape(person), maxReportBytes)
 }
 
 // CastSecret casts a secret ballot over a separate connection that carries no credentials.

@@ -37,7 +37,7 @@ func TestHangIsReportedOnce(t *testing.T) {
 			mu.Lock()
 			defer mu.Unlock()
 			if got := strings.Join(said, ", "); got != want {
-				t.Fatalf("after another %s it was said: %q, want %q", d, got, want)
+				t.Fatalf("after another %s: reported %q, want %q", d, got, want)
 			}
 		}
 		sticks := func(on bool) {
@@ -84,11 +84,11 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 		t.Errorf("the report is %v\n%.300s", err, text)
 	}
 	if !strings.Contains(log.String(), names[0]) {
-		t.Errorf("the log does not lead there: %s", log.String())
+		t.Errorf("replaying the log gives another state: %s", log.String())
 	}
 	log.Reset()
 	NewReporter("", time.Now, &log)("room", true)
 	if !strings.Contains(log.String(), "waitsForNothing") {
-		t.Error("without a folder it is lost")
+		t.Error("a store without a directory lost the data")
 	}
 }

@@ -1,5 +1,5 @@
-// Package admin provides the secretaries' tools. MeetingAdminService prepares a meeting's agenda, participants and
-// documents. RoomAdminService manages the room's people, suggestion lists, rules and devices.
+// Package admin provides the secretaries' tools. MeetingService prepares a meeting's agenda, participants and
+// documents. RoomService manages the room's people, suggestion lists, rules and devices.
 package admin
 
 import (
@@ -9,30 +9,37 @@ import (
 	"phonghop/client/internal/core/session"
 )
 
-// MeetingAdminService edits meetings and manages the queue of document uploads.
-type MeetingAdminService struct {
+// MeetingService edits meetings and manages the queue of document uploads.
+type MeetingService struct {
 	device device.Host
 
 	mu      sync.Mutex
 	uploads []*uploadJob
 }
 
-// New creates the service and registers its hooks with d.
-func New(d device.Host) *MeetingAdminService {
-	c := &MeetingAdminService{device: d}
-	d.AddHooks(device.Hooks{OnEnter: c.onEnter, Reconcile: c.resumeUploads})
-	return c
+// NewMeetingService creates the service and registers its hooks with d.
+func NewMeetingService(d device.Host) *MeetingService {
+	svc := &MeetingService{device: d}
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: svc.resumeUploads})
+	return svc
 }
 
-func (c *MeetingAdminService) onEnter(*device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.uploads = nil
+func (svc *MeetingService) onEnter(*device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.uploads = nil
 }
 
 // resumeUploads restarts the upload queue, e.g. after a reconnection.
-func (c *MeetingAdminService) resumeUploads(*device.Login, session.View) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.startNextUpload()
+func (svc *MeetingService) resumeUploads(*device.Login, session.View) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.startNextUpload()
 }
+
+// RoomService manages a room: its people and PINs, suggestion lists, voting rules, days off, devices and sign-in
+// log.
+type RoomService struct{ device device.Host }
+
+// NewRoomService creates the service.
+func NewRoomService(d device.Host) *RoomService { return &RoomService{device: d} }

@@ -19,13 +19,13 @@ func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
 	d := devicetest.New(t, m.View("van"), agendatest.Noon)
-	c := New(d)
+	c := NewMeetingService(d)
 	d.Enter()
 	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{People: 3, Items: 1, Documents: 1}) {
 		t.Errorf("copyable: %+v", n)
 	}
-	if _, code := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, true); code != "" {
-		t.Fatalf("refused: %q", code)
+	if _, err := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, true); err != nil {
+		t.Fatalf("refused: %q", err)
 	}
 	count := map[string]int{}
 	for _, w := range d.TakeCommands() {

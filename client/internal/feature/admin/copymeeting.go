@@ -3,6 +3,7 @@ package admin
 import (
 	"github.com/google/uuid"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -16,8 +17,8 @@ type CopySummary struct {
 }
 
 // PreviewCopy counts what CopyMeeting would copy. ok is false if the meeting is not loaded yet.
-func (c *MeetingAdminService) PreviewCopy(from string) (n CopySummary, ok bool) {
-	v := c.device.SessionView()
+func (svc *MeetingService) PreviewCopy(from string) (n CopySummary, ok bool) {
+	v := svc.device.SessionView()
 	s := v.Meetings[from]
 	if !s.Exists() {
 		return n, false
@@ -44,21 +45,21 @@ func (c *MeetingAdminService) PreviewCopy(from string) (n CopySummary, ok bool) 
 
 // CopyMeeting creates a draft with the people, agenda and optionally the documents of an earlier meeting. It does not
 // copy results, votes, used times, stand-ins or withdrawn items. It uses cached state, so it works offline. If a step
-// is rejected, the partial draft remains and code gives the reason.
-func (c *MeetingAdminService) CopyMeeting(from string, f MeetingForm, documents bool) (id, code string) {
-	v := c.device.SessionView()
+// is rejected, the partial draft remains and its ID is returned with the error.
+func (svc *MeetingService) CopyMeeting(from string, f MeetingForm, documents bool) (id string, err error) {
+	v := svc.device.SessionView()
 	s := v.Meetings[from]
 	if !s.Exists() {
-		return "", string(meeting.NotFound)
+		return "", device.NewError(meeting.NotFound)
 	}
-	if id, code = c.CreateMeeting(f); code != "" {
-		return "", code
+	if id, err = svc.CreateMeeting(f); err != nil {
+		return "", err
 	}
-	return id, c.copyContents(id, v, s, documents)
+	return id, svc.copyContents(id, v, s, documents)
 }
 
-func (c *MeetingAdminService) copyContents(id string, v session.View, s meeting.State, documents bool) string {
-	in := map[meeting.PersonID]bool{v.Me.ID: true}
+func (svc *MeetingService) copyContents(meetingID string, v session.View, s meeting.State, documents bool) error {
+	included := map[meeting.PersonID]bool{v.Me.ID: true}
 	for _, p := range agenda.ByPrecedence(s) {
 		if _, known := v.Roster.People[p.Person]; !known {
 			continue
@@ -67,54 +68,54 @@ func (c *MeetingAdminService) copyContents(id string, v session.View, s meeting.
 		if p.Person == v.Me.ID && !p.Has(meeting.Secretary) {
 			p.Roles = append([]meeting.Role{meeting.Secretary}, p.Roles...)
 		}
-		if code := c.device.Submit(id, "", meeting.SetParticipant{Participant: p}); code != "" {
-			return code
+		if err := svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: p}); err != nil {
+			return err
 		}
-		in[p.Person] = true
+		included[p.Person] = true
 	}
 	copies := map[meeting.ItemID]meeting.ItemID{}
 	for _, old := range s.Agenda {
-		brief, readable := itemDetails(s, old)
+		details, readable := itemDetails(s, old)
 		if !readable || s.Items[old].State == meeting.Withdrawn {
 			continue
 		}
-		item, code := c.copyItem(id, s, old, copies[s.Items[old].Parent], brief, in, documents)
-		if code != "" {
-			return code
+		item, err := svc.copyItem(meetingID, s, old, copies[s.Items[old].Parent], details, included, documents)
+		if err != nil {
+			return err
 		}
 		copies[old] = item
 	}
-	return ""
+	return nil
 }
 
 // copyItem copies one item, placing it under its parent's copy. Its reporter and audience are limited to participants
 // of the new meeting.
-func (c *MeetingAdminService) copyItem(id string, s meeting.State, old, parent meeting.ItemID, brief meeting.ItemDetails, in map[meeting.PersonID]bool, documents bool) (meeting.ItemID, string) {
+func (svc *MeetingService) copyItem(meetingID string, s meeting.State, old, parent meeting.ItemID, details meeting.ItemDetails, included map[meeting.PersonID]bool, documents bool) (meeting.ItemID, error) {
 	i := s.Items[old]
-	if !in[brief.Reporter] {
-		brief.Reporter = ""
+	if !included[details.Reporter] {
+		details.Reporter = ""
 	}
 	var audience []meeting.PersonID
 	for _, p := range i.Audience {
-		if in[p] {
+		if included[p] {
 			audience = append(audience, p)
 		}
 	}
 	item := meeting.ItemID(uuid.NewString())
-	code := c.device.Submit(id, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: brief, Minutes: i.Minutes,
+	err := svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: details, Minutes: i.Minutes,
 		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
-	if code != "" || !documents {
-		return item, code
+	if err != nil || !documents {
+		return item, err
 	}
 	for _, d := range s.Contents[old].Documents {
 		last := d.Latest()
-		code := c.device.Submit(id, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
+		err := svc.device.Submit(meetingID, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
 			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes})
-		if code != "" {
-			return item, code
+		if err != nil {
+			return item, err
 		}
 	}
-	return item, ""
+	return item, nil
 }
 
 // itemDetails returns an item's details, or false if they are restricted and not available.

@@ -28,11 +28,11 @@ func TestDraftPublishChecks(t *testing.T) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
 	}
 	if v := buildEditorView(m.View("van"), "m", nil, agendatest.Noon); !v.CanPublish {
-		t.Error("what only lacks documents cannot be sent")
+		t.Error("missing documents alone block publishing")
 	}
 	busy := Upload{ID: "u", Item: "1", Stage: UploadSending}
 	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.Noon); v.CanPublish || v.Checks[0].Key != "desk.lacking_uploads" {
-		t.Error("sent while a file is on its way")
+		t.Error("sent while a file is still uploading")
 	}
 	if v := buildEditorView(m.View("ngan"), "m", nil, agendatest.Noon); v.CanPublish || v.CanEdit {
 		t.Error("a delegate prepares the meeting")
@@ -49,21 +49,21 @@ func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 	invited := func() int {
 		for _, c := range buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks {
 			if c.Key == "desk.lacking_invitation" && !c.Blocks {
-				return c.N
+				return c.Count
 			}
 		}
 		return 0
 	}
 	if n := invited(); n != 2 {
-		t.Errorf("nobody is invited: %d told", n)
+		t.Errorf("no guest is invited: %d reported", n)
 	}
 	m.Do("van", meeting.SetAudience{ID: "2", Audience: []meeting.PersonID{"moi"}})
 	if n := invited(); n != 1 {
-		t.Errorf("one is invited to an item: %d told", n)
+		t.Errorf("one guest is invited to an item: %d reported", n)
 	}
 	m.Do("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"khach", "tuong"}})
 	if n := invited(); n != 0 {
-		t.Errorf("both see an item: %d told", n)
+		t.Errorf("both guests see an item: %d reported", n)
 	}
 }
 
@@ -71,18 +71,18 @@ func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 	m := agendatest.New(t)
 	v := buildEditorView(m.View("van"), "m", nil, agendatest.Noon)
 	if v.Members != 1 || v.Delegates != 1 || v.Guests != 0 {
-		t.Errorf("a member, and a chair who is none: %d members, %d delegates, %d guests", v.Members, v.Delegates, v.Guests)
+		t.Errorf("with a member and a non-member chair: %d members, %d delegates, %d guests", v.Members, v.Delegates, v.Guests)
 	}
 	m.Do("van", meeting.RemoveParticipant{Person: "ngan"})
 	lacks := func() bool {
 		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks, func(c PublishCheck) bool { return c.Key == "desk.lacking_people" })
 	}
 	if !lacks() {
-		t.Error("a chair and a secretary alone are told to be enough")
+		t.Error("no warning for a meeting with only a chair and a secretary")
 	}
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tam", Name: "Tám"}})
 	if lacks() {
-		t.Error("a delegate is nobody")
+		t.Error("a delegate is not counted")
 	}
 }
 
@@ -91,7 +91,7 @@ func TestCheckWarnsOfFailedUploads(t *testing.T) {
 	m.AddItem("1", 3)
 	v := buildEditorView(m.View("van"), "m", []Upload{{ID: "u", Item: "1", Stage: UploadFailed}}, agendatest.Noon)
 	at := slices.IndexFunc(v.Checks, func(c PublishCheck) bool { return c.Key == "desk.failed_files" })
-	if at < 0 || v.Checks[at].N != 1 || v.Checks[at].Items[0] != "1" || !v.CanPublish {
+	if at < 0 || v.Checks[at].Count != 1 || v.Checks[at].Items[0] != "1" || !v.CanPublish {
 		t.Errorf("a failed file: %+v, can be sent: %t", v.Checks, v.CanPublish)
 	}
 }

@@ -50,7 +50,7 @@ func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
 			}
 		}
 		if n > 0 {
-			out.N += n
+			out.Count += n
 			out.Items = append(out.Items, i.ID)
 		}
 	}
@@ -63,7 +63,7 @@ func checkMissingReporters(v EditorView) PublishCheck {
 	out := PublishCheck{Key: "desk.lacking_reporter"}
 	for _, i := range v.Items {
 		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
-			out.N++
+			out.Count++
 			out.Items = append(out.Items, i.ID)
 		}
 	}

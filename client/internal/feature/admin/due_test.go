@@ -30,7 +30,7 @@ func TestDueDay(t *testing.T) {
 		}
 	}
 	if day, _ := dueDay(nil, "", time.Time{}); !day.IsZero() || isAfterDay(time.Now(), day) {
-		t.Error("a meeting without a time has a day on which documents are due")
+		t.Error("an unscheduled meeting has a document deadline")
 	}
 	if day := at(11, 23, 0); isAfterDay(at(11, 23, 23), day) || !isAfterDay(at(11, 24, 0), day) {
 		t.Error("the due day itself is in time, the next one is not")
@@ -38,7 +38,7 @@ func TestDueDay(t *testing.T) {
 }
 
 // Late documents and items without a reporter are warnings and do not block publishing.
-func TestChecksOfTimeAndPresenters(t *testing.T) {
+func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 	starts := time.Date(2026, 11, 19, 8, 0, 0, 0, time.Local)
 	doc := func(id string, at ...time.Time) meeting.Document {
 		d := meeting.Document{ID: meeting.DocumentID(id)}
@@ -61,9 +61,9 @@ func TestChecksOfTimeAndPresenters(t *testing.T) {
 	if !got.Overdue || got.DueDays != 3 || !got.CanPublish {
 		t.Errorf("overdue %t, %d days, can be sent %t", got.Overdue, got.DueDays, got.CanPublish)
 	}
-	want := []PublishCheck{{Key: "desk.lacking_reporter", N: 1, Items: []meeting.ItemID{"2"}}, {Key: "desk.late_documents", N: 2, Items: []meeting.ItemID{"1", "2"}}}
+	want := []PublishCheck{{Key: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {Key: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}}}
 	if !slices.EqualFunc(got.Checks, want, func(a, b PublishCheck) bool {
-		return a.Key == b.Key && a.N == b.N && a.Blocks == b.Blocks && slices.Equal(a.Items, b.Items)
+		return a.Key == b.Key && a.Count == b.Count && a.Blocks == b.Blocks && slices.Equal(a.Items, b.Items)
 	}) {
 		t.Errorf("checks %+v, want %+v", got.Checks, want)
 	}

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func buildEditorView(v session.View, id string, uploads []Upload, clock time.Time) EditorView {
-	c := newMeetingContext(v, id, clock)
-	out := EditorView{MeetingView: agenda.NewMeetingView(v, id, clock), Uploads: uploads}
+func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceTime time.Time) EditorView {
+	c := newMeetingContext(v, meetingID, deviceTime)
+	out := EditorView{MeetingView: agenda.NewMeetingView(v, meetingID, deviceTime), Uploads: uploads}
 	if !out.Exists {
 		return out
 	}
@@ -103,7 +103,7 @@ func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
 	busy, failed := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItems(v.Items)
 	for _, k := range []PublishCheck{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v)} {
-		if k.N > 0 {
+		if k.Count > 0 {
 			out = append(out, k)
 		}
 	}
@@ -130,10 +130,10 @@ func checkUploads(all []Upload) (busy, failed PublishCheck) {
 		switch u.Stage {
 		case UploadDone:
 		case UploadFailed:
-			failed.N++
+			failed.Count++
 			failed.Items = append(failed.Items, u.Item)
 		default:
-			busy.N++
+			busy.Count++
 			busy.Items = append(busy.Items, u.Item)
 		}
 	}
@@ -146,11 +146,11 @@ func checkItems(all []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck) {
 	tinyAudience = PublishCheck{Key: "desk.lacking_audience"}
 	for _, i := range all {
 		if i.Readable && len(i.Documents) == 0 {
-			noDocuments.N++
+			noDocuments.Count++
 			noDocuments.Items = append(noDocuments.Items, i.ID)
 		}
 		if i.Restricted && len(i.Audience) < 2 {
-			tinyAudience.N++
+			tinyAudience.Count++
 			tinyAudience.Items = append(tinyAudience.Items, i.ID)
 		}
 	}
@@ -166,7 +166,7 @@ func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishCheck {
 	}
 	for _, p := range c.State.People {
 		if p.Has(meeting.Guest) && !slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
-			out.N++
+			out.Count++
 		}
 	}
 	return out
@@ -197,6 +197,6 @@ func ItemFormOf(i agenda.ItemRow) ItemForm {
 }
 
 // MeetingEditor returns the view model of the secretary's screen for one meeting.
-func (c *MeetingAdminService) MeetingEditor(id string) EditorView {
-	return buildEditorView(c.device.SessionView(), id, c.uploadsOf(id, false), c.device.Now())
+func (svc *MeetingService) MeetingEditor(meetingID string) EditorView {
+	return buildEditorView(svc.device.SessionView(), meetingID, svc.uploadsOf(meetingID, false), svc.device.Now())
 }

@@ -10,9 +10,9 @@ import (
 
 // PublishCheck is a problem found before a meeting is published.
 type PublishCheck struct {
-	// Key is the translation key and N its count. Items lists the affected items.
+	// Key is the translation key and Count its number. Items lists the affected items.
 	Key   string
-	N     int
+	Count int
 	Items []meeting.ItemID
 	// Blocks means that the problem prevents publishing.
 	Blocks bool
@@ -83,7 +83,8 @@ type ItemForm struct {
 	Reporter meeting.PersonID
 	Kind     meeting.ItemKind
 	Minutes  int
-	// Restricted, Audience and Parent apply only when the item is added. Use SetAudience and MoveItem to change them later.
+	// Restricted, Audience and Parent apply only when the item is added. Use SetAudience and MoveItem to change them
+	// later.
 	Restricted bool
 	Audience   []meeting.PersonID
 	// Wider allows a larger audience than that of the restricted parent.

@@ -27,8 +27,8 @@ type PeopleView struct {
 }
 
 // People returns the view model of the roster.
-func (c *RoomAdminService) People() PeopleView {
-	v := c.device.SessionView()
+func (svc *RoomService) People() PeopleView {
+	v := svc.device.SessionView()
 	out := PeopleView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Lists: v.Roster.Lists, CanEdit: v.Me.Admin}
 	for _, p := range v.Roster.Sorted() {
 		out.People = append(out.People, device.NewPersonRow(p))
@@ -37,71 +37,70 @@ func (c *RoomAdminService) People() PeopleView {
 }
 
 // AddPerson adds a person to the roster with an initial PIN and optional contact details. It returns the person's ID,
-// generating one if it is empty. done receives the error code, or "" on success. If done is nil, a failure is posted
-// as a notice.
-func (c *RoomAdminService) AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) (id meeting.PersonID) {
+// generating one if it is empty. done is called once, on any goroutine. If done is nil, a failure is posted as a
+// notice.
+func (svc *RoomService) AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) (id meeting.PersonID) {
 	if p.ID == "" {
 		p.ID = meeting.PersonID(uuid.NewString())
 	}
-	c.request(done, func(ctx context.Context, s *session.Server) error {
+	svc.request(done, func(ctx context.Context, s *session.Server) error {
 		return s.AddPerson(ctx, protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: to})
 	})
 	return p.ID
 }
 
-// FindPeople searches for people in all rooms of the installation. The code is protocol.CodeNotFound on a single-room
+// FindPeople searches for people in all rooms of the installation. It fails with protocol.CodeNotFound on a single-room
 // server. To add a found person to this room, call AddPerson with an empty PIN.
-func (c *RoomAdminService) FindPeople(typed string, done func(found []protocol.DirectoryPerson, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		found, err := s.SearchDirectory(ctx, typed)
-		done(found, device.ErrorCode(err))
-	}, func(code string) { done(nil, code) })
+func (svc *RoomService) FindPeople(query string, done func(found []protocol.DirectoryPerson, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.DirectoryPerson, error) {
+		return s.SearchDirectory(ctx, query)
+	})
 }
 
 // SetPerson updates a person's roster entry.
-func (c *RoomAdminService) SetPerson(p roster.Person, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p) })
+func (svc *RoomService) SetPerson(p roster.Person, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p) })
 }
 
 // RemovePerson removes a person from the roster.
-func (c *RoomAdminService) RemovePerson(id meeting.PersonID, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
+func (svc *RoomService) RemovePerson(id meeting.PersonID, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
 }
 
 // SetPIN sets a person's PIN. old is the current PIN when users change their own, and "" otherwise.
-func (c *RoomAdminService) SetPIN(id meeting.PersonID, old, pin string, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, old, pin) })
+func (svc *RoomService) SetPIN(id meeting.PersonID, old, pin string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, old, pin) })
 }
 
 // SetRoomName renames the room.
-func (c *RoomAdminService) SetRoomName(name string, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRoomName(ctx, name) })
+func (svc *RoomService) SetRoomName(name string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRoomName(ctx, name) })
 }
 
 // SetList replaces one of the room's suggestion lists.
-func (c *RoomAdminService) SetList(list roster.ListName, entries []string, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error {
+func (svc *RoomService) SetList(list roster.ListName, entries []string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error {
 		return s.SetList(ctx, list, protocol.SuggestionList{Entries: entries})
 	})
 }
 
 // ResetList restores the default entries of a suggestion list.
-func (c *RoomAdminService) ResetList(list roster.ListName, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error {
+func (svc *RoomService) ResetList(list roster.ListName, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error {
 		return s.SetList(ctx, list, protocol.SuggestionList{Defaults: true})
 	})
 }
 
 // request runs a server request in the background. If done is nil, a failure is posted as a notice.
-func (c *RoomAdminService) request(done func(code string), ask func(context.Context, *session.Server) error) {
+func (svc *RoomService) request(done func(error), send func(context.Context, *session.Server) error) {
 	if done == nil {
-		done = func(code string) {
-			if code != "" {
-				c.device.PostNotice(device.Notice{Code: code})
+		done = func(err error) {
+			if err != nil {
+				svc.device.PostNotice(device.Notice{Code: device.ErrorCode(err)})
 			}
 		}
 	}
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) { done(device.ErrorCode(ask(ctx, s))) }, done)
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { done(send(ctx, s)) }, done)
 }
 
 // Person returns the person with the given ID, and whether they are on the roster.

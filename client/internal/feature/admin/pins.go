@@ -35,26 +35,27 @@ const (
 // SetPINs sets new PINs one by one and then generates the handouts. onProgress is called on a background goroutine
 // after each person and at the end. A person whose update failed keeps the old PIN, unless only the response was lost;
 // they then need another new PIN.
-func (c *RoomAdminService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
+func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
 	all := append([]meeting.PersonID(nil), people...)
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		p := PINBatch{Total: len(all)}
 		for _, who := range all {
 			pin, err := setPIN(ctx, s, who, newPIN)
-			switch code := device.ErrorCode(err); code {
-			case "":
+			if err != nil {
+				p.Failed, p.Code = append(p.Failed, who), device.ErrorCode(err)
+			} else {
 				p.Done++
 				p.handouts = append(p.handouts, protocol.PINHandout{Person: string(who), PIN: pin})
-			default:
-				p.Failed, p.Code = append(p.Failed, who), code
 			}
 			if ctx.Err() != nil {
 				return
 			}
 			onProgress(p)
 		}
-		c.generateHandouts(ctx, s, p, onProgress)
-	}, func(code string) { onProgress(PINBatch{Total: len(all), Failed: all, Code: code, Finished: true}) })
+		svc.generateHandouts(ctx, s, p, onProgress)
+	}, func(err error) {
+		onProgress(PINBatch{Total: len(all), Failed: all, Code: device.ErrorCode(err), Finished: true})
+	})
 }
 
 // setPIN sets one PIN, retrying with a new PIN if it is too weak and with the same one (which is idempotent) after a
@@ -76,22 +77,22 @@ func setPIN(ctx context.Context, s *session.Server, who meeting.PersonID, newPIN
 }
 
 // PrintPINs retries generating the handouts.
-func (c *RoomAdminService) PrintPINs(p PINBatch, onProgress func(PINBatch)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) { c.generateHandouts(ctx, s, p, onProgress) },
-		func(code string) {
-			p.Code = code
+func (svc *RoomService) PrintPINs(p PINBatch, onProgress func(PINBatch)) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { svc.generateHandouts(ctx, s, p, onProgress) },
+		func(err error) {
+			p.Code = device.ErrorCode(err)
 			onProgress(p)
 		})
 }
 
-func (c *RoomAdminService) generateHandouts(ctx context.Context, s *session.Server, p PINBatch, onProgress func(PINBatch)) {
+func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, p PINBatch, onProgress func(PINBatch)) {
 	p.Finished = true
 	if p.Done > 0 {
-		paper, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(c.device.JoinInfo().URL, "https://"), Handouts: p.handouts})
+		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: p.handouts})
 		if err != nil {
 			p.Code = device.ErrorCode(err)
 		} else {
-			p.HandoutPDF = paper
+			p.HandoutPDF = pdf
 		}
 	}
 	onProgress(p)

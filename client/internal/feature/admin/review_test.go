@@ -14,7 +14,7 @@ import (
 func TestTaskReviewIsUploadedOnce(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
-	c := New(devicetest.New(t, m.View("van"), agendatest.Noon))
+	c := NewMeetingService(devicetest.New(t, m.View("van"), agendatest.Noon))
 	list := File{Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle}
 	last := ""
 	for _, x := range []struct {
@@ -24,8 +24,8 @@ func TestTaskReviewIsUploadedOnce(t *testing.T) {
 		if len(c.uploads) > 0 {
 			c.uploads[0].Stage = x.before
 		}
-		if item, code := c.attachTaskReview("m", list); item != "1" || code != "" {
-			t.Fatalf("%s: on item %q, %s", x.before, item, code)
+		if item, err := c.attachTaskReview("m", list); item != "1" || err != nil {
+			t.Fatalf("%s: on item %q, %s", x.before, item, err)
 		}
 		all := c.uploadsOf("m", false)
 		if len(all) != 1 || (all[0].ID != last) != x.again {

@@ -35,8 +35,8 @@ type AnswersView struct {
 func (v AnswersView) Total() int { return v.Coming + v.Absent + v.StandIns + v.Unanswered }
 
 // RemindInvited sends a reminder to the invitees who have not responded.
-func (c *MeetingAdminService) RemindInvited(id string) (code string) {
-	return c.device.Submit(id, "", meeting.RemindInvited{})
+func (svc *MeetingService) RemindInvited(meetingID string) error {
+	return svc.device.Submit(meetingID, "", meeting.RemindInvited{})
 }
 
 func (c meetingContext) answers() AnswersView {
@@ -70,23 +70,23 @@ func (c meetingContext) answers() AnswersView {
 // AddStandIn adds a room account to the meeting as a stand-in for another person. The stand-in sees that person's
 // unrestricted items and may speak, but cannot vote. Access to restricted items is left to the secretary. The account
 // is passed in full, because a new one may not be in the local roster yet.
-func (c *MeetingAdminService) AddStandIn(id string, of meeting.PersonID, account roster.Person) (code string) {
-	s := c.device.SessionView().Meetings[id]
+func (svc *MeetingService) AddStandIn(meetingID string, of meeting.PersonID, account roster.Person) (err error) {
+	s := svc.device.SessionView().Meetings[meetingID]
 	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: of}
 	if s.People[of].Has(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}
-	if code = c.SetParticipant(id, p); code != "" {
-		return code
+	if err = svc.SetParticipant(meetingID, p); err != nil {
+		return err
 	}
 	for _, item := range s.Agenda {
 		i := s.Items[item]
 		if i.Restricted || !slices.Contains(i.Audience, of) {
 			continue
 		}
-		if code = c.SetAudience(id, item, false, append(slices.Clone(i.Audience), account.ID), i.Wider); code != "" {
-			return code
+		if err = svc.SetAudience(meetingID, item, false, append(slices.Clone(i.Audience), account.ID), i.Wider); err != nil {
+			return err
 		}
 	}
-	return ""
+	return nil
 }

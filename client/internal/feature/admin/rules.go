@@ -68,10 +68,10 @@ func yearRows(off workday.Calendar, now time.Time) (out []YearRow) {
 var exampleSizes = []int{19, 20}
 
 // Rules returns the view model of the voting rules and days off.
-func (c *RoomAdminService) Rules() RulesView {
-	v := c.device.SessionView()
+func (svc *RoomService) Rules() RulesView {
+	v := svc.device.SessionView()
 	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Admin}
-	out.Years = yearRows(v.Roster.DaysOff, v.Now(c.device.Now()))
+	out.Years = yearRows(v.Roster.DaysOff, v.Now(svc.device.Now()))
 	for _, r := range v.Roster.SortedRules() {
 		out.Custom = append(out.Custom, RuleRowOf(r))
 	}
@@ -90,24 +90,24 @@ func RuleRowOf(r roster.Rule) RuleRow {
 }
 
 // SetRule creates a rule if its ID is "", and updates it otherwise.
-func (c *RoomAdminService) SetRule(r roster.Rule, done func(code string)) {
+func (svc *RoomService) SetRule(r roster.Rule, done func(error)) {
 	if r.ID == "" {
 		r.ID = roster.RuleID(uuid.NewString())
 	}
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
 }
 
 // RemoveRule deletes a rule. Existing votes are not affected.
-func (c *RoomAdminService) RemoveRule(id roster.RuleID, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
+func (svc *RoomService) RemoveRule(id roster.RuleID, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
 }
 
 // SetDaysOff stores the official list of days off for a year.
-func (c *RoomAdminService) SetDaysOff(year int, n workday.Schedule, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, n) })
+func (svc *RoomService) SetDaysOff(year int, n workday.Schedule, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, n) })
 }
 
 // RemoveDaysOff deletes the list of days off for a year.
-func (c *RoomAdminService) RemoveDaysOff(year int, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
+func (svc *RoomService) RemoveDaysOff(year int, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
 }

@@ -14,40 +14,36 @@ type SignInQuery = session.SignInQuery
 
 // SignIns fetches one page of the sign-in audit log, for the room's secretaries. done is called once, on any
 // goroutine.
-func (c *RoomAdminService) SignIns(q SignInQuery, done func(found protocol.SignInLog, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		found, err := s.SignIns(ctx, q)
-		done(found, device.ErrorCode(err))
-	}, func(code string) { done(protocol.SignInLog{}, code) })
+func (svc *RoomService) SignIns(q SignInQuery, done func(found protocol.SignInLog, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.SignInLog, error) {
+		return s.SignIns(ctx, q)
+	})
 }
 
 // SignInsCSV fetches the sign-in audit log as CSV. done is called once, on any goroutine.
-func (c *RoomAdminService) SignInsCSV(q SignInQuery, done func(data []byte, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		data, err := s.SignInsCSV(ctx, q)
-		done(data, device.ErrorCode(err))
-	}, func(code string) { done(nil, code) })
+func (svc *RoomService) SignInsCSV(q SignInQuery, done func(data []byte, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		return s.SignInsCSV(ctx, q)
+	})
 }
 
 // Devices lists the devices on which a person is signed in, for the room's secretaries. done is called once, on any
 // goroutine.
-func (c *RoomAdminService) Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+func (svc *RoomService) Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]protocol.SignedInDevice, error) {
 		found, err := s.Devices(ctx, person)
-		done(found.Devices, device.ErrorCode(err))
-	}, func(code string) { done(nil, code) })
+		return found.Devices, err
+	})
 }
 
 // ReportDeviceLost revokes the sign-in with the ID lost. The device wipes the person's data when it next connects.
-func (c *RoomAdminService) ReportDeviceLost(person meeting.PersonID, lost string, done func(code string)) {
-	c.request(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, lost) })
+func (svc *RoomService) ReportDeviceLost(person meeting.PersonID, lost string, done func(error)) {
+	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, lost) })
 }
 
-// Admit fetches an admission code for a blocked person. done is called once, on
-// any goroutine, with the refusal code or "".
-func (c *RoomAdminService) Admit(person meeting.PersonID, done func(admission protocol.Admission, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		admission, err := s.Admit(ctx, person)
-		done(admission, device.ErrorCode(err))
-	}, func(code string) { done(protocol.Admission{}, code) })
+// Admit fetches an admission code for a blocked person. done is called once, on any goroutine.
+func (svc *RoomService) Admit(person meeting.PersonID, done func(admission protocol.Admission, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Admission, error) {
+		return s.Admit(ctx, person)
+	})
 }

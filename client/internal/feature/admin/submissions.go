@@ -28,13 +28,13 @@ type SubmissionDueRow struct {
 }
 
 // SubmissionsDue lists the items for which the user must submit documents, earliest deadline first.
-func (c *MeetingAdminService) SubmissionsDue() []SubmissionDueRow {
-	v := c.device.SessionView()
-	today := formatDay(v.Now(c.device.Now()))
+func (svc *MeetingService) SubmissionsDue() []SubmissionDueRow {
+	v := svc.device.SessionView()
+	today := formatDay(v.Now(svc.device.Now()))
 	out := make([]SubmissionDueRow, 0, len(v.SubmissionsDue))
 	for _, x := range v.SubmissionsDue {
 		row := SubmissionDueRow{SubmissionRequest: x, Late: x.Awaited && x.Due < today}
-		for _, u := range c.uploadsOf(x.Meeting, true) {
+		for _, u := range svc.uploadsOf(x.Meeting, true) {
 			if string(u.Item) == x.Item {
 				row.Uploads = append(row.Uploads, u)
 			}
@@ -49,25 +49,25 @@ func formatDay(t time.Time) string { return t.In(workday.Zone).Format(time.DateO
 
 // SubmitDocument uploads a file as a submission for an item. Progress appears in SubmissionsDue, and the upload
 // resumes after a network failure.
-func (c *MeetingAdminService) SubmitDocument(id string, item meeting.ItemID, f File) {
-	u := newUploadJob(uuid.NewString(), id, item, f)
+func (svc *MeetingService) SubmitDocument(meetingID string, item meeting.ItemID, f File) {
+	u := newUploadJob(uuid.NewString(), meetingID, item, f)
 	u.isSubmission = true
-	c.enqueue(u)
+	svc.enqueue(u)
 }
 
-// WithdrawSubmission withdraws a submission that a secretary has not reviewed yet. done receives the error code, on
-// any goroutine.
-func (c *MeetingAdminService) WithdrawSubmission(id, item, paper string, done func(code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		done(device.ErrorCode(s.SendCommand(ctx, id, uuid.NewString(), meeting.WithdrawSubmission{Item: meeting.ItemID(item), Submission: secretariat.SubmissionID(paper)})))
+// WithdrawSubmission withdraws a submission that a secretary has not reviewed yet. done is called once, on any
+// goroutine.
+func (svc *MeetingService) WithdrawSubmission(meetingID, item, submission string, done func(error)) {
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		done(s.SendCommand(ctx, meetingID, uuid.NewString(), meeting.WithdrawSubmission{Item: meeting.ItemID(item), Submission: secretariat.SubmissionID(submission)}))
 	}, done)
 }
 
 // registerSubmission registers an uploaded file as a submission. The upload ID is the command ID, which makes retries
 // idempotent.
-func registerSubmission(in *device.Login, u *uploadJob, got protocol.UploadResponse) string {
-	return device.ErrorCode(in.Session.Server().SendCommand(in.Context, u.meeting, u.ID,
-		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: got.Hash, Name: got.Name}))
+func registerSubmission(login *device.Login, u *uploadJob, got protocol.UploadResponse) error {
+	return login.Session.Server().SendCommand(login.Context, u.meeting, u.ID,
+		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: got.Hash, Name: got.Name})
 }
 
 // ItemSubmissionsRow is the submission status of one item, for secretaries.
@@ -145,36 +145,35 @@ func documentByFileName(c meeting.Content, name string) meeting.Document {
 
 // RequestSubmission asks a person to submit an item's documents by due (2006-01-02). An empty from cancels the
 // request.
-func (c *MeetingAdminService) RequestSubmission(id string, item meeting.ItemID, from meeting.PersonID, due string) (code string) {
-	return c.device.Submit(id, item, meeting.RequestSubmission{Item: item, From: from, Due: due})
+func (svc *MeetingService) RequestSubmission(meetingID string, item meeting.ItemID, from meeting.PersonID, due string) error {
+	return svc.device.Submit(meetingID, item, meeting.RequestSubmission{Item: item, From: from, Due: due})
 }
 
 // RemindSubmitter reminds the person who was asked for an item's documents.
-func (c *MeetingAdminService) RemindSubmitter(id string, item meeting.ItemID) (code string) {
-	return c.device.Submit(id, item, meeting.RemindSubmitter{Item: item})
+func (svc *MeetingService) RemindSubmitter(meetingID string, item meeting.ItemID) error {
+	return svc.device.Submit(meetingID, item, meeting.RemindSubmitter{Item: item})
 }
 
 // AcceptSubmission adds a submission to the item as a new document, or as a new version of the document with the same
 // file name.
-func (c *MeetingAdminService) AcceptSubmission(id string, item meeting.ItemID, paper secretariat.SubmissionID, title, kind string) (code string) {
-	s := c.device.SessionView().Meetings[id]
-	p, _ := s.Secretariat[item].Submissions.Find(paper)
-	doc := meeting.DocumentID(paper)
+func (svc *MeetingService) AcceptSubmission(meetingID string, item meeting.ItemID, submission secretariat.SubmissionID, title, kind string) error {
+	s := svc.device.SessionView().Meetings[meetingID]
+	p, _ := s.Secretariat[item].Submissions.Find(submission)
+	doc := meeting.DocumentID(submission)
 	if next := documentByFileName(s.Contents[item], p.Name); next.ID != "" {
 		doc = next.ID
 	}
-	return c.device.Submit(id, item, meeting.AcceptSubmission{Item: item, Submission: paper, Document: doc, Title: title, Type: kind})
+	return svc.device.Submit(meetingID, item, meeting.AcceptSubmission{Item: item, Submission: submission, Document: doc, Title: title, Type: kind})
 }
 
 // ReturnSubmission rejects a submission with a comment.
-func (c *MeetingAdminService) ReturnSubmission(id string, item meeting.ItemID, paper secretariat.SubmissionID, word string) (code string) {
-	return c.device.Submit(id, item, meeting.ReturnSubmission{Item: item, Submission: paper, Text: word})
+func (svc *MeetingService) ReturnSubmission(meetingID string, item meeting.ItemID, submission secretariat.SubmissionID, comment string) error {
+	return svc.device.Submit(meetingID, item, meeting.ReturnSubmission{Item: item, Submission: submission, Text: comment})
 }
 
 // SubmissionPageImage fetches a page of a submission as PNG or JPEG. done is called once, on any goroutine.
-func (c *MeetingAdminService) SubmissionPageImage(id string, item meeting.ItemID, hash string, page int, done func(picture []byte, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		data, err := s.PageImage(ctx, session.DocumentRef{Meeting: id, Item: item, Hash: hash}, page, protocol.WidthLarge)
-		done(data, device.ErrorCode(err))
-	}, func(code string) { done(nil, code) })
+func (svc *MeetingService) SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(image []byte, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		return s.PageImage(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, page, protocol.WidthLarge)
+	})
 }

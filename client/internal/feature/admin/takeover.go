@@ -6,7 +6,6 @@ import (
 
 	"github.com/google/uuid"
 
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
@@ -24,8 +23,8 @@ type TakeoverCandidate struct {
 
 // TakeoverCandidates lists the meetings that a room secretary can take over, by start time and with finished ones
 // last.
-func (c *MeetingAdminService) TakeoverCandidates() (out []TakeoverCandidate) {
-	v := c.device.SessionView()
+func (svc *MeetingService) TakeoverCandidates() (out []TakeoverCandidate) {
+	v := svc.device.SessionView()
 	for _, m := range v.Reassignable {
 		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts}
 		for _, id := range m.Secretaries {
@@ -38,10 +37,10 @@ func (c *MeetingAdminService) TakeoverCandidates() (out []TakeoverCandidate) {
 	return out
 }
 
-// TakeOverMeeting makes the user a secretary of the meeting. done receives the error code, on any goroutine.
-func (c *MeetingAdminService) TakeOverMeeting(id string, done func(code string)) {
+// TakeOverMeeting makes the user a secretary of the meeting. done is called once, on any goroutine.
+func (svc *MeetingService) TakeOverMeeting(meetingID string, done func(error)) {
 	command := uuid.NewString()
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		done(device.ErrorCode(s.SendCommand(ctx, id, command, meeting.TakeOver{})))
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		done(s.SendCommand(ctx, meetingID, command, meeting.TakeOver{}))
 	}, done)
 }

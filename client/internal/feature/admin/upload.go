@@ -44,7 +44,7 @@ type uploadJob struct {
 	replaces     bool
 	isSubmission bool // needs a secretary's approval
 	// onDone receives the result of an upload that does not belong to a meeting.
-	onDone     func(got protocol.UploadResponse) (code string)
+	onDone     func(got protocol.UploadResponse) error
 	file       File
 	cancel     context.CancelFunc // non-nil while running
 	backingOff bool               // waiting before the next attempt
@@ -61,53 +61,55 @@ const (
 // AttachFile uploads a file and adds it to an item as a new document. It returns the upload's ID, which is also the
 // document's ID. Progress and errors appear in MeetingEditor(id).Uploads until the upload succeeds. It resumes after a
 // network failure.
-func (c *MeetingAdminService) AttachFile(id string, item meeting.ItemID, f File) (upload string) {
+func (svc *MeetingService) AttachFile(meetingID string, item meeting.ItemID, f File) (upload string) {
 	upload = uuid.NewString()
-	return c.uploadDocument(upload, id, item, meeting.DocumentID(upload), false, f)
+	return svc.uploadDocument(upload, meetingID, item, meeting.DocumentID(upload), false, f)
 }
 
 // ReplaceFile uploads a file as a new version of a document.
-func (c *MeetingAdminService) ReplaceFile(id string, item meeting.ItemID, doc meeting.DocumentID, f File) (upload string) {
-	return c.uploadDocument(uuid.NewString(), id, item, doc, true, f)
+func (svc *MeetingService) ReplaceFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, f File) (upload string) {
+	return svc.uploadDocument(uuid.NewString(), meetingID, item, doc, true, f)
 }
 
-func (c *MeetingAdminService) uploadDocument(upload, id string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
-	u := newUploadJob(upload, id, item, f)
+func (svc *MeetingService) uploadDocument(upload, meetingID string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
+	u := newUploadJob(upload, meetingID, item, f)
 	u.document, u.replaces = doc, replaces
-	c.enqueue(u)
+	svc.enqueue(u)
 	return u.ID
 }
 
-// UploadFile uploads a file that does not belong to a meeting, under a caller-chosen ID. then is called on success, on
-// any goroutine. purpose groups uploads for UploadsFor.
-func (c *MeetingAdminService) UploadFile(upload, purpose string, f File, then func(got protocol.UploadResponse) (code string)) {
+// UploadFile uploads a file that does not belong to a meeting, under a caller-chosen ID. onDone is called on success,
+// on any goroutine. purpose groups uploads for UploadsFor.
+func (svc *MeetingService) UploadFile(upload, purpose string, f File, onDone func(got protocol.UploadResponse) error) {
 	u := newUploadJob(upload, purpose, "", f)
-	u.onDone = then
-	c.enqueue(u)
+	u.onDone = onDone
+	svc.enqueue(u)
 }
 
 // UploadsFor lists the unfinished uploads with the given purpose.
-func (c *MeetingAdminService) UploadsFor(purpose string) []Upload { return c.uploadsOf(purpose, false) }
-
-func newUploadJob(upload, id string, item meeting.ItemID, f File) *uploadJob {
-	return &uploadJob{Upload: Upload{ID: upload, Item: item, Name: f.Name, Bytes: f.Size, Stage: UploadWaiting}, meeting: id, file: f}
+func (svc *MeetingService) UploadsFor(purpose string) []Upload {
+	return svc.uploadsOf(purpose, false)
 }
 
-func (c *MeetingAdminService) enqueue(u *uploadJob) {
-	c.mu.Lock()
-	c.uploads = append(c.uploads, u)
-	c.startNextUpload()
-	c.mu.Unlock()
-	c.device.MarkChanged()
+func newUploadJob(upload, meetingID string, item meeting.ItemID, f File) *uploadJob {
+	return &uploadJob{Upload: Upload{ID: upload, Item: item, Name: f.Name, Bytes: f.Size, Stage: UploadWaiting}, meeting: meetingID, file: f}
+}
+
+func (svc *MeetingService) enqueue(u *uploadJob) {
+	svc.mu.Lock()
+	svc.uploads = append(svc.uploads, u)
+	svc.startNextUpload()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // uploadsOf lists either a meeting's document uploads or its submissions, in the order they were queued.
-func (c *MeetingAdminService) uploadsOf(id string, handedIn bool) []Upload {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+func (svc *MeetingService) uploadsOf(meetingID string, submissions bool) []Upload {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
 	var out []Upload
-	for _, u := range c.uploads {
-		if u.meeting == id && u.isSubmission == handedIn {
+	for _, u := range svc.uploads {
+		if u.meeting == meetingID && u.isSubmission == submissions {
 			out = append(out, u.Upload)
 		}
 	}
@@ -115,47 +117,47 @@ func (c *MeetingAdminService) uploadsOf(id string, handedIn bool) []Upload {
 }
 
 // CancelUpload cancels an upload or removes a finished one from the list.
-func (c *MeetingAdminService) CancelUpload(upload string) {
-	c.mu.Lock()
-	for i, u := range c.uploads {
+func (svc *MeetingService) CancelUpload(upload string) {
+	svc.mu.Lock()
+	for i, u := range svc.uploads {
 		if u.ID == upload {
-			c.uploads = slices.Delete(c.uploads, i, i+1)
+			svc.uploads = slices.Delete(svc.uploads, i, i+1)
 			if u.cancel != nil {
 				u.cancel()
 			}
-			if in := c.device.CurrentLogin(); in != nil && u.started {
-				c.device.Go(func() { _ = in.Session.Server().DeleteUpload(in.Context, u.ID) }) // on failure the server deletes it within a day
+			if login := svc.device.CurrentLogin(); login != nil && u.started {
+				svc.device.Go(func() { _ = login.Session.Server().DeleteUpload(login.Context, u.ID) }) // on failure the server deletes it within a day
 			}
 			break
 		}
 	}
-	c.startNextUpload()
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.startNextUpload()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // RetryUpload retries a failed upload.
-func (c *MeetingAdminService) RetryUpload(upload string) {
-	c.mu.Lock()
-	for _, u := range c.uploads {
+func (svc *MeetingService) RetryUpload(upload string) {
+	svc.mu.Lock()
+	for _, u := range svc.uploads {
 		if u.ID == upload && u.Stage == UploadFailed {
 			u.Stage, u.Code, u.tries = UploadWaiting, "", 0
 		}
 	}
-	c.startNextUpload()
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.startNextUpload()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // startNextUpload starts the next upload if the device is online and none is running. Sequential uploads make the
-// first file usable sooner. The caller holds c.mu.
-func (c *MeetingAdminService) startNextUpload() {
-	in := c.device.CurrentLogin()
-	if in == nil || c.device.SessionView().ConnState != session.Live {
+// first file usable sooner. The caller holds svc.mu.
+func (svc *MeetingService) startNextUpload() {
+	login := svc.device.CurrentLogin()
+	if login == nil || svc.device.SessionView().ConnState != session.Live {
 		return
 	}
 	var next *uploadJob
-	for _, u := range c.uploads {
+	for _, u := range svc.uploads {
 		if u.cancel != nil {
 			return
 		}
@@ -166,96 +168,95 @@ func (c *MeetingAdminService) startNextUpload() {
 	if next == nil {
 		return
 	}
-	ctx, cancel := context.WithCancel(in.Context)
+	ctx, cancel := context.WithCancel(login.Context)
 	next.Stage, next.cancel = UploadSending, cancel
-	c.device.Go(func() {
-		got, err := c.runUpload(ctx, in, next)
+	svc.device.Go(func() {
+		got, err := svc.runUpload(ctx, login, next)
 		cancel()
-		c.finishUpload(in, next, got, err)
+		svc.finishUpload(login, next, got, err)
 	})
 }
 
-func (c *MeetingAdminService) runUpload(ctx context.Context, in *device.Login, u *uploadJob) (protocol.UploadResponse, error) {
-	return in.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
+func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u *uploadJob) (protocol.UploadResponse, error) {
+	return login.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
 		Progress: func(n int64) {
-			c.mu.Lock()
+			svc.mu.Lock()
 			u.Sent, u.started = n, true
 			if n >= u.file.Size && u.file.Size >= 0 {
 				u.Stage = UploadProcessing
 			}
-			c.mu.Unlock()
-			c.device.MarkChanged()
+			svc.mu.Unlock()
+			svc.device.MarkChanged()
 		}})
 }
 
 // finishUpload handles an attempt's result: it attaches the document, schedules a retry, or marks the upload as
 // failed.
-func (c *MeetingAdminService) finishUpload(in *device.Login, u *uploadJob, got protocol.UploadResponse, err error) {
-	code := device.ErrorCode(err)
-	c.mu.Lock()
+func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, got protocol.UploadResponse, err error) {
+	svc.mu.Lock()
 	u.cancel = nil
-	i := slices.Index(c.uploads, u)
-	if i < 0 || c.device.CurrentLogin() != in { // cancelled
-		c.startNextUpload()
-		c.mu.Unlock()
-		c.device.MarkChanged()
+	i := slices.Index(svc.uploads, u)
+	if i < 0 || svc.device.CurrentLogin() != login { // cancelled
+		svc.startNextUpload()
+		svc.mu.Unlock()
+		svc.device.MarkChanged()
 		return
 	}
-	c.mu.Unlock()
+	svc.mu.Unlock()
 	if err == nil {
-		code = c.attach(in, u, got)
+		err = svc.attach(login, u, got)
 	}
-	c.mu.Lock()
-	switch {
-	case code == "":
-		u.Stage, u.LacksLetters, u.Pages, u.Replaced = UploadDone, got.MissingGlyphs, got.Pages, got.SubstitutedFonts
+	svc.mu.Lock()
+	switch code := device.ErrorCode(err); {
+	case err == nil:
+		u.Stage, u.MissingGlyphs, u.Pages, u.SubstitutedFonts = UploadDone, got.MissingGlyphs, got.Pages, got.SubstitutedFonts
 		if !u.HasWarnings() || u.onDone != nil {
-			c.uploads = slices.DeleteFunc(c.uploads, func(o *uploadJob) bool { return o == u })
+			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}
 	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.tries < maxUploadRetries:
 		u.Stage, u.backingOff = UploadWaiting, true
 		u.tries++
-		in.Session.Wake() // check whether the socket is still alive
-		c.device.Go(func() { c.retryAfterDelay(in, u) })
+		login.Session.Wake() // check whether the socket is still alive
+		svc.device.Go(func() { svc.retryAfterDelay(login, u) })
 	default:
 		u.Stage, u.Code = UploadFailed, code
 	}
-	c.startNextUpload()
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.startNextUpload()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // retryAfterDelay waits for uploadRetryDelay and then makes the upload eligible again.
-func (c *MeetingAdminService) retryAfterDelay(in *device.Login, u *uploadJob) {
+func (svc *MeetingService) retryAfterDelay(login *device.Login, u *uploadJob) {
 	t := time.NewTimer(uploadRetryDelay)
 	defer t.Stop()
 	select {
-	case <-in.Context.Done():
+	case <-login.Context.Done():
 		return
 	case <-t.C:
 	}
-	c.mu.Lock()
+	svc.mu.Lock()
 	u.backingOff = false
-	c.startNextUpload()
-	c.mu.Unlock()
+	svc.startNextUpload()
+	svc.mu.Unlock()
 }
 
-func (c *MeetingAdminService) attach(in *device.Login, u *uploadJob, got protocol.UploadResponse) string {
+func (svc *MeetingService) attach(login *device.Login, u *uploadJob, got protocol.UploadResponse) error {
 	if u.onDone != nil {
 		return u.onDone(got)
 	}
 	if u.isSubmission {
-		return registerSubmission(in, u, got)
+		return registerSubmission(login, u, got)
 	}
 	if u.replaces {
-		return c.device.Submit(u.meeting, u.Item, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: got.Hash, Name: got.Name,
+		return svc.device.Submit(u.meeting, u.Item, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: got.Hash, Name: got.Name,
 			Pages: got.Pages, Bytes: got.Bytes})
 	}
 	title := u.file.Title
 	if title == "" {
 		title = titleFromFileName(got.Name)
 	}
-	return c.device.Submit(u.meeting, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Hash: got.Hash,
+	return svc.device.Submit(u.meeting, u.Item, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: u.file.Kind, Hash: got.Hash,
 		Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
 }
 

@@ -14,17 +14,17 @@ type Upload struct {
 	Stage UploadStage
 	// Code is the error code if Stage is UploadFailed.
 	Code string
-	// LacksLetters means that the upload succeeded but some characters do not render correctly. The upload stays
+	// MissingGlyphs means that the upload succeeded but some characters do not render correctly. The upload stays
 	// listed until CancelUpload.
-	LacksLetters bool
-	// Pages is the page count once Stage is UploadDone. Replaced lists the fonts that were substituted; if there are
-	// any, the upload also stays listed.
-	Pages    int
-	Replaced []string
+	MissingGlyphs bool
+	// Pages is the page count once Stage is UploadDone. SubstitutedFonts lists the fonts that were replaced; if there
+	// are any, the upload also stays listed.
+	Pages            int
+	SubstitutedFonts []string
 }
 
 // HasWarnings reports whether a successful upload has warnings for the user.
-func (u Upload) HasWarnings() bool { return u.LacksLetters || len(u.Replaced) > 0 }
+func (u Upload) HasWarnings() bool { return u.MissingGlyphs || len(u.SubstitutedFonts) > 0 }
 
 // UploadStage is the state of an upload.
 type UploadStage string

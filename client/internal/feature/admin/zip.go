@@ -12,6 +12,9 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 )
 
 // Limits for ZIP archives. Entries are streamed during upload and never extracted all at once.
@@ -26,12 +29,12 @@ const (
 // IsZip reports whether name has the .zip extension.
 func IsZip(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
 
-// ListZip lists an archive's files, which are read lazily during upload. code is "" on success, or the error code that
-// the server would use. It can be slow, so do not call it on the UI goroutine.
-func ListZip(archive File) (files []File, code string) {
+// ListZip lists an archive's files, which are read lazily during upload. Errors have the codes that the server would
+// use. It can be slow, so do not call it on the UI goroutine.
+func ListZip(archive File) (files []File, err error) {
 	z, end, err := openZip(archive)
 	if err != nil {
-		return nil, "pdf_broken"
+		return nil, &session.Error{Code: "pdf_broken", Err: err}
 	}
 	defer end()
 	total, packed := uint64(0), uint64(0)
@@ -39,7 +42,7 @@ func ListZip(archive File) (files []File, code string) {
 		total, packed = total+f.UncompressedSize64, packed+f.CompressedSize64
 	}
 	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > ratioCheckThreshold && total/maxCompressionRatio > packed {
-		return nil, "pdf_too_large"
+		return nil, device.NewError("pdf_too_large")
 	}
 	for n, f := range z.File {
 		name := zipName(f)
@@ -47,13 +50,13 @@ func ListZip(archive File) (files []File, code string) {
 			continue
 		}
 		if f.Flags&1 != 0 {
-			return nil, "pdf_encrypted"
+			return nil, device.NewError("pdf_encrypted")
 		}
 		folder, base := path.Split(name)
 		files = append(files, File{Name: base, Folder: strings.Trim(folder, "/"), Size: int64(f.UncompressedSize64), //nolint:gosec // bounded above
 			Open: func() (io.ReadCloser, error) { return openZipEntry(archive, n) }})
 	}
-	return files, ""
+	return files, nil
 }
 
 // isJunkFile reports whether an entry is a hidden, system or temporary file.

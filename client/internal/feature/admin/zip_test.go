@@ -9,6 +9,8 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
+
+	"phonghop/client/internal/core/device"
 )
 
 // archiveOf builds a ZIP archive with the given files and directories.
@@ -50,9 +52,9 @@ func TestListZip(t *testing.T) {
 		archiveOf(t, nil, "3. Dự toán/", norm.NFD.String(name), "__MACOSX/._x.docx", "~$x.docx", "Thumbs.db", "Bé é.pdf"),
 		archiveOf(t, func(h *zip.FileHeader) { h.NonUTF8 = true }, home, abroad),
 	} {
-		files, code := ListZip(from)
-		if code != "" || len(files) != 2 {
-			t.Fatalf("%q, %+v", code, files)
+		files, err := ListZip(from)
+		if err != nil || len(files) != 2 {
+			t.Fatalf("%q, %+v", err, files)
 		}
 		if f := files[0]; f.Name != "Tờ trình về ngân sách Đắk Ước.docx" || f.Folder != "3. Dự toán" || files[1].Name != "Bé é.pdf" {
 			t.Errorf("%q in %q, %q", f.Name, f.Folder, files[1].Name)
@@ -81,8 +83,8 @@ func TestListZipRejectsBadArchives(t *testing.T) {
 		"pdf_too_large": archiveOf(t, nil, strings.Split(strings.Repeat("a/,", maxZipEntries)+"b/", ",")...),
 		"pdf_broken":    {Name: "x.zip", Size: 9, Open: func() (io.ReadCloser, error) { return io.NopCloser(io.LimitReader(body, total.Size-9)), nil }},
 	} {
-		if files, code := ListZip(from); code != want || len(files) > 0 {
-			t.Errorf("%q instead of %q: %d files", code, want, len(files))
+		if files, err := ListZip(from); device.ErrorCode(err) != want || len(files) > 0 {
+			t.Errorf("%q instead of %q: %d files", err, want, len(files))
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// AgendaService builds the meeting list and agenda views, and caches anchor maps between document versions.
-type AgendaService struct {
+// Service builds the meeting list and agenda views, and caches anchor maps between document versions.
+type Service struct {
 	device device.Host
 
 	mu sync.Mutex
@@ -22,59 +22,59 @@ type AgendaService struct {
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host) *AgendaService {
-	c := &AgendaService{device: d}
-	c.onEnter(nil)
-	d.AddHooks(device.Hooks{OnEnter: c.onEnter, OnChange: c.onChange})
-	return c
+func New(d device.Host) *Service {
+	svc := &Service{device: d}
+	svc.onEnter(nil)
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange})
+	return svc
 }
 
-func (c *AgendaService) onEnter(*device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.presented, c.anchorMaps, c.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
+func (svc *Service) onEnter(*device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.presented, svc.anchorMaps, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
 }
 
 // onChange records the items in which the user is the presenter.
-func (c *AgendaService) onChange(*device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	v := c.device.SessionView()
+func (svc *Service) onChange(*device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	v := svc.device.SessionView()
 	for id, m := range v.Meetings {
 		if m.Current != "" && m.Contents[m.Current].Presenter == v.Me.ID {
-			c.presented[id] = m.Current
+			svc.presented[id] = m.Current
 		}
 	}
 }
 
 // Meetings returns the view model of the meeting list.
-func (c *AgendaService) Meetings() MeetingsView {
-	return meetingsView(c.device.SessionView(), c.device.Now())
+func (svc *Service) Meetings() MeetingsView {
+	return meetingsView(svc.device.SessionView(), svc.device.Now())
 }
 
 // RefreshMeetings reloads the meeting list from the server. The list also reloads automatically on changes.
-func (c *AgendaService) RefreshMeetings() {
-	if login := c.device.CurrentLogin(); login != nil {
+func (svc *Service) RefreshMeetings() {
+	if login := svc.device.CurrentLogin(); login != nil {
 		login.Session.RefreshList()
 	}
 }
 
 // DismissRestoreReport clears the report of data lost in a server restore.
-func (c *AgendaService) DismissRestoreReport() {
-	if login := c.device.CurrentLogin(); login != nil {
+func (svc *Service) DismissRestoreReport() {
+	if login := svc.device.CurrentLogin(); login != nil {
 		login.Session.DismissRestoreReport()
 	}
 }
 
 // Meeting returns the agenda view of a meeting.
-func (c *AgendaService) Meeting(id string) MeetingView {
-	return NewMeetingView(c.device.SessionView(), id, c.device.Now())
+func (svc *Service) Meeting(meetingID string) MeetingView {
+	return NewMeetingView(svc.device.SessionView(), meetingID, svc.device.Now())
 }
 
 // HasPresented reports whether item is the last one in which this device saw the user present.
-func (c *AgendaService) HasPresented(id string, item meeting.ItemID) bool {
-	login := c.device.CurrentLogin()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return login != nil && item != "" && c.presented[id] == item
+func (svc *Service) HasPresented(meetingID string, item meeting.ItemID) bool {
+	login := svc.device.CurrentLogin()
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return login != nil && item != "" && svc.presented[meetingID] == item
 }

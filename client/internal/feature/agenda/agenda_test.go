@@ -33,19 +33,19 @@ func TestMeetingListOrder(t *testing.T) {
 	if got := ids(v.Coming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
 		t.Errorf("coming: %v", got)
 	}
-	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.Direct != "today" {
-		t.Errorf("past: %v, direct %q", got, v.Direct)
+	if got := ids(v.Past); !slices.Equal(got, []string{"closed", "old"}) || v.AutoOpen != "today" {
+		t.Errorf("past: %v, direct %q", got, v.AutoOpen)
 	}
 	if v.Past[0].Missed || !v.Past[1].Missed || v.Past[1].PhaseKey != "meetings.not_opened" {
-		t.Errorf("which one nobody opened: %+v", v.Past)
+		t.Errorf("unopened: %+v", v.Past)
 	}
 	list = append(list, row("forgotten", meeting.Open, agendatest.Noon.Add(-27*time.Hour)))
-	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.Direct != "today" || len(v.Running) != 1 {
-		t.Errorf("yesterday's was not ended: %+v, direct %q", v.Running, v.Direct)
+	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.AutoOpen != "today" || len(v.Running) != 1 {
+		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpen)
 	}
 	list = append(list, row("now", meeting.Paused, agendatest.Noon.Add(-time.Hour)))
-	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.Direct != "now" || len(v.Running) != 2 {
-		t.Errorf("running: %+v, direct %q", v.Running, v.Direct)
+	if v := meetingsView(session.View{List: list}, agendatest.Noon); v.AutoOpen != "now" || len(v.Running) != 2 {
+		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpen)
 	}
 }
 
@@ -65,7 +65,7 @@ func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 		t.Errorf("another one waits: %q", got)
 	}
 	for link, want := range map[session.ConnState]string{session.Live: "answer.thanks", session.Offline: "state.will_send", session.Connecting: "state.will_send"} {
-		if got := (Status{Link: link}).ConfirmationKey("answer.thanks"); got != want {
+		if got := (Status{ConnState: link}).ConfirmationKey("answer.thanks"); got != want {
 			t.Errorf("%s: %q", link, got)
 		}
 	}

@@ -21,83 +21,83 @@ const anchorMapRetryDelay = 5 * time.Second
 
 // AnchorMap returns the map of positions between two versions of a document. If it is not cached, it starts a download
 // and returns known == false.
-func (c *AgendaService) AnchorMap(id string, sheet meeting.LayerID, from, to int) (m reanchor.Map, known bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	login := c.device.CurrentLogin()
-	doc, _ := c.device.SessionView().Meetings[id].Contents[sheet.Item].Document(sheet.Document)
+func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, from, to int) (m reanchor.Map, known bool) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	login := svc.device.CurrentLogin()
+	doc, _ := svc.device.SessionView().Meetings[meetingID].Contents[layerID.Item].Document(layerID.Document)
 	old, there := doc.Version(from)
 	now, here := doc.Version(to)
 	if !there || !here || login == nil {
 		return m, false
 	}
 	key := [2]string{old.Hash, now.Hash}
-	k := c.anchorMaps[key]
-	ref := session.DocumentRef{Meeting: id, Item: sheet.Item, Hash: now.Hash}
+	k := svc.anchorMaps[key]
+	ref := session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: now.Hash}
 	if k == nil {
 		k = &anchorMapEntry{}
-		c.anchorMaps[key] = k
+		svc.anchorMaps[key] = k
 		if k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash); k.loaded {
-			c.anchorMapCount++
+			svc.anchorMapCount++
 		}
 	}
-	if !k.loaded && !k.fetching && !c.device.Now().Before(k.retryAt) {
+	if !k.loaded && !k.fetching && !svc.device.Now().Before(k.retryAt) {
 		k.fetching = true
-		c.device.Go(func() { c.fetchAnchorMap(login, ref, old.Hash, k) })
+		svc.device.Go(func() { svc.fetchAnchorMap(login, ref, old.Hash, k) })
 	}
 	return k.Map, k.loaded
 }
 
-func (c *AgendaService) fetchAnchorMap(login *device.Login, ref session.DocumentRef, from string, k *anchorMapEntry) {
+func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, from string, k *anchorMapEntry) {
 	m, err := login.Session.AnchorMap(login.Context, ref, from)
-	c.mu.Lock()
+	svc.mu.Lock()
 	if k.fetching = false; err != nil {
-		k.retryAt = c.device.Now().Add(anchorMapRetryDelay)
+		k.retryAt = svc.device.Now().Add(anchorMapRetryDelay)
 	} else {
 		k.Map, k.loaded = m, true
-		c.anchorMapCount++
+		svc.anchorMapCount++
 	}
-	c.mu.Unlock()
+	svc.mu.Unlock()
 	if err == nil {
-		c.device.MarkChanged()
+		svc.device.MarkChanged()
 	}
 }
 
 // AnchorMapCount returns the number of loaded anchor maps. Callers use it to invalidate their caches.
-func (c *AgendaService) AnchorMapCount() int {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.anchorMapCount
+func (svc *Service) AnchorMapCount() int {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return svc.anchorMapCount
 }
 
 // MapPage maps a page from one version to another. sure is the matching page, or 0 if it is uncertain or not loaded
 // yet. near is the best page at which to continue reading.
-func (c *AgendaService) MapPage(id string, sheet meeting.LayerID, from, page, to int) (sure, near int) {
+func (svc *Service) MapPage(meetingID string, layerID meeting.LayerID, from, page, to int) (sure, near int) {
 	if from == to {
 		return page, page
 	}
-	if c.device.CurrentLogin() == nil {
+	if svc.device.CurrentLogin() == nil {
 		return 0, 1
 	}
-	m, _ := c.AnchorMap(id, sheet, from, to)
+	m, _ := svc.AnchorMap(meetingID, layerID, from, to)
 	return m.Page(page), m.NearestPage(page)
 }
 
 // PositionAsOf maps a position to the version that was the latest at the given time (now, if zero). It returns the
 // position unchanged if there is no certain match.
-func (c *AgendaService) PositionAsOf(id string, at Position, when time.Time) Position {
-	d, ok := c.device.SessionView().Meetings[id].Contents[at.Item].Document(at.Place.Document)
-	if !ok || at.Place.Page == 0 || at.Place.Version == 0 {
-		return at
+func (svc *Service) PositionAsOf(meetingID string, pos Position, when time.Time) Position {
+	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
+	if !ok || pos.Place.Page == 0 || pos.Place.Version == 0 {
+		return pos
 	}
-	newest := at.Place.Version
+	newest := pos.Place.Version
 	for _, v := range d.Versions {
 		if v.Number > newest && (when.IsZero() || !v.At.After(when)) {
 			newest = v.Number
 		}
 	}
-	if page, _ := c.MapPage(id, LayerAt(at), at.Place.Version, at.Place.Page, newest); page > 0 {
-		at.Place.Version, at.Place.Page = newest, page
+	if page, _ := svc.MapPage(meetingID, LayerAt(pos), pos.Place.Version, pos.Place.Page, newest); page > 0 {
+		pos.Place.Version, pos.Place.Page = newest, page
 	}
-	return at
+	return pos
 }

@@ -39,9 +39,9 @@ type MeetingContext struct {
 	Now   time.Time // server time
 }
 
-// NewMeetingContext returns the context of meeting id in v. device is the device's local time.
-func NewMeetingContext(v session.View, id string, device time.Time) MeetingContext {
-	return MeetingContext{View: v, ID: id, State: v.Meetings[id], Me: v.Me.ID, Now: v.Now(device)}
+// NewMeetingContext returns the context of a meeting in v. deviceTime is the device's local time.
+func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) MeetingContext {
+	return MeetingContext{View: v, ID: meetingID, State: v.Meetings[meetingID], Me: v.Me.ID, Now: v.Now(deviceTime)}
 }
 
 // Can reports whether the command would be accepted.
@@ -75,12 +75,12 @@ const maxMissingTitlesShown = 3
 
 // StatusOf returns the header status for a screen without a meeting.
 func StatusOf(v session.View) Status {
-	st := Status{Link: v.ConnState, Pending: v.Pending, Unkept: v.CacheFailing}
+	st := Status{ConnState: v.ConnState, Pending: v.Pending, CacheFailing: v.CacheFailing}
 	lacks := v.RestoreReport.Missing
 	few := min(len(lacks), maxMissingTitlesShown)
-	st.Restored, st.Lacks, st.More = v.RestoreReport.Notes, strings.Join(lacks[:few], "; "), len(lacks)-few
+	st.ResentNotes, st.LostTitles, st.MoreLost = v.RestoreReport.Notes, strings.Join(lacks[:few], "; "), len(lacks)-few
 	if v.EndErr != nil {
-		st.WhyCode = device.UICode(v.EndErr.Code)
+		st.EndCode = device.UICode(v.EndErr.Code)
 	}
 	return st
 }
@@ -103,8 +103,8 @@ func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) Docume
 	if p, ok := c.View.Notes[c.ID].Position(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.ReadPage, row.ReadVersion = p.Page, p.Version
 	}
-	if at := PresentedPosition(c.State); at.Item == item && at.Place.Document == d.ID {
-		row.PresentedPage = at.Place.Page
+	if pos := PresentedPosition(c.State); pos.Item == item && pos.Place.Document == d.ID {
+		row.PresentedPage = pos.Place.Page
 	}
 	return row
 }
@@ -161,14 +161,14 @@ func (c MeetingContext) RestrictedNow() bool {
 
 // Presenting returns the current presentation, as far as the user may see it.
 func (c MeetingContext) Presenting() PresentingView {
-	at := PresentedPosition(c.State)
+	pos := PresentedPosition(c.State)
 	content := c.State.Contents[c.State.Current]
 	if c.State.Current == "" || c.RestrictedNow() {
 		return PresentingView{}
 	}
-	out := PresentingView{Position: at, Presenter: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
-	if d, ok := content.Document(at.Place.Document); ok {
-		v, _ := d.Version(at.Place.Version)
+	out := PresentingView{Position: pos, Presenter: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
+	if d, ok := content.Document(pos.Place.Document); ok {
+		v, _ := d.Version(pos.Place.Version)
 		out.Document, out.Pages, out.Outdated = d.Title, v.Pages, d.Latest().Number > v.Number
 	}
 	out.Unsent = out.IsMe && c.hasUnsentPageTurn()
@@ -200,9 +200,9 @@ func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 }
 
 // NewMeetingView builds the agenda view of a meeting.
-func NewMeetingView(v session.View, id string, clock time.Time) MeetingView {
-	c := NewMeetingContext(v, id, clock)
-	out := MeetingView{Status: c.Status(), ID: id, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.Unavailable[id]), Now: c.Now}
+func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) MeetingView {
+	c := NewMeetingContext(v, meetingID, deviceTime)
+	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.Unavailable[meetingID]), Now: c.Now}
 	if !out.Exists {
 		return out
 	}
@@ -244,7 +244,7 @@ func (c MeetingContext) phaseKey() string {
 
 // PersonRowOf converts a participant to a PersonRow.
 func PersonRowOf(p meeting.Participant) device.PersonRow {
-	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, Screen: p.Has(meeting.Projector), Order: p.Order}
+	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Has(meeting.Projector), Order: p.Order}
 }
 
 // ByPrecedence returns a meeting's participants sorted by precedence, name and ID.

@@ -8,12 +8,12 @@ import (
 )
 
 // SubmitToCurrentItem builds and submits a command for the meeting's running item.
-func SubmitToCurrentItem(d device.Host, id string, cmd func(meeting.ItemID) meeting.Command) (code string) {
-	item := d.SessionView().Meetings[id].Current
+func SubmitToCurrentItem(d device.Host, meetingID string, cmd func(meeting.ItemID) meeting.Command) error {
+	item := d.SessionView().Meetings[meetingID].Current
 	if item == "" {
-		return string(meeting.BadState)
+		return device.NewError(meeting.BadState)
 	}
-	return d.Submit(id, item, cmd(item))
+	return d.Submit(meetingID, item, cmd(item))
 }
 
 // MoveReporterFirst moves the item's designated reporter to the front of people.

@@ -10,8 +10,8 @@ import (
 
 // Invitation is a person's response to a meeting invitation.
 type Invitation struct {
-	// Asks means that the person can still respond.
-	Asks bool
+	// CanAnswer means that the person can still respond.
+	CanAnswer bool
 	// Answer is the latest response. Its Reply is "" if there is none.
 	Answer meeting.RSVP
 	// Reminded means that the secretaries sent a reminder for the missing response.
@@ -20,12 +20,12 @@ type Invitation struct {
 
 // AnswerInvitation records whether a person will attend. An empty a.Person means the user; only secretaries may answer
 // for others.
-func (c *AgendaService) AnswerInvitation(id string, a meeting.GiveRSVP) (code string) {
-	return c.device.Submit(id, "", a)
+func (svc *Service) AnswerInvitation(meetingID string, a meeting.GiveRSVP) error {
+	return svc.device.Submit(meetingID, "", a)
 }
 
 func (c MeetingContext) invitation() Invitation {
-	out := Invitation{Asks: c.State.MayRSVP(c.Me), Answer: c.State.AnswerOf(c.Me)}
+	out := Invitation{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.AnswerOf(c.Me)}
 	out.Reminded = out.NeedsAnswer() && !c.State.Reminded.IsZero()
 	return out
 }
@@ -40,9 +40,12 @@ func invitationFromSummary(m protocol.MeetingSummary) Invitation {
 }
 
 // rowInvitation prefers the loaded meeting state, which includes a response that was just given.
-func rowInvitation(v session.View, m protocol.MeetingSummary, device time.Time) Invitation {
-	if c := NewMeetingContext(v, m.ID, device); c.State.Exists() {
+func rowInvitation(v session.View, m protocol.MeetingSummary, deviceTime time.Time) Invitation {
+	if c := NewMeetingContext(v, m.ID, deviceTime); c.State.Exists() {
 		return c.invitation()
 	}
 	return invitationFromSummary(m)
 }
+
+// NeedsAnswer reports whether the user can answer and has not done so.
+func (i Invitation) NeedsAnswer() bool { return i.CanAnswer && i.Answer.Reply == "" }

@@ -13,10 +13,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func meetingsView(v session.View, clock time.Time) MeetingsView {
-	now := v.Now(clock)
-	out := MeetingsView{Status: StatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.ListLoaded, CanCreate: v.Me.Admin, Upkeep: maintenanceAlerts(v)}
-	for _, row := range meetingRows(v, clock) {
+func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
+	now := v.Now(deviceTime)
+	out := MeetingsView{Status: StatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.ListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
+	for _, row := range meetingRows(v, deviceTime) {
 		switch {
 		case row.PhaseKey == keyDiscarded:
 			out.Past = append(out.Past, row)
@@ -37,24 +37,24 @@ func meetingsView(v session.View, clock time.Time) MeetingsView {
 	slices.SortFunc(out.Running, byStart)
 	slices.SortFunc(out.Coming, byStart)
 	slices.SortFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
-	out.Direct = autoOpenMeeting(out)
+	out.AutoOpen = autoOpenMeeting(out)
 	return out
 }
 
 // meetingRows returns the meetings of this room and the other rooms, unsorted.
-func meetingRows(v session.View, clock time.Time) []MeetingRow {
+func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
 	out := make([]MeetingRow, 0, len(v.List)+len(v.OtherRoomMeetings))
-	now := v.Now(clock)
+	now := v.Now(deviceTime)
 	for _, m := range v.List {
-		row, at := meetingRow(m, now), NewMeetingContext(v, m.ID, clock)
-		row.Asked, row.Invitation = at.pendingOpinions(), rowInvitation(v, m, clock)
+		row, at := meetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
+		row.PendingOpinions, row.Invitation = at.pendingOpinions(), rowInvitation(v, m, deviceTime)
 		row.TakenOver = recentTakeover(v, m, now)
 		row.New = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewed().IsZero()
 		out = append(out, row)
 	}
 	for _, e := range v.OtherRoomMeetings {
 		row := meetingRow(e.Meeting, now)
-		row.Elsewhere, row.Invitation = e.Room, invitationFromSummary(e.Meeting)
+		row.OtherRoom, row.Invitation = e.Room, invitationFromSummary(e.Meeting)
 		if !strings.Contains(row.Place, e.Room.Name) {
 			row.Place = strings.TrimPrefix(row.Place+", "+e.Room.Name, ", ")
 		}
@@ -77,7 +77,7 @@ func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Ta
 // autoOpenMeeting returns the meeting to open automatically: the only running one, or else today's only one. It
 // ignores stale sittings and never picks a meeting in another room.
 func autoOpenMeeting(v MeetingsView) string {
-	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.Forgotten })
+	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
 	if len(at) == 0 {
 		at = slices.DeleteFunc(slices.Clone(v.Coming), func(m MeetingRow) bool { return m.Phase == meeting.Draft || !m.Today })
 	}
@@ -90,12 +90,12 @@ func autoOpenMeeting(v MeetingsView) string {
 func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
 		PhaseKey: PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, Items: m.Items,
-		Today: sameDay(m.Starts, now), Forgotten: IsStaleSitting(m, now)}
+		Today: sameDay(m.Starts, now), StaleSitting: IsStaleSitting(m, now)}
 	if m.Discarded != "" {
 		row.PhaseKey = keyDiscarded
 	}
 	for _, f := range m.Roles {
-		row.Functions = append(row.Functions, meeting.Role(f))
+		row.Roles = append(row.Roles, meeting.Role(f))
 	}
 	return row
 }

@@ -34,18 +34,18 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	if want := []string{"", "Hội trường tầng 2, UBND phường Đông Sơn", "Phòng họp A", "UBND phường Đông Sơn"}; !slices.Equal(places, want) {
 		t.Errorf("places: %q", places)
 	}
-	if m := all.Coming[1]; m.IsInCurrentRoom() || m.Elsewhere != ward || !m.Today || m.Invitation.Answer.Reply != "coming" || !all.Coming[0].IsInCurrentRoom() {
+	if m := all.Coming[1]; m.IsInCurrentRoom() || m.OtherRoom != ward || !m.Today || m.Invitation.Answer.Reply != "coming" || !all.Coming[0].IsInCurrentRoom() {
 		t.Errorf("elsewhere: %+v", m)
 	}
-	if all.Direct != "" {
-		t.Errorf("two are today, and it opens %q", all.Direct)
+	if all.AutoOpen != "" {
+		t.Errorf("two are today, and it opens %q", all.AutoOpen)
 	}
 	v.List = nil // a meeting in another room is never opened automatically
-	if _, _, all := seen(); all.Direct != "" {
-		t.Errorf("it opens %q, which is in another room", all.Direct)
+	if _, _, all := seen(); all.AutoOpen != "" {
+		t.Errorf("it opens %q, which is in another room", all.AutoOpen)
 	}
 	v.OtherRoomMeetings[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
 	if _, places, _ := seen(); places[0] != v.OtherRoomMeetings[0].Meeting.Place {
-		t.Errorf("the room is said twice: %q", places[0])
+		t.Errorf("the room is named twice: %q", places[0])
 	}
 }

@@ -10,16 +10,16 @@ import (
 
 // MaintenanceAlerts lists problems that the room's secretary must handle. The zero value means that there are none.
 type MaintenanceAlerts struct {
-	BackupKey   string    // translation key of the backup problem, or ""
-	LastBackup  time.Time // zero if there is none
-	Damaged     int       // number of documents that must be uploaded again
-	Names       []string  // their titles, if known on this device
-	Ballots     bool      // an interrupted secret vote must be repeated
-	Certificate time.Time // when browsers will reject the room; zero if no action is needed
-	Recovery    string    // URL of the recovery sheet that is to be stored; "": nothing is to be done
-	Guessing    bool      // PINs are being guessed
-	Guessed     []string  // names of the targets, if any stand out
-	Lacks       []string  // titles of items lost in a server restore
+	BackupKey           string    // translation key of the backup problem, or ""
+	LastBackup          time.Time // zero if there is none
+	Damaged             int       // number of documents that must be uploaded again
+	DamagedTitles       []string  // their titles, if known on this device
+	BallotsLost         bool      // an interrupted secret vote must be repeated
+	CertificateDeadline time.Time // when browsers will reject the room; zero if no action is needed
+	RecoveryURL         string    // URL of the recovery sheet that must be printed or saved, or ""
+	PINGuessing         bool      // PINs are being guessed
+	GuessedNames        []string  // names of the targets, if any stand out
+	LostTitles          []string  // titles of items lost in a server restore
 }
 
 var backupKeys = map[string]string{
@@ -27,15 +27,15 @@ var backupKeys = map[string]string{
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
-	out.Lacks, out.Recovery = v.RestoreReport.Missing, v.RecoveryPage
+	out.LostTitles, out.RecoveryURL = v.RestoreReport.Missing, v.RecoveryPage
 	u := v.Maintenance
 	if u == nil {
 		return out
 	}
-	out.Guessing = u.Guessing
+	out.PINGuessing = u.Guessing
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
-			out.Guessed = append(out.Guessed, p.Name)
+			out.GuessedNames = append(out.GuessedNames, p.Name)
 		}
 	}
 	if u.Backup != "" {
@@ -44,16 +44,16 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 			out.BackupKey = "upkeep.backup_failed"
 		}
 	}
-	out.LastBackup, out.Damaged, out.Ballots, out.Certificate = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate
+	out.LastBackup, out.Damaged, out.BallotsLost, out.CertificateDeadline = u.LastBackup, len(u.Damaged), u.Ballots, u.Certificate
 	for _, m := range v.Meetings {
 		for _, c := range m.Contents {
 			for _, d := range c.Documents {
-				if slices.ContainsFunc(d.Versions, func(x meeting.Version) bool { return slices.Contains(u.Damaged, x.Hash) }) && !slices.Contains(out.Names, d.Title) {
-					out.Names = append(out.Names, d.Title)
+				if slices.ContainsFunc(d.Versions, func(x meeting.Version) bool { return slices.Contains(u.Damaged, x.Hash) }) && !slices.Contains(out.DamagedTitles, d.Title) {
+					out.DamagedTitles = append(out.DamagedTitles, d.Title)
 				}
 			}
 		}
 	}
-	slices.Sort(out.Names)
+	slices.Sort(out.DamagedTitles)
 	return out
 }

@@ -13,8 +13,8 @@ import (
 
 // Server codes map to translation keys, and damaged documents to their titles where known.
 func TestMaintenanceAlerts(t *testing.T) {
-	if got := maintenanceAlerts(session.View{}); got.BackupKey != "" || got.Damaged > 0 || got.Ballots {
-		t.Errorf("where all is well: %+v", got)
+	if got := maintenanceAlerts(session.View{}); got.BackupKey != "" || got.Damaged > 0 || got.BallotsLost {
+		t.Errorf("with no problems: %+v", got)
 	}
 	a, b := strings.Repeat("a", 64), strings.Repeat("b", 64)
 	content := meeting.Content{Documents: []meeting.Document{{Title: "Tờ trình", Versions: []meeting.Version{{Hash: a}, {Hash: "newer"}}}, {Title: "Phụ lục", Versions: []meeting.Version{{Hash: "c"}}}}}
@@ -24,7 +24,7 @@ func TestMaintenanceAlerts(t *testing.T) {
 		Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
 	}
 	got := maintenanceAlerts(v)
-	if got.BackupKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.Certificate.Equal(last) || got.Damaged != 2 || !slices.Equal(got.Names, []string{"Tờ trình"}) {
+	if got.BackupKey != "upkeep.backup_failed" || !got.LastBackup.Equal(last) || !got.CertificateDeadline.Equal(last) || got.Damaged != 2 || !slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
 		t.Errorf("%+v", got)
 	}
 }

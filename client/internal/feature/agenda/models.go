@@ -14,30 +14,30 @@ import (
 
 // Status is the connection and sync status shown in every screen's header.
 type Status struct {
-	Link session.ConnState
-	// WhyCode is the error code to show when Link is session.Ended.
-	WhyCode string
+	ConnState session.ConnState
+	// EndCode is the error code to show when ConnState is session.Ended.
+	EndCode string
 	// Pending counts the commands that the server has not answered.
 	Pending int
-	// Unkept means that the cache cannot save data, e.g. because the disk is full.
-	Unkept bool
-	// Restored counts the user's notes that were resent after the server was restored from a backup. Lacks joins the
-	// first few titles of lost items and More counts the rest; MaintenanceAlerts has them all. DismissRestoreReport
-	// clears these fields.
-	Restored int
-	Lacks    string
-	More     int
+	// CacheFailing means that the cache cannot save data, e.g. because the disk is full.
+	CacheFailing bool
+	// ResentNotes counts the user's notes that were resent after the server was restored from a backup. LostTitles
+	// joins the first few titles of lost items and MoreLost counts the rest; MaintenanceAlerts has them all.
+	// DismissRestoreReport clears these fields.
+	ResentNotes int
+	LostTitles  string
+	MoreLost    int
 	// Documents counts the current meeting's documents, and Ready those that are fully available offline.
 	Documents, Ready int
 }
 
 // ConfirmationKey returns the message key that confirms an accepted command: the given key when online, otherwise the
 // "will be sent" key.
-func (s Status) ConfirmationKey(said string) (key string) {
-	if s.Link != session.Live {
+func (s Status) ConfirmationKey(text string) (key string) {
+	if s.ConnState != session.Live {
 		return "state.will_send"
 	}
-	return said
+	return text
 }
 
 // MeetingRow is one row of the meeting list.
@@ -50,26 +50,27 @@ type MeetingRow struct {
 	PhaseKey     string
 	Starts, Ends time.Time // zero if not scheduled
 	Items        int
-	Functions    []meeting.Role
-	// Asked counts the written opinions that the user has yet to give. It is known only for subscribed meetings.
-	Asked int
+	Roles        []meeting.Role
+	// PendingOpinions counts the written opinions that the user has yet to give. It is known only for subscribed
+	// meetings.
+	PendingOpinions int
 	// Missed means that the scheduled day has passed and no sitting was opened.
 	Missed bool
-	// Forgotten means that the sitting began on an earlier day and was never ended.
-	Forgotten bool
+	// StaleSitting means that the sitting began on an earlier day and was never ended.
+	StaleSitting bool
 	// Today means that it starts today. New means that the user has never viewed it.
 	Today, New bool
 	// Invitation is the user's response. It is read-only if the meeting is not loaded.
 	Invitation Invitation
 	// TakenOver is shown to the meeting's earlier secretaries.
 	TakenOver Takeover
-	// Elsewhere is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
+	// OtherRoom is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
 	// goes there.
-	Elsewhere protocol.OtherRoom
+	OtherRoom protocol.OtherRoom
 }
 
 // IsInCurrentRoom reports whether the meeting belongs to the room that the user is signed in to.
-func (m MeetingRow) IsInCurrentRoom() bool { return m.Elsewhere == protocol.OtherRoom{} }
+func (m MeetingRow) IsInCurrentRoom() bool { return m.OtherRoom == protocol.OtherRoom{} }
 
 // Takeover names the secretary who took over a meeting, and when. It is zero if there is nothing to show.
 type Takeover struct {
@@ -87,12 +88,12 @@ type MeetingsView struct {
 	Past    []MeetingRow
 	// Loaded is false until the list has been loaded once.
 	Loaded bool
-	// Direct is the ID of the meeting to open automatically: the running one, or else today's only one. It is "" if
+	// AutoOpen is the ID of the meeting to open automatically: the running one, or else today's only one. It is "" if
 	// there is none.
-	Direct string
+	AutoOpen string
 	// CanCreate means that the user may create meetings.
-	CanCreate bool
-	Upkeep    MaintenanceAlerts
+	CanCreate   bool
+	Maintenance MaintenanceAlerts
 }
 
 // ItemRow is one row of the agenda.

@@ -24,24 +24,24 @@ func PresentedPosition(s meeting.State) Position {
 
 // ResolvePosition returns the position with its page clamped to the document, or zero if the document is not
 // available.
-func ResolvePosition(s meeting.State, at Position) Position {
-	d, ok := s.Contents[at.Item].Document(at.Place.Document)
-	if !ok || at.IsZero() {
+func ResolvePosition(s meeting.State, pos Position) Position {
+	d, ok := s.Contents[pos.Item].Document(pos.Place.Document)
+	if !ok || pos.IsZero() {
 		return Position{}
 	}
-	v, ok := d.Version(at.Place.Version)
+	v, ok := d.Version(pos.Place.Version)
 	if !ok || v.Pages < 1 {
 		return Position{}
 	}
-	at.Place.Version = v.Number
-	at.Place.Page = min(max(at.Place.Page, 1), v.Pages)
-	return at
+	pos.Place.Version = v.Number
+	pos.Place.Page = min(max(pos.Place.Page, 1), v.Pages)
+	return pos
 }
 
 // LayerAt returns the annotation layer ID of the document at a position.
-func LayerAt(at Position) meeting.LayerID {
-	if at.IsZero() {
+func LayerAt(pos Position) meeting.LayerID {
+	if pos.IsZero() {
 		return meeting.LayerID{}
 	}
-	return meeting.LayerID{Item: at.Item, Document: at.Place.Document}
+	return meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}
 }

@@ -60,25 +60,25 @@ type ToReadView struct {
 }
 
 // ToRead returns the user's reading list for upcoming meetings.
-func (c *AgendaService) ToRead() ToReadView {
-	return toReadView(c.device.SessionView(), c.device.Now())
+func (svc *Service) ToRead() ToReadView {
+	return toReadView(svc.device.SessionView(), svc.device.Now())
 }
 
 // MarkMeetingSeen records, for all the user's devices, that they have viewed the meeting's current state. It sends
 // nothing if nothing was new.
-func (c *AgendaService) MarkMeetingSeen(id string) {
-	v := c.device.SessionView()
-	at := NewMeetingContext(v, id, c.device.Now())
-	if v.NotesLoaded[id] && at.isUpcoming() && (at.lastViewed().IsZero() || len(at.updates()) > 0) {
+func (svc *Service) MarkMeetingSeen(meetingID string) {
+	v := svc.device.SessionView()
+	at := NewMeetingContext(v, meetingID, svc.device.Now())
+	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewed().IsZero() || len(at.updates()) > 0) {
 		// This fails only if the outbox is full. The updates then stay marked as new.
-		_ = c.device.SubmitInk(id, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
+		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
 	}
 }
 
-func toReadView(v session.View, device time.Time) ToReadView {
+func toReadView(v session.View, deviceTime time.Time) ToReadView {
 	var out ToReadView
 	for _, m := range v.List {
-		c := NewMeetingContext(v, m.ID, device)
+		c := NewMeetingContext(v, m.ID, deviceTime)
 		if !c.isUpcoming() {
 			continue
 		}
@@ -112,12 +112,12 @@ func (c MeetingContext) updates() []ToReadEntry {
 		return nil
 	}
 	var out []ToReadEntry
-	tell := func(kind UpdateKind, when time.Time, e ToReadEntry) {
+	add := func(kind UpdateKind, when time.Time, e ToReadEntry) {
 		e.Kind, e.When = kind, when
 		out = append(out, e)
 	}
 	if c.State.Rescheduled.At.After(since) {
-		tell(UpdateSchedule, c.State.Rescheduled.At, c.newEntry(""))
+		add(UpdateSchedule, c.State.Rescheduled.At, c.newEntry(""))
 	}
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
@@ -125,7 +125,7 @@ func (c MeetingContext) updates() []ToReadEntry {
 			continue
 		}
 		if i.Added.After(since) {
-			tell(UpdateItem, i.Added, c.newEntry(id))
+			add(UpdateItem, i.Added, c.newEntry(id))
 			continue // the entry covers the item's documents too
 		}
 		if !c.State.MaySee(c.Me, id) {
@@ -142,7 +142,7 @@ func (c MeetingContext) updates() []ToReadEntry {
 			if v, _ := d.Version(1); v.At.After(since) && row.ReadPage == 0 {
 				kind = UpdateDocument
 			}
-			tell(kind, d.Latest().At, e)
+			add(kind, d.Latest().At, e)
 		}
 	}
 	return out

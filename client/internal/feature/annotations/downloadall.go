@@ -48,36 +48,36 @@ type downloadItem struct {
 // DownloadAll saves every document of the meeting that has private annotations to a folder, with those annotations. A
 // failed document does not stop the rest, but repeated network errors do. onProgress is called on any goroutine: at
 // the start, after each document, and at the end with Finished set.
-func (c *AnnotationService) DownloadAll(id string, to Folder, onProgress func(DownloadProgress)) {
-	docs := c.annotatedDocuments(id)
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
+func (svc *Service) DownloadAll(meetingID string, to Folder, onProgress func(DownloadProgress)) {
+	docs := svc.annotatedDocuments(meetingID)
+	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		if len(docs) == 0 {
 			onProgress(DownloadProgress{Code: protocol.CodeNotFound, Finished: true})
 			return
 		}
 		onProgress(downloadEach(ctx, docs, to, s.Download, onProgress))
-	}, func(code string) { onProgress(DownloadProgress{Code: code, Finished: true}) })
+	}, func(err error) { onProgress(DownloadProgress{Code: device.ErrorCode(err), Finished: true}) })
 }
 
 // annotatedDocuments lists the documents with private annotations in agenda order: the latest version, and each
 // earlier one with annotations that could not be re-anchored.
-func (c *AnnotationService) annotatedDocuments(id string) []downloadItem {
+func (svc *Service) annotatedDocuments(meetingID string) []downloadItem {
 	var out []downloadItem
-	m := c.device.SessionView().Meetings[id]
+	m := svc.device.SessionView().Meetings[meetingID]
 	seen := map[string]bool{}
-	for _, row := range c.MyNotes(id) {
-		sheet := agenda.LayerAt(row.Position)
-		d, _ := m.Contents[sheet.Item].Document(sheet.Document)
+	for _, row := range svc.MyNotes(meetingID) {
+		layerID := agenda.LayerAt(row.Position)
+		d, _ := m.Contents[layerID.Item].Document(layerID.Document)
 		v, ok := d.Version(row.Position.Place.Version)
-		if !ok || seen[string(sheet.Item)+"/"+v.Hash] {
+		if !ok || seen[string(layerID.Item)+"/"+v.Hash] {
 			continue
 		}
-		seen[string(sheet.Item)+"/"+v.Hash] = true
+		seen[string(layerID.Item)+"/"+v.Hash] = true
 		name := d.Title
 		if row.OnOldVersion {
 			name += fmt.Sprintf(" (bản %d)", v.Number)
 		}
-		out = append(out, downloadItem{session.DocumentRef{Meeting: id, Item: sheet.Item, Hash: v.Hash}, name, copyFileName(row.Number, name)})
+		out = append(out, downloadItem{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, copyFileName(row.Number, name)})
 	}
 	return out
 }
@@ -136,7 +136,7 @@ func copyFileName(number, title string) string {
 // SanitizeFileName converts a title such as "Tờ trình 12/TTr-UBND" to a file name that is valid on every platform. The
 // result plus copySuffix fits in 150 bytes.
 func SanitizeFileName(title string) string {
-	const most = 150 - len(copySuffix)
+	const limit = 150 - len(copySuffix)
 	name := strings.Map(func(r rune) rune {
 		switch {
 		case strings.ContainsRune(`/\:|`, r):
@@ -146,7 +146,7 @@ func SanitizeFileName(title string) string {
 		}
 		return r
 	}, title)
-	for len(name) > most {
+	for len(name) > limit {
 		_, size := utf8.DecodeLastRuneInString(name)
 		name = name[:len(name)-size]
 	}

@@ -78,7 +78,7 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 	} {
 		last, to, steps := run(c.refuses, c.codes...)
 		if got := strings.Join(last.Failed, " "); got != c.failed || last.Code != c.code || !last.Finished || last.Done != 6 || to.discards != c.discards {
-			t.Errorf("%s: %+v, %d files thrown away", c.name, last, to.discards)
+			t.Errorf("%s: %+v, %d files discarded", c.name, last, to.discards)
 		}
 		if len(to.files) != last.Saved() {
 			t.Errorf("%s: %d files, %d saved", c.name, len(to.files), last.Saved())

@@ -83,25 +83,25 @@ func (t *draftStore) close() {
 }
 
 // SaveDraft saves the text of the named input field without blocking. An empty text deletes the draft.
-func (c *AnnotationService) SaveDraft(name, text string) {
-	if t := c.currentDrafts(); t != nil {
+func (svc *Service) SaveDraft(name, text string) {
+	if t := svc.currentDrafts(); t != nil {
 		t.set(name, text)
 	}
 }
 
 // LoadDraft returns the saved text of the named input field, even from an earlier run.
-func (c *AnnotationService) LoadDraft(name string) string {
-	if t := c.currentDrafts(); t != nil {
+func (svc *Service) LoadDraft(name string) string {
+	if t := svc.currentDrafts(); t != nil {
 		return t.get(name)
 	}
 	return ""
 }
 
-func (c *AnnotationService) currentDrafts() *draftStore {
-	if c.device.CurrentLogin() == nil {
+func (svc *Service) currentDrafts() *draftStore {
+	if svc.device.CurrentLogin() == nil {
 		return nil
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.drafts
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return svc.drafts
 }

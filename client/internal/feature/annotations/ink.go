@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/ink"
@@ -20,41 +21,41 @@ const (
 )
 
 // Ink returns the annotations on the page being read.
-func (c *AnnotationService) Ink(id string) InkView {
-	at := c.reader.CurrentPosition(id)
-	c.mu.Lock()
-	shared, hand := c.sharing[id], c.pen
-	c.mu.Unlock()
-	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
-	out := c.inkAt(s, at)
-	out.Pen = hand
-	out.Target.Shared = out.MayShare && !shared.IsZero() && shared == at
-	c.mu.Lock()
-	if h := c.histories[historyKeyOf(id, out.Target)]; h != nil {
+func (svc *Service) Ink(meetingID string) InkView {
+	pos := svc.reader.CurrentPosition(meetingID)
+	svc.mu.Lock()
+	shared, pen := svc.sharing[meetingID], svc.pen
+	svc.mu.Unlock()
+	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	out := svc.inkAt(s, pos)
+	out.Pen = pen
+	out.Target.Shared = out.MayShare && !shared.IsZero() && shared == pos
+	svc.mu.Lock()
+	if h := svc.histories[historyKeyOf(meetingID, out.Target)]; h != nil {
 		out.CanUndo, out.CanRedo = len(h.done) > 0, len(h.undone) > 0
 	}
-	c.mu.Unlock()
+	svc.mu.Unlock()
 	return out
 }
 
 // SharedInk returns only the shared layer at a position, which everyone may see.
-func (c *AnnotationService) SharedInk(id string, at agenda.Position) InkView {
-	out := c.inkAt(newMeetingContext(c.device.SessionView(), id, c.device.Now()), at)
+func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
+	out := svc.inkAt(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), pos)
 	out.Private, out.Unanchored = ink.Layer{}, nil
 	return out
 }
 
 // inkAt returns the annotations at a position, re-anchored to its version.
-func (c *AnnotationService) inkAt(s meetingContext, at agenda.Position) InkView {
-	out := s.baseInkView(at)
+func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
+	out := s.baseInkView(pos)
 	t := out.Target
 	if t.Page == 0 {
 		return out
 	}
 	written := out
 	var mine, ours []UnanchoredPage
-	out.Private, mine = c.reanchor(s.ID, t.Sheet, t.Version, false, written.Private)
-	out.Shared, ours = c.reanchor(s.ID, t.Sheet, t.Version, true, written.Shared)
+	out.Private, mine = svc.reanchor(s.ID, t.Sheet, t.Version, false, written.Private)
+	out.Shared, ours = svc.reanchor(s.ID, t.Sheet, t.Version, true, written.Shared)
 	for _, l := range slices.Concat(mine, ours) {
 		if l.near == t.Page {
 			out.Unanchored = append(out.Unanchored, l)
@@ -65,36 +66,36 @@ func (c *AnnotationService) inkAt(s meetingContext, at agenda.Position) InkView 
 	return out
 }
 
-func (c meetingContext) baseInkView(at agenda.Position) InkView {
+func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 	out := InkView{Me: c.Me}
-	if at.IsZero() {
+	if pos.IsZero() {
 		return out
 	}
-	sheet := meeting.LayerID{Item: at.Item, Document: at.Place.Document}
-	out.Target = InkTarget{Sheet: sheet, Page: at.Place.Page, Version: at.Place.Version}
-	layer := c.State.Layers[sheet]
-	out.Private = c.View.Notes[c.ID].Layer(sheet)
+	layerID := meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}
+	out.Target = InkTarget{Sheet: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
+	layer := c.State.Layers[layerID]
+	out.Private = c.View.Notes[c.ID].Layer(layerID)
 	out.Locked, out.Hidden = layer.Locked, layer.Hidden
 	if !layer.Hidden {
 		out.Shared = layer
-		stream := protocol.InkStream(c.ID, string(sheet.Item), string(sheet.Document))
+		stream := protocol.InkStream(c.ID, string(layerID.Item), string(layerID.Document))
 		for _, l := range c.View.LiveStrokes[stream] {
-			if l.Stroke.Page == at.Place.Page && l.Stroke.Version == at.Place.Version {
+			if l.Stroke.Page == pos.Place.Page && l.Stroke.Version == pos.Place.Version {
 				out.LiveStrokes = append(out.LiveStrokes, l)
 			}
 		}
 	}
-	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(at.Item))]; ok && l.Place == at.Place && !l.Off {
+	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(pos.Item))]; ok && l.Place == pos.Place && !l.Off {
 		out.Laser = &l
 	}
 	out.CanEraseAny = c.State.MayChair(c.Me)
-	out.OpenToAll = c.State.Contents[at.Item].InkOpen
-	out.ShareDeniedKey = c.shareDeniedKey(at.Item, layer)
+	out.OpenToAll = c.State.Contents[pos.Item].InkOpen
+	out.ShareDeniedKey = c.shareDeniedKey(pos.Item, layer)
 	out.MayShare = out.ShareDeniedKey == ""
-	out.CanPoint = at == agenda.PresentedPosition(c.State) && c.State.Contents[at.Item].Presenter == c.Me
-	out.CanOpenToAll = c.WouldChange(openInkCommand(at.Item, !out.OpenToAll))
-	out.CanLock = c.WouldChange(meeting.LockLayer{Item: sheet.Item, Document: sheet.Document, On: !layer.Locked})
-	out.CanHide = c.WouldChange(meeting.HideLayer{Item: sheet.Item, Document: sheet.Document, On: !layer.Hidden})
+	out.CanPoint = pos == agenda.PresentedPosition(c.State) && c.State.Contents[pos.Item].Presenter == c.Me
+	out.CanOpenToAll = c.WouldChange(openInkCommand(pos.Item, !out.OpenToAll))
+	out.CanLock = c.WouldChange(meeting.LockLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Locked})
+	out.CanHide = c.WouldChange(meeting.HideLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Hidden})
 	out.Pending = c.View.Pending
 	return out
 }
@@ -142,74 +143,74 @@ func (c meetingContext) fillPageSummary(out *InkView, written InkView) {
 }
 
 // PenSettings returns the device's pen settings.
-func (c *AnnotationService) PenSettings() PenSettings {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.pen
+func (svc *Service) PenSettings() PenSettings {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return svc.pen
 }
 
 // SetPenSettings changes and saves the pen settings. Invalid values are clamped.
-func (c *AnnotationService) SetPenSettings(h PenSettings) {
-	h = clampPenSettings(h)
-	c.mu.Lock()
-	changed := c.pen != h
-	c.pen = h
-	c.mu.Unlock()
+func (svc *Service) SetPenSettings(pen PenSettings) {
+	pen = clampPenSettings(pen)
+	svc.mu.Lock()
+	changed := svc.pen != pen
+	svc.pen = pen
+	svc.mu.Unlock()
 	if changed {
-		c.savePenSettings(h)
-		c.device.MarkChanged()
+		svc.savePenSettings(pen)
+		svc.device.MarkChanged()
 	}
 }
 
-func clampPenSettings(h PenSettings) PenSettings {
-	if !slices.Contains(tools, h.Tool) {
-		h.Tool = ToolPen
+func clampPenSettings(pen PenSettings) PenSettings {
+	if !slices.Contains(tools, pen.Tool) {
+		pen.Tool = ToolPen
 	}
-	h.Colour, h.MarkColour = min(max(h.Colour, 0), ink.Colours-1), min(max(h.MarkColour, 0), ink.Colours-1)
-	h.Width, h.MarkWidth = min(max(h.Width, 0), ink.Widths-1), min(max(h.MarkWidth, 0), ink.Widths-1)
-	return h
+	pen.Colour, pen.MarkColour = min(max(pen.Colour, 0), ink.Colours-1), min(max(pen.MarkColour, 0), ink.Colours-1)
+	pen.Width, pen.MarkWidth = min(max(pen.Width, 0), ink.Widths-1), min(max(pen.MarkWidth, 0), ink.Widths-1)
+	return pen
 }
 
-// ShareInk switches between the shared and the private layer. The shared layer stays selected until the user leaves
-// the page or loses permission. It returns an error code, or "".
-func (c *AnnotationService) ShareInk(id string, on bool) (code string) {
-	v := c.Ink(id)
+// ShareInk switches between the shared and the private layer. The shared layer stays selected until the user leaves the
+// page or loses permission.
+func (svc *Service) ShareInk(meetingID string, on bool) error {
+	v := svc.Ink(meetingID)
 	if on && !v.MayShare {
-		return string(meeting.NotAllowed)
+		return device.NewError(meeting.NotAllowed)
 	}
-	at := c.reader.CurrentPosition(id)
-	c.mu.Lock()
+	pos := svc.reader.CurrentPosition(meetingID)
+	svc.mu.Lock()
 	if on {
-		c.sharing[id] = at
+		svc.sharing[meetingID] = pos
 	} else {
-		delete(c.sharing, id)
+		delete(svc.sharing, meetingID)
 	}
-	c.mu.Unlock()
-	c.device.MarkChanged()
-	return ""
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
+	return nil
 }
 
 // SendLiveStroke broadcasts part of an in-progress stroke on the shared layer, and does nothing for private strokes.
 // from is the index of the first point.
-func (c *AnnotationService) SendLiveStroke(id string, to InkTarget, s ink.Stroke, from int, points []ink.Point) {
-	login := c.device.CurrentLogin()
+func (svc *Service) SendLiveStroke(meetingID string, to InkTarget, s ink.Stroke, from int, points []ink.Point) {
+	login := svc.device.CurrentLogin()
 	if login == nil || !to.Shared {
 		return
 	}
 	s.Page, s.Version = to.Page, to.Version
-	login.Session.SendStrokeSegment(id, to.Sheet, session.StrokeSegment{Stroke: s, From: from, Points: points})
+	login.Session.SendStrokeSegment(meetingID, to.Sheet, session.StrokeSegment{Stroke: s, From: from, Points: points})
 }
 
 // MoveLaser broadcasts the laser pointer's position in page points; off hides it. It does nothing unless the user is
 // presenting.
-func (c *AnnotationService) MoveLaser(id string, x, y float64, off bool) {
-	v := c.Ink(id)
-	login := c.device.CurrentLogin()
+func (svc *Service) MoveLaser(meetingID string, x, y float64, off bool) {
+	v := svc.Ink(meetingID)
+	login := svc.device.CurrentLogin()
 	if login == nil || !v.CanPoint {
 		return
 	}
 	t := v.Target
-	login.Session.SendLaser(id, t.Sheet.Item, session.Laser{Place: meeting.PageRef{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
+	login.Session.SendLaser(meetingID, t.Sheet.Item, session.Laser{Place: meeting.PageRef{Document: t.Sheet.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Off: off})
 }
 
 func openInkCommand(item meeting.ItemID, on bool) meeting.Command {
@@ -220,35 +221,35 @@ func openInkCommand(item meeting.ItemID, on bool) meeting.Command {
 }
 
 // SetInkOpenToAll sets whether the item's whole audience may write on the shared layer. Chair only.
-func (c *AnnotationService) SetInkOpenToAll(id string, on bool) (code string) {
-	item := c.Ink(id).Target.Sheet.Item
-	return c.device.Submit(id, item, openInkCommand(item, on))
+func (svc *Service) SetInkOpenToAll(meetingID string, on bool) error {
+	item := svc.Ink(meetingID).Target.Sheet.Item
+	return svc.device.Submit(meetingID, item, openInkCommand(item, on))
 }
 
 // LockInk sets whether only the chair may write on the document's shared layer.
-func (c *AnnotationService) LockInk(id string, on bool) (code string) {
-	t := c.Ink(id).Target
-	return c.device.SubmitInk(id, t.Sheet, false, meeting.LockLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
+func (svc *Service) LockInk(meetingID string, on bool) error {
+	t := svc.Ink(meetingID).Target
+	return svc.device.SubmitInk(meetingID, t.Sheet, false, meeting.LockLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
 }
 
 // HideInk hides or shows the document's shared layer for everyone.
-func (c *AnnotationService) HideInk(id string, on bool) (code string) {
-	t := c.Ink(id).Target
-	return c.device.SubmitInk(id, t.Sheet, false, meeting.HideLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
+func (svc *Service) HideInk(meetingID string, on bool) error {
+	t := svc.Ink(meetingID).Target
+	return svc.device.SubmitInk(meetingID, t.Sheet, false, meeting.HideLayer{Item: t.Sheet.Item, Document: t.Sheet.Document, On: on})
 }
 
 // ClearInk erases all shared strokes on this page. Chair only. It erases by stroke ID, because re-anchored strokes may
 // have a different page number in their own version.
-func (c *AnnotationService) ClearInk(id string) (code string) {
-	v := c.Ink(id)
+func (svc *Service) ClearInk(meetingID string) (err error) {
+	v := svc.Ink(meetingID)
 	for part := range slices.Chunk(v.Shared.Page(v.Target.Page), ink.MaxBatch) {
-		code = cmp.Or(code, c.device.SubmitInk(id, v.Target.Sheet, false, eraseCommand(v.Target.Sheet, part)))
+		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Sheet, false, eraseCommand(v.Target.Sheet, part)))
 	}
-	return code
+	return err
 }
 
-func eraseCommand(sheet meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
-	out := meeting.EraseStrokes{Item: sheet.Item, Document: sheet.Document}
+func eraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
+	out := meeting.EraseStrokes{Item: layerID.Item, Document: layerID.Document}
 	for _, s := range strokes {
 		out.IDs = append(out.IDs, s.ID)
 	}
@@ -257,14 +258,14 @@ func eraseCommand(sheet meeting.LayerID, strokes []ink.Stroke) meeting.EraseStro
 
 // MyNotes lists the pages with the user's private annotations, in agenda order. They refer to the latest version, or
 // to their own version if they could not be re-anchored.
-func (c *AnnotationService) MyNotes(id string) []NoteRow {
-	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
-	all := s.View.Notes[id]
+func (svc *Service) MyNotes(meetingID string) []NoteRow {
+	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	all := s.View.Notes[meetingID]
 	var out []NoteRow
 	for _, item := range s.State.Agenda {
 		for _, d := range s.State.Contents[item].Documents {
-			sheet, newest := meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number
-			layer, left := c.reanchor(id, sheet, newest, false, all.Layer(sheet))
+			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number
+			layer, left := svc.reanchor(meetingID, layerID, newest, false, all.Layer(layerID))
 			row := NoteRow{Number: s.State.Number(item), Item: s.State.ItemDetails(item).Title, Document: d.Title}
 			for _, page := range layer.Pages() {
 				row.Position, row.Strokes, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
@@ -283,11 +284,11 @@ func (c *AnnotationService) MyNotes(id string) []NoteRow {
 }
 
 // InkAt returns a read-only view of the annotations at a position, including those re-anchored from earlier versions.
-func (c *AnnotationService) InkAt(id string, at agenda.Position) InkView {
-	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
-	if at.IsZero() || agenda.ResolvePosition(s.State, at) != at {
+func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
+	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	if pos.IsZero() || agenda.ResolvePosition(s.State, pos) != pos {
 		return InkView{}
 	}
-	v := c.inkAt(s, at)
+	v := svc.inkAt(s, pos)
 	return InkView{Target: v.Target, Me: v.Me, Private: v.Private, Shared: v.Shared}
 }

@@ -42,23 +42,23 @@ type anchoredStroke struct {
 
 // reanchor maps a layer to one version. on holds the strokes written on that version and those that map to it with
 // certainty from earlier ones. left lists the pages of the rest.
-func (c *AnnotationService) reanchor(id string, sheet meeting.LayerID, version int, shared bool, layer ink.Layer) (on ink.Layer, left []UnanchoredPage) {
-	if layer.Len() == 0 || c.device.CurrentLogin() == nil {
+func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (on ink.Layer, left []UnanchoredPage) {
+	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
 		return layer, nil
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	key := anchoredKey{id, sheet, version, shared}
-	was := c.anchored[key]
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	key := anchoredKey{meetingID, layerID, version, shared}
+	was := svc.anchored[key]
 	if was != nil && was.source.Same(layer) {
 		for _, l := range was.unanchored { // triggers the download of missing maps
-			c.agenda.AnchorMap(id, sheet, l.Position.Place.Version, version)
+			svc.agenda.AnchorMap(meetingID, layerID, l.Position.Place.Version, version)
 		}
-		if was.anchorMapCount == c.agenda.AnchorMapCount() {
+		if was.anchorMapCount == svc.agenda.AnchorMapCount() {
 			return was.anchored, was.unanchored
 		}
 	}
-	now := &anchoredLayer{source: layer, strokes: map[string]anchoredStroke{}, anchorMapCount: c.agenda.AnchorMapCount()}
+	now := &anchoredLayer{source: layer, strokes: map[string]anchoredStroke{}, anchorMapCount: svc.agenda.AnchorMapCount()}
 	pages := map[meeting.PageRef]*UnanchoredPage{}
 	from := map[int]*anchorMap{}
 	now.anchored = layer.Relocate(func(s ink.Stroke) (ink.Stroke, bool) {
@@ -68,7 +68,7 @@ func (c *AnnotationService) reanchor(id string, sheet meeting.LayerID, version i
 		m := from[s.Version]
 		if m == nil {
 			m = &anchorMap{}
-			m.Map, m.known = c.agenda.AnchorMap(id, sheet, s.Version, version)
+			m.Map, m.known = svc.agenda.AnchorMap(meetingID, layerID, s.Version, version)
 			from[s.Version] = m
 		}
 		one, before := was.cachedStroke(s)
@@ -80,7 +80,7 @@ func (c *AnnotationService) reanchor(id string, sheet meeting.LayerID, version i
 			now.strokes[s.ID] = one
 		}
 		if !one.certain {
-			addUnanchored(pages, sheet, s, *m)
+			addUnanchored(pages, layerID, s, *m)
 		}
 		return one.anchored, one.certain
 	})
@@ -90,7 +90,7 @@ func (c *AnnotationService) reanchor(id string, sheet meeting.LayerID, version i
 	slices.SortFunc(now.unanchored, func(a, b UnanchoredPage) int {
 		return cmp.Or(cmp.Compare(a.Position.Place.Version, b.Position.Place.Version), cmp.Compare(a.Position.Place.Page, b.Position.Place.Page))
 	})
-	c.anchored[key] = now
+	svc.anchored[key] = now
 	return now.anchored, now.unanchored
 }
 
@@ -111,11 +111,11 @@ func (l *anchoredLayer) cachedStroke(s ink.Stroke) (anchoredStroke, bool) {
 
 // addUnanchored counts a stroke that stays on its own version. Until the anchor map is loaded, it is reported on the
 // page with the same number.
-func addUnanchored(pages map[meeting.PageRef]*UnanchoredPage, sheet meeting.LayerID, s ink.Stroke, m anchorMap) {
-	at := meeting.PageRef{Document: sheet.Document, Version: s.Version, Page: s.Page}
+func addUnanchored(pages map[meeting.PageRef]*UnanchoredPage, layerID meeting.LayerID, s ink.Stroke, m anchorMap) {
+	at := meeting.PageRef{Document: layerID.Document, Version: s.Version, Page: s.Page}
 	p := pages[at]
 	if p == nil {
-		p = &UnanchoredPage{Position: agenda.Position{Item: sheet.Item, Place: at}, near: s.Page}
+		p = &UnanchoredPage{Position: agenda.Position{Item: layerID.Item, Place: at}, near: s.Page}
 		if m.known {
 			p.near = m.NearestPage(s.Page)
 		}

@@ -11,11 +11,11 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// AnnotationService provides the annotation views and commands, and stores text drafts.
-type AnnotationService struct {
+// Service provides the annotation views and commands, and stores text drafts.
+type Service struct {
 	device device.Host
-	agenda *agenda.AgendaService
-	reader *reader.ReaderService
+	agenda *agenda.Service
+	reader *reader.Service
 
 	mu  sync.Mutex
 	pen PenSettings
@@ -27,37 +27,37 @@ type AnnotationService struct {
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host, a *agenda.AgendaService, r *reader.ReaderService) *AnnotationService {
-	c := &AnnotationService{device: d, agenda: a, reader: r, pen: loadPenSettings(d.DeviceCache())}
-	d.AddHooks(device.Hooks{OnEnter: c.onEnter, OnChange: c.onChange, OnRefused: c.onRefused, OnLeave: c.onLeave})
-	return c
+func New(d device.Host, a *agenda.Service, r *reader.Service) *Service {
+	svc := &Service{device: d, agenda: a, reader: r, pen: loadPenSettings(d.DeviceCache())}
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange, OnRefused: svc.onRefused, OnLeave: svc.onLeave})
+	return svc
 }
 
-func (c *AnnotationService) onEnter(login *device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.sharing, c.histories, c.anchored = map[string]agenda.Position{}, map[historyKey]*history{}, map[anchoredKey]*anchoredLayer{}
-	c.drafts = &draftStore{area: login.Area}
+func (svc *Service) onEnter(login *device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.sharing, svc.histories, svc.anchored = map[string]agenda.Position{}, map[historyKey]*history{}, map[anchoredKey]*anchoredLayer{}
+	svc.drafts = &draftStore{area: login.Area}
 }
 
-func (c *AnnotationService) onLeave(login *device.Login) {
-	c.mu.Lock()
-	t := c.drafts
-	c.mu.Unlock()
+func (svc *Service) onLeave(login *device.Login) {
+	svc.mu.Lock()
+	t := svc.drafts
+	svc.mu.Unlock()
 	if t.area == login.Area { // otherwise another user has signed in
 		t.close()
 	}
 }
 
 // onChange switches back to the private layer if the user left the page or lost permission to share.
-func (c *AnnotationService) onChange(*device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for id, at := range c.sharing {
-		s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
-		layer := s.State.Layers[meeting.LayerID{Item: at.Item, Document: at.Place.Document}]
-		if at != c.reader.CurrentPosition(id) || s.shareDeniedKey(at.Item, layer) != "" {
-			delete(c.sharing, id)
+func (svc *Service) onChange(*device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	for id, pos := range svc.sharing {
+		s := newMeetingContext(svc.device.SessionView(), id, svc.device.Now())
+		layer := s.State.Layers[meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}]
+		if pos != svc.reader.CurrentPosition(id) || s.shareDeniedKey(pos.Item, layer) != "" {
+			delete(svc.sharing, id)
 		}
 	}
 }

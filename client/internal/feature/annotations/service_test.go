@@ -25,8 +25,8 @@ func TestUndoAndRedo(t *testing.T) {
 	r := reader.New(d, a)
 	c := New(d, a, r)
 	d.Enter()
-	if code := r.OpenDocument("m", "1", "doc", 0, 2); code != "" {
-		t.Fatalf("the document: %q", code)
+	if err := r.OpenDocument("m", "1", "doc", 0, 2); err != nil {
+		t.Fatalf("the document: %q", err)
 	}
 	to := c.Ink("m").Target
 	if to.Page != 2 || to.Shared || c.Ink("m").CanUndo {
@@ -42,18 +42,18 @@ func TestUndoAndRedo(t *testing.T) {
 	d.TakeCommands()
 	for _, step := range []struct {
 		name string
-		do   func() string
+		do   func() error
 		want []string
 	}{
-		{"one", func() string { return c.AddStroke("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
-		{"two", func() string { return c.AddStroke("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
-		{"undo", func() string { return c.UndoInk("m") }, []string{erase}},
-		{"undo again", func() string { return c.UndoInk("m") }, []string{erase}},
-		{"nothing left", func() string { return c.UndoInk("m") }, nil},
-		{"redo", func() string { return c.RedoInk("m") }, []string{add}},
+		{"one", func() error { return c.AddStroke("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
+		{"two", func() error { return c.AddStroke("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
+		{"undo", func() error { return c.UndoInk("m") }, []string{erase}},
+		{"undo again", func() error { return c.UndoInk("m") }, []string{erase}},
+		{"nothing left", func() error { return c.UndoInk("m") }, nil},
+		{"redo", func() error { return c.RedoInk("m") }, []string{add}},
 	} {
-		if code := step.do(); code != "" {
-			t.Errorf("%s: %q", step.name, code)
+		if err := step.do(); err != nil {
+			t.Errorf("%s: %q", step.name, err)
 		}
 		if got := kinds(); !slices.Equal(got, step.want) {
 			t.Errorf("%s: wished %v, want %v", step.name, got, step.want)

@@ -13,9 +13,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func chairView(v session.View, id string, clock time.Time) ChairView {
-	c := newMeetingContext(v, id, clock)
-	out := ChairView{MeetingView: agenda.NewMeetingView(v, id, clock)}
+func consoleView(v session.View, meetingID string, deviceTime time.Time) ConsoleView {
+	c := newMeetingContext(v, meetingID, deviceTime)
+	out := ConsoleView{MeetingView: agenda.NewMeetingView(v, meetingID, deviceTime)}
 	if !out.Exists {
 		return out
 	}
@@ -26,7 +26,7 @@ func chairView(v session.View, id string, clock time.Time) ChairView {
 		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.Covering[0]])
 	}
 	out.Next, out.Quorum, out.Guests = c.nextStep(), rollcall.QuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
-	out.Followers = v.Followers[protocol.ItemStream(id, string(s.Current))]
+	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
 		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.Name(who), Position: p.Position})
@@ -164,14 +164,14 @@ func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
 	})
 }
 
-// Chair returns the view model of the chair's console.
-func (c *ChairService) Chair(id string) ChairView {
-	v := c.device.SessionView()
-	out := chairView(v, id, c.device.Now())
-	if item := c.undoableItem(v, id); item != "" {
-		out.Undo = UndoTarget{item, v.Meetings[id].Number(item)}
+// Console returns the view model of the chair's console.
+func (svc *Service) Console(meetingID string) ConsoleView {
+	v := svc.device.SessionView()
+	out := consoleView(v, meetingID, svc.device.Now())
+	if item := svc.undoableItem(v, meetingID); item != "" {
+		out.Undo = UndoTarget{item, v.Meetings[meetingID].Number(item)}
 	}
-	out.HasPresented = c.agenda.HasPresented(id, out.Current)
+	out.HasPresented = svc.agenda.HasPresented(meetingID, out.Current)
 	return out
 }
 

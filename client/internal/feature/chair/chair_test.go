@@ -24,15 +24,15 @@ func TestNextStepWalksThroughMeeting(t *testing.T) {
 		if m.State.Phase == meeting.Draft {
 			who = "van"
 		}
-		next := chairView(m.View(who), "m", agendatest.Noon).Next
+		next := consoleView(m.View(who), "m", agendatest.Noon).Next
 		if next.Kind == "" {
 			break
 		}
 		if !next.Enabled {
-			t.Fatalf("%s is not to be had", next.Kind)
+			t.Fatalf("%s is not available", next.Kind)
 		}
 		if next.Kind == StepEnd || next.Kind == StepNext {
-			if v := chairView(m.View("ngan"), "m", agendatest.Noon).Next; v.Enabled {
+			if v := consoleView(m.View("ngan"), "m", agendatest.Noon).Next; v.Enabled {
 				t.Errorf("a delegate may %s", v.Kind)
 			}
 		}
@@ -52,22 +52,22 @@ func TestNextStepReturnsToSkippedItems(t *testing.T) {
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	if next := chairView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepNext || next.Item != "1" {
+	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepNext || next.Item != "1" {
 		t.Errorf("after item 2: %+v", next)
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Withdrawn, Reason: "chưa đủ tài liệu"})
-	if next := chairView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepEnd {
+	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepEnd {
 		t.Errorf("with nothing left: %+v", next)
 	}
 	m.Do("tuong", meeting.PauseSitting{})
-	if v := chairView(m.View("tuong"), "m", agendatest.Noon); v.Next.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanExtendBreak {
+	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); v.Next.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanExtendBreak {
 		t.Errorf("in a break: %+v", v.Next)
 	}
-	if chairView(m.View("ngan"), "m", agendatest.Noon).CanExtendBreak {
+	if consoleView(m.View("ngan"), "m", agendatest.Noon).CanExtendBreak {
 		t.Error("a delegate changes the break")
 	}
 	m.Do("tuong", meeting.ResumeSitting{})
-	if v := chairView(m.View("tuong"), "m", agendatest.Noon); !v.CanPause || v.CanExtendBreak {
+	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); !v.CanPause || v.CanExtendBreak {
 		t.Errorf("after the break: %+v", v.Next)
 	}
 }
@@ -76,7 +76,7 @@ func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})
-	can := func(who meeting.PersonID) bool { return chairView(m.View(who), "m", agendatest.Noon).CanUndoOpening }
+	can := func(who meeting.PersonID) bool { return consoleView(m.View(who), "m", agendatest.Noon).CanUndoOpening }
 	if can("tuong") {
 		t.Error("before it was opened")
 	}
@@ -85,7 +85,7 @@ func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 		t.Errorf("by the chair: %t, by a delegate: %t", can("tuong"), can("ngan"))
 	}
 	m.Do("tuong", meeting.EndSitting{Undo: true})
-	if next := chairView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepOpen || can("tuong") {
+	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).Next; next.Kind != StepOpen || can("tuong") {
 		t.Errorf("then: %+v", next)
 	}
 	m.Do("tuong", meeting.OpenSitting{})
@@ -103,7 +103,7 @@ func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	v := chairView(m.View("tuong"), "m", agendatest.Noon)
+	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
 	if !v.HiddenFromProjector || v.RestrictedNow {
 		t.Errorf("hides: %t, from the chair: %t", v.HiddenFromProjector, v.RestrictedNow)
 	}
@@ -112,40 +112,40 @@ func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 	}
 }
 
-func TestTheReporterIsOfferedFirst(t *testing.T) {
+func TestReporterIsOfferedFirst(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
 	m.Do("van", meeting.Publish{})
 	m.Do("tuong", meeting.OpenSitting{})
 	m.Do("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	v := chairView(m.View("tuong"), "m", agendatest.Noon)
+	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
 	if len(v.Presenters) < 2 || v.Presenters[0].ID != "ngan" {
 		t.Errorf("offered: %+v", v.Presenters)
 	}
 }
 
 // A deputy can take the chair from their own device, and the previous chair can take it back.
-func TestADeputyTakesTheChair(t *testing.T) {
+func TestDeputyTakesChair(t *testing.T) {
 	m := agendatest.New(t)
 	m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}}})
 	m.Do("van", meeting.Publish{})
 	can := func() (out []meeting.PersonID) {
 		for _, who := range []meeting.PersonID{"tuong", "pho", "ngan", "van"} {
-			if chairView(m.View(who), "m", agendatest.Noon).CanTakeChair {
+			if consoleView(m.View(who), "m", agendatest.Noon).CanTakeChair {
 				out = append(out, who)
 			}
 		}
 		return out
 	}
 	if got := can(); len(got) != 0 {
-		t.Errorf("before the sitting %v take the chair", got)
+		t.Errorf("before the sitting %v can take the chair", got)
 	}
 	m.Do("tuong", meeting.OpenSitting{})
 	if got := can(); !slices.Equal(got, []meeting.PersonID{"pho"}) {
-		t.Errorf("in the sitting %v take the chair", got)
+		t.Errorf("during the sitting %v can take the chair", got)
 	}
 	m.Do("pho", meeting.PassChair{To: "pho"})
 	if got := can(); !slices.Equal(got, []meeting.PersonID{"tuong"}) {
-		t.Errorf("after it was taken %v take the chair", got)
+		t.Errorf("after the takeover %v can take the chair", got)
 	}
 }

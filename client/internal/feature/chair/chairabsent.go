@@ -9,9 +9,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ChairAbsence describes a sitting that nobody can run because all chairs are disconnected, and that the user can take
+// Absence describes a sitting that nobody can run because all chairs are disconnected, and that the user can take
 // over.
-type ChairAbsence struct {
+type Absence struct {
 	Meeting string
 	Chair   string // name of the presiding chair
 	Since   time.Time
@@ -22,10 +22,10 @@ type ChairAbsence struct {
 
 // ChairAbsence returns the first meeting that the user should be asked to take over. Its Meeting is "" if there is
 // none.
-func (c *ChairService) ChairAbsence() ChairAbsence {
-	v := c.device.SessionView()
+func (svc *Service) ChairAbsence() Absence {
+	v := svc.device.SessionView()
 	if v.ConnState != session.Live {
-		return ChairAbsence{}
+		return Absence{}
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s, me := v.Meetings[id], v.Me.ID
@@ -33,16 +33,16 @@ func (c *ChairService) ChairAbsence() ChairAbsence {
 		if s.ChairAway.IsZero() || s.MayChair(me) || !presides && !s.People[me].Has(meeting.Secretary) {
 			continue
 		}
-		return ChairAbsence{Meeting: id, Chair: s.People[s.Presiding].Name, Since: s.ChairAway, CanPreside: presides}
+		return Absence{Meeting: id, Chair: s.People[s.Presiding].Name, Since: s.ChairAway, CanPreside: presides}
 	}
-	return ChairAbsence{}
+	return Absence{}
 }
 
 // ContinueWithoutChair makes the user the presiding chair or an acting secretary of the meeting.
-func (c *ChairService) ContinueWithoutChair(a ChairAbsence) (code string) {
-	me := c.device.SessionView().Me.ID
+func (svc *Service) ContinueWithoutChair(a Absence) error {
+	me := svc.device.SessionView().Me.ID
 	if a.CanPreside {
-		return c.PassChair(a.Meeting, me)
+		return svc.PassChair(a.Meeting, me)
 	}
-	return c.AllowActing(a.Meeting, me, true)
+	return svc.AllowActing(a.Meeting, me, true)
 }

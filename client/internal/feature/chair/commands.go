@@ -3,110 +3,111 @@ package chair
 import (
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 )
 
-// PerformStep performs a step returned by Chair. It returns bad_state if the meeting has moved on since.
-func (c *ChairService) PerformStep(id string, s Step) (code string) {
-	now := newMeetingContext(c.device.SessionView(), id, c.device.Now()).stepForPhase()
+// PerformStep performs a step returned by Console. It fails with bad_state if the meeting has moved on since.
+func (svc *Service) PerformStep(meetingID string, s Step) error {
+	now := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).stepForPhase()
 	if s.command == nil || now.Kind != s.Kind || now.Item != s.Item || now.Vote != s.Vote {
-		return string(meeting.BadState)
+		return device.NewError(meeting.BadState)
 	}
 	if now.Pending {
-		return "" // already submitted
+		return nil // already submitted
 	}
 	if s.Kind == StepOpenVote {
-		return c.votes.OpenVote(agenda.VoteRef{Meeting: id, Item: s.Item, Vote: s.Vote})
+		return svc.votes.OpenVote(agenda.VoteRef{Meeting: meetingID, Item: s.Item, Vote: s.Vote})
 	}
-	return c.submitWithUndo(id, s.Item, s.command)
+	return svc.submitWithUndo(meetingID, s.Item, s.command)
 }
 
 // submitSittingCommand submits a command for the sitting that the user currently sees.
-func (c *ChairService) submitSittingCommand(id string, cmd meeting.Command) (code string) {
-	return c.device.Submit(id, "", withPreconditions(c.device.SessionView().Meetings[id], cmd))
+func (svc *Service) submitSittingCommand(meetingID string, cmd meeting.Command) error {
+	return svc.device.Submit(meetingID, "", withPreconditions(svc.device.SessionView().Meetings[meetingID], cmd))
 }
 
 // Publish makes a draft visible to its participants.
-func (c *ChairService) Publish(id string) (code string) {
-	return c.device.Submit(id, "", meeting.Publish{})
+func (svc *Service) Publish(meetingID string) error {
+	return svc.device.Submit(meetingID, "", meeting.Publish{})
 }
 
 // OpenSitting starts a sitting. If presiding is "", the first chair presides.
-func (c *ChairService) OpenSitting(id string, presiding meeting.PersonID) (code string) {
-	return c.device.Submit(id, "", meeting.OpenSitting{Presiding: presiding})
+func (svc *Service) OpenSitting(meetingID string, presiding meeting.PersonID) error {
+	return svc.device.Submit(meetingID, "", meeting.OpenSitting{Presiding: presiding})
 }
 
 // Pause starts a break until the given server time, or of unknown length if it is zero.
-func (c *ChairService) Pause(id string, until time.Time) (code string) {
-	return c.submitSittingCommand(id, meeting.PauseSitting{Until: until})
+func (svc *Service) Pause(meetingID string, until time.Time) error {
+	return svc.submitSittingCommand(meetingID, meeting.PauseSitting{Until: until})
 }
 
 // SetProjectorMode selects what the projectors show.
-func (c *ChairService) SetProjectorMode(id string, show meeting.ProjectorView) (code string) {
-	return c.device.Submit(id, "", meeting.SetProjectorView{Show: show})
+func (svc *Service) SetProjectorMode(meetingID string, show meeting.ProjectorView) error {
+	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: show})
 }
 
 // Resume ends the break.
-func (c *ChairService) Resume(id string) (code string) {
-	return c.device.Submit(id, "", meeting.ResumeSitting{})
+func (svc *Service) Resume(meetingID string) error {
+	return svc.device.Submit(meetingID, "", meeting.ResumeSitting{})
 }
 
 // EndSitting ends the sitting. The meeting continues another time.
-func (c *ChairService) EndSitting(id string) (code string) {
-	return c.submitSittingCommand(id, meeting.EndSitting{})
+func (svc *Service) EndSitting(meetingID string) error {
+	return svc.submitSittingCommand(meetingID, meeting.EndSitting{})
 }
 
 // UndoOpening undoes the opening of the sitting.
-func (c *ChairService) UndoOpening(id string) (code string) {
-	return c.submitSittingCommand(id, meeting.EndSitting{Undo: true})
+func (svc *Service) UndoOpening(meetingID string) error {
+	return svc.submitSittingCommand(meetingID, meeting.EndSitting{Undo: true})
 }
 
 // CloseMeeting closes the meeting permanently.
-func (c *ChairService) CloseMeeting(id string) (code string) {
-	return c.submitSittingCommand(id, meeting.Close{})
+func (svc *Service) CloseMeeting(meetingID string) error {
+	return svc.submitSittingCommand(meetingID, meeting.Close{})
 }
 
 // PassChair hands the chair to another person.
-func (c *ChairService) PassChair(id string, to meeting.PersonID) (code string) {
-	return c.device.Submit(id, "", meeting.PassChair{To: to, ExpectedChair: c.device.SessionView().Meetings[id].Presiding})
+func (svc *Service) PassChair(meetingID string, to meeting.PersonID) error {
+	return svc.device.Submit(meetingID, "", meeting.PassChair{To: to, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
 }
 
 // AllowActing grants or revokes a secretary's right to give the chair's commands.
-func (c *ChairService) AllowActing(id string, who meeting.PersonID, on bool) (code string) {
-	return c.device.Submit(id, "", meeting.AllowActing{Person: who, On: on})
+func (svc *Service) AllowActing(meetingID string, who meeting.PersonID, on bool) error {
+	return svc.device.Submit(meetingID, "", meeting.AllowActing{Person: who, On: on})
 }
 
 // StartItem starts an item and ends the running one.
-func (c *ChairService) StartItem(id string, item meeting.ItemID) (code string) {
-	return c.setState(id, item, meeting.Running, "")
+func (svc *Service) StartItem(meetingID string, item meeting.ItemID) error {
+	return svc.setState(meetingID, item, meeting.Running, "")
 }
 
 // EndItem ends an item.
-func (c *ChairService) EndItem(id string, item meeting.ItemID) (code string) {
-	return c.setState(id, item, meeting.Done, "")
+func (svc *Service) EndItem(meetingID string, item meeting.ItemID) error {
+	return svc.setState(meetingID, item, meeting.Done, "")
 }
 
 // SuspendItem leaves the running item so that it can be resumed later.
-func (c *ChairService) SuspendItem(id string, item meeting.ItemID) (code string) {
-	return c.setState(id, item, meeting.Suspended, "")
+func (svc *Service) SuspendItem(meetingID string, item meeting.ItemID) error {
+	return svc.setState(meetingID, item, meeting.Suspended, "")
 }
 
 // PostponeItem postpones an item to a later meeting, with a reason.
-func (c *ChairService) PostponeItem(id string, item meeting.ItemID, reason string) (code string) {
-	return c.setState(id, item, meeting.Postponed, reason)
+func (svc *Service) PostponeItem(meetingID string, item meeting.ItemID, reason string) error {
+	return svc.setState(meetingID, item, meeting.Postponed, reason)
 }
 
 // ReinstateItem puts a postponed or withdrawn item back on the agenda.
-func (c *ChairService) ReinstateItem(id string, item meeting.ItemID) (code string) {
-	return c.setState(id, item, meeting.Waiting, "")
+func (svc *Service) ReinstateItem(meetingID string, item meeting.ItemID) error {
+	return svc.setState(meetingID, item, meeting.Waiting, "")
 }
 
 // WithdrawItem removes an item from the agenda, with a reason.
-func (c *ChairService) WithdrawItem(id string, item meeting.ItemID, reason string) (code string) {
-	return c.setState(id, item, meeting.Withdrawn, reason)
+func (svc *Service) WithdrawItem(meetingID string, item meeting.ItemID, reason string) error {
+	return svc.setState(meetingID, item, meeting.Withdrawn, reason)
 }
 
-func (c *ChairService) setState(id string, item meeting.ItemID, to meeting.ItemState, reason string) string {
-	return c.submitWithUndo(id, item, meeting.SetItemState{Item: item, To: to, Reason: reason})
+func (svc *Service) setState(meetingID string, item meeting.ItemID, to meeting.ItemState, reason string) error {
+	return svc.submitWithUndo(meetingID, item, meeting.SetItemState{Item: item, To: to, Reason: reason})
 }

@@ -62,8 +62,8 @@ type UndoTarget struct {
 	Number string
 }
 
-// ChairView is the view model of the chair's console. Acting secretaries use it too.
-type ChairView struct {
+// ConsoleView is the view model of the chair's console. Acting secretaries use it too.
+type ConsoleView struct {
 	agenda.MeetingView
 	// OnBehalf is the name of the chair for whom the user acts, or "".
 	OnBehalf string

@@ -16,18 +16,18 @@ import (
 
 // Projector returns the view model of the projector. It depends only on the current state, and shows the meeting in
 // sitting, or else one that just ended, or else today's next one.
-func (c *ChairService) Projector() ProjectorView {
-	v, clock := c.device.SessionView(), c.device.Now()
-	out := ProjectorView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Now: v.Now(clock)}
+func (svc *Service) Projector() ProjectorView {
+	v, deviceTime := svc.device.SessionView(), svc.device.Now()
+	out := ProjectorView{Status: agenda.StatusOf(v), Room: v.Roster.Name, Now: v.Now(deviceTime)}
 	if m, awaited, ok := meetingToProject(v.List, out.Now); ok {
-		out = projectorView(v, m.ID, clock)
+		out = projectorView(v, m.ID, deviceTime)
 		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)
 			out.Meeting, out.Title, out.Phase, out.PhaseKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.PhaseKeys[p], m.Starts, m.Place
 		}
 		out.AwaitingSitting = awaited && !agenda.InSitting(out.Phase)
 	}
-	d := c.device.JoinInfo()
+	d := svc.device.JoinInfo()
 	out.Room, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.Room, d.Room), d.URL, d.QRLink, d.KeyCode
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
 		out.JoinLink += "&here=" + out.Meeting
@@ -42,13 +42,13 @@ const endedDisplayDuration = 15 * time.Minute
 // several sittings it prefers one that this projector takes part in, then the one opened last. A stale sitting
 // (agenda.IsStaleSitting) is the last resort.
 func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
-	var runs, forgotten, ended, next []protocol.MeetingSummary
+	var running, stale, ended, next []protocol.MeetingSummary
 	for _, m := range list {
 		switch p := meeting.Phase(m.Phase); {
 		case agenda.IsStaleSitting(m, now):
-			forgotten = append(forgotten, m)
+			stale = append(stale, m)
 		case agenda.InSitting(p):
-			runs = append(runs, m)
+			running = append(running, m)
 		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endedDisplayDuration:
 			ended = append(ended, m)
 		case (p == meeting.Published || p == meeting.Adjourned) && agenda.IsScheduledToday(m, now):
@@ -59,10 +59,10 @@ func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol
 	latest := func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Since.Compare(a.Since), b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	}
-	slices.SortFunc(runs, func(a, b protocol.MeetingSummary) int {
+	slices.SortFunc(running, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(len(b.Roles), len(a.Roles)), latest(a, b))
 	})
-	slices.SortFunc(forgotten, latest)
+	slices.SortFunc(stale, latest)
 	slices.SortFunc(ended, latest)
 	slices.SortFunc(next, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
@@ -71,26 +71,26 @@ func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol
 		ended = nil // people are arriving for the next meeting
 	}
 	switch {
-	case len(runs) > 0:
-		return runs[0], false, true
+	case len(running) > 0:
+		return running[0], false, true
 	case len(ended) > 0:
 		return ended[0], false, true
 	case len(next) > 0:
 		return next[0], true, true
-	case len(forgotten) > 0:
-		return forgotten[0], false, true
+	case len(stale) > 0:
+		return stale[0], false, true
 	}
 	return m, false, false
 }
 
-func projectorView(v session.View, id string, device time.Time) ProjectorView {
-	c := newMeetingContext(v, id, device)
+func projectorView(v session.View, meetingID string, deviceTime time.Time) ProjectorView {
+	c := newMeetingContext(v, meetingID, deviceTime)
 	out := ProjectorView{Status: c.Status(), Room: v.Roster.Name, Now: c.Now}
 	s := c.State
 	if !s.Exists() {
 		return out
 	}
-	out.Meeting, out.Title, out.Phase, out.PhaseKey = id, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
+	out.Meeting, out.Title, out.Phase, out.PhaseKey = meetingID, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
 	out.Starts, out.Place, out.Resumes, out.Mode = s.Starts, s.Place, s.Resumes, s.ProjectorView
 	out.RestrictedNow = c.RestrictedNow()
 	if !agenda.InSitting(s.Phase) {
@@ -117,13 +117,13 @@ func projectorView(v session.View, id string, device time.Time) ProjectorView {
 		out.Speaker = c.Name(who)
 	}
 	out.PresenterIsReporter = p.Presenter != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
-	out.Vote = votes.ProjectedVoteOf(v, id, device, s.Current)
+	out.Vote = votes.ProjectedVoteOf(v, meetingID, deviceTime, s.Current)
 	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok {
 		shown, _ := d.Version(p.Position.Place.Version)
 		out.Document = c.Document(p.Position.Item, d)
 		out.Hash, out.Page, out.Pages = shown.Hash, p.Position.Place.Page, shown.Pages
 	}
-	if part, ok := v.Viewports[protocol.ItemStream(id, string(s.Current))]; ok && part.Place == p.Position.Place {
+	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Place == p.Position.Place {
 		out.Viewport = &part
 	}
 	return out
@@ -186,7 +186,7 @@ func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 }
 
 // ProjectorInk returns the annotations for the projector, which shows only the shared layer.
-func (c *ChairService) ProjectorInk() annotations.InkView {
-	v := c.Projector()
-	return c.annotations.SharedInk(v.Meeting, v.Position)
+func (svc *Service) ProjectorInk() annotations.InkView {
+	v := svc.Projector()
+	return svc.annotations.SharedInk(v.Meeting, v.Position)
 }

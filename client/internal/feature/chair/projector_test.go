@@ -136,7 +136,7 @@ func TestProjectorShowsSeatingPlan(t *testing.T) {
 	m.Do("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
 	see := func() ProjectorView { return projectorView(m.View("ngan"), "m", agendatest.Noon) }
 	if v := see(); len(v.Seats.Seats) > 0 {
-		t.Errorf("by itself the wall shows %+v", v.Seats)
+		t.Errorf("in automatic mode the projector shows %+v", v.Seats)
 	}
 	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].IsSpeaking {
@@ -181,7 +181,7 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 			t.Fatalf("%s: the agenda is %+v", when, v.Items)
 		}
 		if i := v.Items[at]; i.ID != "2" || i.Title != "" || i.Unit != "" || i.Reporter != "" || i.TitleKey == "" {
-			t.Errorf("%s the whole room reads %+v", when, i)
+			t.Errorf("%s the projector shows %+v", when, i)
 		}
 	}
 	withheld("before the first item", 1)
@@ -193,6 +193,6 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	m.Do("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	if v := projectorView(m.View("screen"), "m", agendatest.Noon); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
-		t.Errorf("in its turn: %q, %+v", v.Item.Title, v.Items)
+		t.Errorf("while the item runs: %q, %+v", v.Item.Title, v.Items)
 	}
 }

@@ -11,18 +11,18 @@ import (
 	"phonghop/client/internal/feature/votes"
 )
 
-// ChairService provides the chair's commands and the console and projector views.
-type ChairService struct {
+// Service provides the chair's commands and the console and projector views.
+type Service struct {
 	device      device.Host
-	agenda      *agenda.AgendaService
-	annotations *annotations.AnnotationService
-	votes       *votes.VoteService
+	agenda      *agenda.Service
+	annotations *annotations.Service
+	votes       *votes.Service
 
 	mu       sync.Mutex
 	lastLeft itemUndoState
 }
 
 // New creates the service.
-func New(d device.Host, a *agenda.AgendaService, w *annotations.AnnotationService, v *votes.VoteService) *ChairService {
-	return &ChairService{device: d, agenda: a, annotations: w, votes: v}
+func New(d device.Host, a *agenda.Service, w *annotations.Service, v *votes.Service) *Service {
+	return &Service{device: d, agenda: a, annotations: w, votes: v}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
@@ -27,19 +28,19 @@ type itemUndoState struct {
 }
 
 // submitWithUndo submits a command and saves undo state if the command leaves the running item.
-func (c *ChairService) submitWithUndo(id string, item meeting.ItemID, cmd meeting.Command) (code string) {
-	v := c.device.SessionView()
-	s := v.Meetings[id]
+func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd meeting.Command) (err error) {
+	v := svc.device.SessionView()
+	s := v.Meetings[meetingID]
 	was := s.Current
-	if code = c.device.Submit(id, item, withPreconditions(s, cmd)); code != "" || was == "" || c.device.SessionView().Meetings[id].Current == was {
-		return code
+	if err = svc.device.Submit(meetingID, item, withPreconditions(s, cmd)); err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
+		return err
 	}
-	l := captureUndoState(s, was)
-	l.meeting, l.by, l.at = id, v.Me.ID, c.device.Now()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.lastLeft = l
-	return ""
+	undo := captureUndoState(s, was)
+	undo.meeting, undo.by, undo.at = meetingID, v.Me.ID, svc.device.Now()
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.lastLeft = undo
+	return nil
 }
 
 // withPreconditions adds the state that the user saw to a command, so that the server can detect a stale command that
@@ -65,32 +66,32 @@ func withPreconditions(s meeting.State, cmd meeting.Command) meeting.Command {
 // captureUndoState captures what an item loses when it is left.
 func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 	content, guests := s.Contents[item], s.Items[item].Guests
-	l := itemUndoState{item: item, queue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
+	undo := itemUndoState{item: item, queue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
 	if speech := content.Floor.Speech; speech.Person != "" {
-		l.queue = slices.Insert(l.queue, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
+		undo.queue = slices.Insert(undo.queue, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
 	}
 	for _, who := range s.GuestsOf(item) {
 		switch guests.Latest(who).As {
 		case attendance.Called:
-			l.called = append(l.called, who)
+			undo.called = append(undo.called, who)
 		case attendance.Present:
-			l.inRoom = append(l.inRoom, who)
+			undo.inRoom = append(undo.inRoom, who)
 		}
 	}
-	return l
+	return undo
 }
 
 // undoableItem returns the item that can be returned to now, or "".
-func (c *ChairService) undoableItem(v session.View, id string) meeting.ItemID {
-	c.mu.Lock()
-	l := c.lastLeft
-	c.mu.Unlock()
-	now := c.device.Now()
-	s := newMeetingContext(v, id, now)
-	if l.meeting != id || l.by != v.Me.ID || now.Sub(l.at) >= undoWindow || s.State.Current == l.item || !s.Can(resumeItemCommand(l.item)) {
+func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemID {
+	svc.mu.Lock()
+	undo := svc.lastLeft
+	svc.mu.Unlock()
+	now := svc.device.Now()
+	s := newMeetingContext(v, meetingID, now)
+	if undo.meeting != meetingID || undo.by != v.Me.ID || now.Sub(undo.at) >= undoWindow || s.State.Current == undo.item || !s.Can(resumeItemCommand(undo.item)) {
 		return ""
 	}
-	return l.item
+	return undo.item
 }
 
 func resumeItemCommand(item meeting.ItemID) meeting.Command {
@@ -99,24 +100,23 @@ func resumeItemCommand(item meeting.ItemID) meeting.Command {
 
 // ReturnToItem undoes leaving an item: it runs again with its guests, presenter and speaker queue. An item started
 // meanwhile is suspended.
-func (c *ChairService) ReturnToItem(id string) (code string) {
-	v := c.device.SessionView()
-	item := c.undoableItem(v, id)
+func (svc *Service) ReturnToItem(meetingID string) (err error) {
+	v := svc.device.SessionView()
+	item := svc.undoableItem(v, meetingID)
 	if item == "" {
-		return string(meeting.BadState)
+		return device.NewError(meeting.BadState)
 	}
-	if code = c.device.Submit(id, item, withPreconditions(v.Meetings[id], resumeItemCommand(item))); code != "" {
-		return code
+	if err = svc.device.Submit(meetingID, item, withPreconditions(v.Meetings[meetingID], resumeItemCommand(item))); err != nil {
+		return err
 	}
-	c.mu.Lock()
-	l := c.lastLeft
-	c.lastLeft = itemUndoState{}
-	c.mu.Unlock()
-	for _, again := range l.restoreCommands(c.device.SessionView().Meetings[id]) {
-		// Errors are expected for people who have left, so they are ignored.
-		c.device.Submit(id, item, again)
+	svc.mu.Lock()
+	undo := svc.lastLeft
+	svc.lastLeft = itemUndoState{}
+	svc.mu.Unlock()
+	for _, again := range undo.restoreCommands(svc.device.SessionView().Meetings[meetingID]) {
+		_ = svc.device.Submit(meetingID, item, again) // expected to fail for people who have left
 	}
-	return ""
+	return nil
 }
 
 // restoreCommands returns the commands that restore the item's guests, presenter and queue.

@@ -23,7 +23,7 @@ func TestCommandsCarryPreconditions(t *testing.T) {
 	d := devicetest.New(t, m.View("tuong"), agendatest.Noon)
 	c := New(d, nil, nil, nil)
 	c.StartItem("m", "2")
-	c.PerformStep("m", chairView(m.View("tuong"), "m", agendatest.Noon).Next)
+	c.PerformStep("m", consoleView(m.View("tuong"), "m", agendatest.Noon).Next)
 	c.PassChair("m", "ngan")
 	c.Pause("m", agendatest.Noon)
 	c.EndSitting("m")

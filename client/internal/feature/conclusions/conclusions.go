@@ -28,15 +28,15 @@ type View struct {
 	Speakers []device.PersonRow
 }
 
-// ConclusionService provides the conclusion view and commands.
-type ConclusionService struct{ device device.Host }
+// Service provides the conclusion view and commands.
+type Service struct{ device device.Host }
 
 // New creates the service.
-func New(d device.Host) *ConclusionService { return &ConclusionService{device: d} }
+func New(d device.Host) *Service { return &Service{device: d} }
 
 // Conclusion returns the view of an item's conclusion.
-func (c *ConclusionService) Conclusion(id string, item meeting.ItemID) View {
-	return viewOf(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()), item)
+func (svc *Service) Conclusion(meetingID string, item meeting.ItemID) View {
+	return viewOf(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), item)
 }
 
 func viewOf(c agenda.MeetingContext, item meeting.ItemID) View {
@@ -74,20 +74,20 @@ func speakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.Person
 }
 
 // RecordConclusion saves a new revision of an item's conclusion. Earlier ones stay in the history.
-func (c *ConclusionService) RecordConclusion(id string, item meeting.ItemID, text string) (code string) {
-	return c.device.Submit(id, item, meeting.RecordConclusion{Item: item, Text: text})
+func (svc *Service) RecordConclusion(meetingID string, item meeting.ItemID, text string) error {
+	return svc.device.Submit(meetingID, item, meeting.RecordConclusion{Item: item, Text: text})
 }
 
 // ApproveConclusion records the chair's approval of the revision with the given number.
-func (c *ConclusionService) ApproveConclusion(id string, item meeting.ItemID, number int) (code string) {
-	return c.device.Submit(id, item, meeting.ApproveConclusion{Item: item, Number: number})
+func (svc *Service) ApproveConclusion(meetingID string, item meeting.ItemID, number int) error {
+	return svc.device.Submit(meetingID, item, meeting.ApproveConclusion{Item: item, Number: number})
 }
 
 // ShowConclusion shows or hides the running item's conclusion on the projectors.
-func (c *ConclusionService) ShowConclusion(id string, on bool) (code string) {
+func (svc *Service) ShowConclusion(meetingID string, on bool) error {
 	show := meeting.ProjectorAuto
 	if on {
 		show = meeting.ProjectorConclusion
 	}
-	return c.device.Submit(id, "", meeting.SetProjectorView{Show: show})
+	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: show})
 }

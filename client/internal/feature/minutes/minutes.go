@@ -24,7 +24,7 @@ type Row struct {
 	// Speaker is who had the floor, or "". By is the author's name if it is another secretary.
 	Speaker, By string
 	Text        string
-	Mended      bool
+	Edited      bool
 }
 
 // NoteTarget is an agenda item that notes can be taken on.
@@ -40,19 +40,19 @@ type View struct {
 	Status agenda.Status
 	// CanTake means that the user may take notes in this meeting.
 	CanTake bool
-	// On is the item for the next note. Its ID is "" for a general note.
-	On NoteTarget
+	// Target is the item for the next note. Its ID is "" for a general note.
+	Target NoteTarget
 	// Speaker is who has the floor, or who had it when the user started typing.
 	Speaker string
-	// Begun is when the user started typing, or zero.
-	Begun time.Time
+	// TypingSince is when the user started typing, or zero.
+	TypingSince time.Time
 	// Rows holds the newest notes, up to the requested limit. Total counts all of them.
 	Rows  []Row
 	Total int
 }
 
-// MinutesService provides the note-taking view and commands.
-type MinutesService struct {
+// Service provides the note-taking view and commands.
+type Service struct {
 	device device.Host
 
 	mu     sync.Mutex
@@ -66,63 +66,63 @@ type noteDraft struct {
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host) *MinutesService {
-	c := &MinutesService{device: d}
+func New(d device.Host) *Service {
+	svc := &Service{device: d}
 	d.AddHooks(device.Hooks{OnEnter: func(*device.Login) {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		c.drafts = nil
+		svc.mu.Lock()
+		defer svc.mu.Unlock()
+		svc.drafts = nil
 	}})
-	return c
+	return svc
 }
 
-// NotesTaken returns up to limit notes of item of, or of the whole meeting if of is "".
-func (c *MinutesService) NotesTaken(id string, of meeting.ItemID, limit int) View {
-	c.mu.Lock()
-	begun := c.drafts[id]
-	c.mu.Unlock()
-	return viewOf(newMeetingContext(c.device.SessionView(), id, c.device.Now()), of, limit, begun)
+// NotesTaken returns up to limit notes of an item, or of the whole meeting if itemID is "".
+func (svc *Service) NotesTaken(meetingID string, itemID meeting.ItemID, limit int) View {
+	svc.mu.Lock()
+	draft := svc.drafts[meetingID]
+	svc.mu.Unlock()
+	return viewOf(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), itemID, limit, draft)
 }
 
 type meetingContext struct{ agenda.MeetingContext }
 
-func newMeetingContext(v session.View, id string, clock time.Time) meetingContext {
-	return meetingContext{agenda.NewMeetingContext(v, id, clock)}
+func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) meetingContext {
+	return meetingContext{agenda.NewMeetingContext(v, meetingID, deviceTime)}
 }
 
-func viewOf(c meetingContext, of meeting.ItemID, limit int, begun noteDraft) View {
+func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
 	out := View{Status: c.Status(), CanTake: c.State.MaySeeSecretariat(c.Me, "")}
 	if !out.CanTake {
 		return out
 	}
-	on, at := c.targetItem(of), c.Now
-	if !begun.at.IsZero() {
-		on, at, out.Begun = begun.item, begun.at, begun.at
+	on, at := c.targetItem(itemID), c.Now
+	if !draft.at.IsZero() {
+		on, at, out.TypingSince = draft.item, draft.at, draft.at
 	}
-	out.On = c.noteTarget(on, c.State.Numbers())
+	out.Target = c.noteTarget(on, c.State.Numbers())
 	out.Speaker = c.Name(c.State.Contents[on].Floor.SpeakerAt(at))
-	out.Rows, out.Total = c.rows(of, limit)
+	out.Rows, out.Total = c.rows(itemID, limit)
 	return out
 }
 
 // targetItem returns the chosen item, or else the running one.
-func (c meetingContext) targetItem(of meeting.ItemID) meeting.ItemID {
-	if of == "" && c.State.MaySeeSecretariat(c.Me, c.State.Current) {
+func (c meetingContext) targetItem(itemID meeting.ItemID) meeting.ItemID {
+	if itemID == "" && c.State.MaySeeSecretariat(c.Me, c.State.Current) {
 		return c.State.Current
 	}
-	return of
+	return itemID
 }
 
 func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) NoteTarget {
 	return NoteTarget{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, Notes: len(c.State.Secretariat[id].Notes)}
 }
 
-// rows returns the newest notes of one item, or of all visible items if of is "".
-func (c meetingContext) rows(of meeting.ItemID, limit int) (out []Row, total int) {
+// rows returns the newest notes of one item, or of all visible items if itemID is "".
+func (c meetingContext) rows(itemID meeting.ItemID, limit int) (out []Row, total int) {
 	numbers := c.State.Numbers()
 	left := map[meeting.ItemID][]secretariat.Note{}
 	for item, d := range c.State.Secretariat {
-		if of == "" || of == item {
+		if itemID == "" || itemID == item {
 			left[item] = d.Notes
 			total += len(d.Notes)
 		}
@@ -132,7 +132,7 @@ func (c meetingContext) rows(of meeting.ItemID, limit int) (out []Row, total int
 		notes := left[newest]
 		n := notes[len(notes)-1]
 		left[newest] = notes[:len(notes)-1]
-		row := Row{ID: n.ID, Item: newest, Number: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Mended: !n.EditedAt.IsZero()}
+		row := Row{ID: n.ID, Item: newest, Number: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Edited: !n.EditedAt.IsZero()}
 		if n.By != c.Me {
 			row.By = c.Name(n.By)
 		}
@@ -153,8 +153,8 @@ func (c meetingContext) itemWithNewestNote(of map[meeting.ItemID][]secretariat.N
 }
 
 // NoteTargets lists the items that notes can be taken on.
-func (c *MinutesService) NoteTargets(id string) []NoteTarget {
-	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
+func (svc *Service) NoteTargets(meetingID string) []NoteTarget {
+	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	numbers := s.State.Numbers()
 	var out []NoteTarget
 	for _, item := range s.State.Agenda {
@@ -166,51 +166,51 @@ func (c *MinutesService) NoteTargets(id string) []NoteTarget {
 }
 
 // UpdateNoteDraft is called with the input field's text. The first character fixes the note's time and item; clearing
-// the field resets them. of is as for NotesTaken.
-func (c *MinutesService) UpdateNoteDraft(id string, of meeting.ItemID, text string) {
-	s := newMeetingContext(c.device.SessionView(), id, c.device.Now())
-	c.mu.Lock()
-	_, begun := c.drafts[id]
+// the field resets them. itemID is as for NotesTaken.
+func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, text string) {
+	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	svc.mu.Lock()
+	_, begun := svc.drafts[meetingID]
 	empty := strings.TrimSpace(text) == ""
 	switch {
 	case empty:
-		delete(c.drafts, id)
+		delete(svc.drafts, meetingID)
 	case !begun:
-		if c.drafts == nil {
-			c.drafts = map[string]noteDraft{}
+		if svc.drafts == nil {
+			svc.drafts = map[string]noteDraft{}
 		}
-		c.drafts[id] = noteDraft{s.targetItem(of), s.Now}
+		svc.drafts[meetingID] = noteDraft{s.targetItem(itemID), s.Now}
 	}
-	c.mu.Unlock()
+	svc.mu.Unlock()
 	if begun == empty {
-		c.device.MarkChanged()
+		svc.device.MarkChanged()
 	}
 }
 
 // TakeNote saves the text as a note.
-func (c *MinutesService) TakeNote(id string, of meeting.ItemID, text string) (code string) {
-	c.UpdateNoteDraft(id, of, text)
-	c.mu.Lock()
-	begun := c.drafts[id]
-	c.mu.Unlock()
-	code = c.device.Submit(id, begun.item, meeting.TakeNote{Item: begun.item, Note: secretariat.NoteID(uuid.NewString()), At: begun.at, Text: text})
-	if code == "" {
-		c.UpdateNoteDraft(id, of, "")
+func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text string) (err error) {
+	svc.UpdateNoteDraft(meetingID, itemID, text)
+	svc.mu.Lock()
+	draft := svc.drafts[meetingID]
+	svc.mu.Unlock()
+	err = svc.device.Submit(meetingID, draft.item, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.at, Text: text})
+	if err == nil {
+		svc.UpdateNoteDraft(meetingID, itemID, "")
 	}
-	return code
+	return err
 }
 
 // EditNote changes the text of a note.
-func (c *MinutesService) EditNote(id string, r Row, text string) (code string) {
-	return c.device.Submit(id, r.Item, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
+func (svc *Service) EditNote(meetingID string, r Row, text string) error {
+	return svc.device.Submit(meetingID, r.Item, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
 }
 
 // RemoveNote deletes a note. RestoreNote undoes this.
-func (c *MinutesService) RemoveNote(id string, r Row) (code string) {
-	return c.device.Submit(id, r.Item, meeting.RemoveNote{Item: r.Item, Note: r.ID})
+func (svc *Service) RemoveNote(meetingID string, r Row) error {
+	return svc.device.Submit(meetingID, r.Item, meeting.RemoveNote{Item: r.Item, Note: r.ID})
 }
 
 // RestoreNote restores a deleted note with its time and speaker.
-func (c *MinutesService) RestoreNote(id string, r Row) (code string) {
-	return c.device.Submit(id, r.Item, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text})
+func (svc *Service) RestoreNote(meetingID string, r Row) error {
+	return svc.device.Submit(meetingID, r.Item, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text})
 }

@@ -27,23 +27,23 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 	m := meetingInSitting(t)
 	d := devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Minute))
 	c := New(d)
-	if v := c.NotesTaken("m", "", 10); !v.CanTake || v.On.ID != "1" || !v.On.Running || v.Speaker != "Ngân" || !v.Begun.IsZero() {
+	if v := c.NotesTaken("m", "", 10); !v.CanTake || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	c.UpdateNoteDraft("m", "", "Đ")
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	later := New(devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Hour)))
 	later.drafts = c.drafts
-	if v := later.NotesTaken("m", "", 10); v.On.ID != "1" || !v.Begun.Equal(agendatest.Noon.Add(time.Minute)) {
+	if v := later.NotesTaken("m", "", 10); v.Target.ID != "1" || !v.TypingSince.Equal(agendatest.Noon.Add(time.Minute)) {
 		t.Errorf("while the next item runs: %+v", v)
 	}
-	if code := later.TakeNote("m", "", "Đồng ý"); code != "" {
-		t.Fatal(code)
+	if err := later.TakeNote("m", "", "Đồng ý"); err != nil {
+		t.Fatal(err)
 	}
-	if v := later.NotesTaken("m", "", 10); v.On.ID != "2" || !v.Begun.IsZero() {
+	if v := later.NotesTaken("m", "", 10); v.Target.ID != "2" || !v.TypingSince.IsZero() {
 		t.Errorf("the next one: %+v", v)
 	}
-	if v := later.NotesTaken("m", "1", 10); v.On.ID != "1" || v.On.Running {
+	if v := later.NotesTaken("m", "1", 10); v.Target.ID != "1" || v.Target.Running {
 		t.Errorf("on the one that has ended: %+v", v)
 	}
 }

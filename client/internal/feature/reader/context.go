@@ -10,6 +10,6 @@ import (
 // meetingContext extends the shared meeting context with this package's methods.
 type meetingContext struct{ agenda.MeetingContext }
 
-func newMeetingContext(v session.View, id string, clock time.Time) meetingContext {
-	return meetingContext{agenda.NewMeetingContext(v, id, clock)}
+func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) meetingContext {
+	return meetingContext{agenda.NewMeetingContext(v, meetingID, deviceTime)}
 }

@@ -26,74 +26,74 @@ type Document struct {
 
 // documentLoad is the state of loading a document's info. Both fields are zero while it is in progress.
 type documentLoad struct {
-	doc  *Document
-	code string
+	doc *Document
+	err error
 }
 
-// Document returns a document's page source. If its info is not cached, it starts a download and returns nil and "";
-// subscribers are notified when that ends. After a failure it returns the error code once, and the next call retries.
-func (c *ReaderService) Document(id string, item meeting.ItemID, hash string) (d *Document, code string) {
-	seen := c.device.SessionView()
-	may := hasVersion(seen.Meetings[id], item, hash) || isOwnSubmission(seen.SubmissionsDue, id, item, hash)
-	return c.document(session.DocumentRef{Meeting: id, Item: item, Hash: hash}, may)
+// Document returns a document's page source. If its info is not cached, it starts a download and returns nil, nil;
+// subscribers are notified when that ends. After a failure it returns the error once, and the next call retries.
+func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
+	view := svc.device.SessionView()
+	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash)
+	return svc.document(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
 }
 
 // TaskDocument is like Document for a file attached to a task step.
-func (c *ReaderService) TaskDocument(id task.ID, hash string) (d *Document, code string) {
-	x, _ := c.device.SessionView().Tasks.Task(id)
-	may := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.Step) bool {
+func (svc *Service) TaskDocument(id task.ID, hash string) (d *Document, err error) {
+	x, _ := svc.device.SessionView().Tasks.Task(id)
+	allowed := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.Step) bool {
 		return slices.ContainsFunc(s.Files, func(f task.File) bool { return f.Hash == hash })
 	})
-	return c.document(session.DocumentRef{Task: id, Hash: hash}, may)
+	return svc.document(session.DocumentRef{Task: id, Hash: hash}, allowed)
 }
 
-func (c *ReaderService) document(ref session.DocumentRef, may bool) (d *Document, code string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	in, key := c.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
-	if in == nil || !may {
-		delete(c.docs, key)
-		return nil, protocol.CodeNotFound
+func (svc *Service) document(ref session.DocumentRef, allowed bool) (d *Document, err error) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	login, key := svc.device.CurrentLogin(), string(ref.Item)+"/"+string(ref.Task)+"/"+ref.Hash
+	if login == nil || !allowed {
+		delete(svc.docs, key)
+		return nil, device.NewError(protocol.CodeNotFound)
 	}
-	o, ok := c.docs[key]
+	o, ok := svc.docs[key]
 	switch {
 	case ok && o.doc != nil:
-		return o.doc, ""
-	case ok && o.code != "":
-		delete(c.docs, key)
-		return nil, o.code
+		return o.doc, nil
+	case ok && o.err != nil:
+		delete(svc.docs, key)
+		return nil, o.err
 	case ok:
-		return nil, ""
+		return nil, nil
 	}
 	o = &documentLoad{}
-	c.docs[key] = o
-	if info, kept := in.Session.CachedInfo(ref); kept {
-		o.doc = &Document{session: in.Session, ref: ref, info: info}
-		return o.doc, ""
+	svc.docs[key] = o
+	if info, cached := login.Session.CachedInfo(ref); cached {
+		o.doc = &Document{session: login.Session, ref: ref, info: info}
+		return o.doc, nil
 	}
-	c.device.Go(func() { c.loadInfo(in, ref, o) })
-	return nil, ""
+	svc.device.Go(func() { svc.loadInfo(login, ref, o) })
+	return nil, nil
 }
 
-// Signatures returns the digital signatures of a document version, oldest first. code is as for Document.
-func (c *ReaderService) Signatures(id string, item meeting.ItemID, hash string) (all []protocol.Signature, code string) {
-	d, code := c.Document(id, item, hash)
+// Signatures returns the digital signatures of a document version, oldest first. Errors are as for Document.
+func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash string) (all []protocol.Signature, err error) {
+	d, err := svc.Document(meetingID, item, hash)
 	if d == nil {
-		return nil, code
+		return nil, err
 	}
-	return d.Signatures(), ""
+	return d.Signatures(), nil
 }
 
-func (c *ReaderService) loadInfo(in *device.Login, ref session.DocumentRef, o *documentLoad) {
-	info, err := in.Session.Info(in.Context, ref)
-	c.mu.Lock()
+func (svc *Service) loadInfo(login *device.Login, ref session.DocumentRef, o *documentLoad) {
+	info, err := login.Session.Info(login.Context, ref)
+	svc.mu.Lock()
 	if err != nil {
-		o.code = device.ErrorCode(err)
+		o.err = err
 	} else {
-		o.doc = &Document{session: in.Session, ref: ref, info: info}
+		o.doc = &Document{session: login.Session, ref: ref, info: info}
 	}
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
@@ -108,9 +108,9 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 }
 
 // isOwnSubmission reports whether the user submitted the file, which lets them read it before it is approved.
-func isOwnSubmission(all []protocol.SubmissionRequest, id string, item meeting.ItemID, hash string) bool {
+func isOwnSubmission(all []protocol.SubmissionRequest, meetingID string, item meeting.ItemID, hash string) bool {
 	return slices.ContainsFunc(all, func(x protocol.SubmissionRequest) bool {
-		return x.Meeting == id && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
+		return x.Meeting == meetingID && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
 	})
 }
 

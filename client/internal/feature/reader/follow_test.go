@@ -78,7 +78,7 @@ func TestFollowStateInvariants(t *testing.T) {
 					t.Fatalf("at %+v", at)
 				}
 				if again := f.Update(m.State); again.Position() != f.Position() || again.Following() != f.Following() {
-					t.Fatal("seeing the same again changes something")
+					t.Fatal("applying the same state twice changes the result")
 				}
 			},
 		})

@@ -11,11 +11,11 @@ const codeFollowersHeld = "together"
 
 // maxAllowedPage returns the last page of the document that the user may turn to while the chair holds the followers,
 // or 0 for no limit. There is no limit offline, because the presenter's position is unknown.
-func maxAllowedPage(v session.View, id string, at agenda.Position) int {
+func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
 	if v.ConnState != session.Live {
 		return 0
 	}
-	return v.Meetings[id].PageLimit(v.Me.ID, at.Item, at.Place.Document)
+	return v.Meetings[meetingID].PageLimit(v.Me.ID, pos.Item, pos.Place.Document)
 }
 
 // ClampTo moves a reader who is beyond page last back to it; 0 means no limit. A reader who lands on the presented
@@ -30,9 +30,9 @@ func (f FollowState) ClampTo(last int) FollowState {
 }
 
 // fillHoldState sets the fields that describe the chair's hold on followers.
-func (c meetingContext) fillHoldState(id string, out *ReaderView) {
+func (c meetingContext) fillHoldState(meetingID string, out *View) {
 	cur := c.State.Current
 	out.FollowersHeld = cur != "" && c.State.Contents[cur].FollowersHeld
-	out.MaxPage = maxAllowedPage(c.View, id, out.Position)
+	out.MaxPage = maxAllowedPage(c.View, meetingID, out.Position)
 	out.CanHoldFollowers = cur != "" && c.WouldChange(meeting.HoldFollowers{Item: cur, On: !out.FollowersHeld})
 }

@@ -68,7 +68,7 @@ func TestDecodePreservesColours(t *testing.T) {
 		t.Errorf("jpeg: %v", c)
 	}
 	if _, err := decode([]byte("no picture")); err == nil {
-		t.Error("no picture is decoded")
+		t.Error("an invalid image was decoded")
 	}
 }
 
@@ -95,7 +95,7 @@ func TestFallbackTilesCoverPage(t *testing.T) {
 		t.Errorf("%d pixels, want %d", covered, want)
 	}
 	if got := shrink(img, 200); got != img {
-		t.Error("a small picture is made larger")
+		t.Error("a small image was enlarged")
 	}
 	if got := shrink(img, 80).Bounds(); got.Dx() != 80 || got.Dy() != 113 {
 		t.Errorf("shrunk to %v", got)

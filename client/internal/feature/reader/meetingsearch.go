@@ -66,8 +66,8 @@ type meetingSearch struct {
 func (m MeetingSearchView) IsActive() bool { return m.Phrase != "" || m.Filter.Unit != "" }
 
 // Units returns the sorted units of the room's people, for MeetingFilter.
-func (c *ReaderService) Units() (out []string) {
-	for _, p := range c.device.SessionView().Roster.People {
+func (svc *Service) Units() (out []string) {
+	for _, p := range svc.device.SessionView().Roster.People {
 		if p.Unit != "" {
 			out = append(out, p.Unit)
 		}
@@ -78,61 +78,62 @@ func (c *ReaderService) Units() (out []string) {
 
 // FindMeetings starts a search across all meetings that the user may see, replacing the previous one. It uses the
 // server if reachable, and the cache otherwise. Results appear in MeetingSearchResults. The phrase may be empty if the
-// filter has a unit. A phrase without letters or digits ends the search, and returns "invalid" unless it is empty.
-func (c *ReaderService) FindMeetings(in MeetingFilter, phrase string) (code string) {
+// filter has a unit. A phrase without letters or digits ends the search, and fails with the code "invalid" unless it is
+// empty.
+func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 	phrase = strings.TrimSpace(phrase)
 	q, ok := text.ParseQuery(phrase)
-	c.mu.Lock()
-	defer c.device.MarkChanged()
-	defer c.mu.Unlock()
-	if c.meetingSearch != nil {
-		c.meetingSearch.cancel()
-		c.meetingSearch = nil
+	svc.mu.Lock()
+	defer svc.device.MarkChanged()
+	defer svc.mu.Unlock()
+	if svc.meetingSearch != nil {
+		svc.meetingSearch.cancel()
+		svc.meetingSearch = nil
 	}
-	if !ok && (phrase != "" || in.Unit == "") || c.device.CurrentLogin() == nil {
+	if !ok && (phrase != "" || filter.Unit == "") || svc.device.CurrentLogin() == nil {
 		if phrase == "" {
-			return ""
+			return nil
 		}
-		return protocol.CodeInvalid
+		return device.NewError(protocol.CodeInvalid)
 	}
-	c.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: in, Exact: q.Exact()}, stateAtSearch: map[string]meeting.State{}}
-	c.fetchMeetingResults(c.meetingSearch)
-	return ""
+	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, Exact: q.Exact()}, stateAtSearch: map[string]meeting.State{}}
+	svc.fetchMeetingResults(svc.meetingSearch)
+	return nil
 }
 
 // FindMoreMeetings loads the next page of results, if any.
-func (c *ReaderService) FindMoreMeetings() {
-	c.mu.Lock()
-	defer c.device.MarkChanged()
-	defer c.mu.Unlock()
-	if f := c.meetingSearch; f != nil && f.view.More && !f.view.Busy && c.device.CurrentLogin() != nil {
-		c.fetchMeetingResults(f)
+func (svc *Service) FindMoreMeetings() {
+	svc.mu.Lock()
+	defer svc.device.MarkChanged()
+	defer svc.mu.Unlock()
+	if search := svc.meetingSearch; search != nil && search.view.More && !search.view.Busy && svc.device.CurrentLogin() != nil {
+		svc.fetchMeetingResults(search)
 	}
 }
 
 // MeetingSearchResults returns the results so far, excluding those that the user has since lost access to.
-func (c *ReaderService) MeetingSearchResults() MeetingSearchView {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.meetingSearch == nil {
+func (svc *Service) MeetingSearchResults() MeetingSearchView {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	if svc.meetingSearch == nil {
 		return MeetingSearchView{}
 	}
-	v, seen := c.meetingSearch.view, c.device.SessionView()
+	v, view := svc.meetingSearch.view, svc.device.SessionView()
 	var left []protocol.MeetingMatch
-	listed := make(map[string]bool, len(seen.List))
-	for _, m := range seen.List {
+	listed := make(map[string]bool, len(view.List))
+	for _, m := range view.List {
 		listed[m.ID] = true
 	}
 	for _, m := range v.Meetings {
 		id := m.Meeting.ID
-		if _, gone := seen.Unavailable[id]; gone || !listed[id] {
+		if _, gone := view.Unavailable[id]; gone || !listed[id] {
 			continue
 		}
-		s, here := seen.Meetings[id]
+		s, here := view.Meetings[id]
 		if here {
-			m = filterVisible(c.meetingSearch.stateAtSearch[id], s, seen.Me.ID, m)
+			m = filterVisible(svc.meetingSearch.stateAtSearch[id], s, view.Me.ID, m)
 		}
-		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, seen.Me.ID, v.Filter)) {
+		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter)) {
 			left = append(left, m)
 		}
 	}
@@ -141,8 +142,8 @@ func (c *ReaderService) MeetingSearchResults() MeetingSearchView {
 }
 
 // matchesUnit reports whether the meeting has an item of the filter's unit that the person may see.
-func matchesUnit(s meeting.State, who meeting.PersonID, in MeetingFilter) bool {
-	q, asked := text.ParseQuery(in.Unit)
+func matchesUnit(s meeting.State, who meeting.PersonID, filter MeetingFilter) bool {
+	q, asked := text.ParseQuery(filter.Unit)
 	return !asked || index.New(s).MatchesUnit(s, who, q)
 }
 
@@ -172,76 +173,76 @@ func filterVisible(then, now meeting.State, who meeting.PersonID, m protocol.Mee
 	return m
 }
 
-// fetchMeetingResults fetches the next page of results in the background. The caller holds c.mu.
-func (c *ReaderService) fetchMeetingResults(f *meetingSearch) {
-	login := c.device.CurrentLogin()
+// fetchMeetingResults fetches the next page of results in the background. The caller holds svc.mu.
+func (svc *Service) fetchMeetingResults(search *meetingSearch) {
+	login := svc.device.CurrentLogin()
 	ctx, cancel := context.WithCancel(login.Context)
-	f.cancel = cancel
-	f.view.Busy, f.view.Code = true, ""
-	in, phrase, from := f.view.Filter, f.view.Phrase, f.next
-	c.device.Go(func() {
+	search.cancel = cancel
+	search.view.Busy, search.view.Code = true, ""
+	filter, phrase, from := search.view.Filter, search.view.Phrase, search.next
+	svc.device.Go(func() {
 		defer cancel()
-		err := error(&session.Error{Code: session.CodeNetwork})
+		err := device.NewError(session.CodeNetwork)
 		var found protocol.MeetingSearchResponse
-		if link := c.device.SessionView().ConnState; link != session.Offline && link != session.Ended {
-			asked := session.MeetingQuery{Phrase: phrase, Kind: in.Kind, Unit: in.Unit}
-			asked.After, asked.Before = in.timeRange()
+		if connState := svc.device.SessionView().ConnState; connState != session.Offline && connState != session.Ended {
+			asked := session.MeetingQuery{Phrase: phrase, Kind: filter.Kind, Unit: filter.Unit}
+			asked.After, asked.Before = filter.timeRange()
 			found, err = login.Session.Server().FindMeetings(ctx, asked, from)
 		}
 		if session.CodeOf(err) == session.CodeNetwork && ctx.Err() == nil {
-			c.findMeetingsOffline(ctx, login.Session, f)
+			svc.findMeetingsOffline(ctx, login.Session, search)
 			found, err = protocol.MeetingSearchResponse{}, nil
 		}
 		then := map[string]meeting.State{}
 		for _, m := range found.Meetings {
 			then[m.Meeting.ID], _ = login.Session.CachedMeeting(m.Meeting.ID)
 		}
-		c.updateMeetingSearch(ctx, f, func() {
-			f.view.Busy, f.view.More, f.next = false, found.Next > from, found.Next
-			f.view.Meetings = append(f.view.Meetings, found.Meetings...)
-			maps.Copy(f.stateAtSearch, then)
+		svc.updateMeetingSearch(ctx, search, func() {
+			search.view.Busy, search.view.More, search.next = false, found.Next > from, found.Next
+			search.view.Meetings = append(search.view.Meetings, found.Meetings...)
+			maps.Copy(search.stateAtSearch, then)
 			if err != nil {
-				f.view.Code = device.ErrorCode(err)
+				search.view.Code = device.ErrorCode(err)
 			}
 		})
 	})
 }
 
 // updateMeetingSearch applies change unless the search was cancelled or replaced.
-func (c *ReaderService) updateMeetingSearch(ctx context.Context, f *meetingSearch, change func()) {
-	c.mu.Lock()
-	if c.meetingSearch == f && ctx.Err() == nil {
+func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSearch, change func()) {
+	svc.mu.Lock()
+	if svc.meetingSearch == search && ctx.Err() == nil {
 		change()
 	}
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // findMeetingsOffline searches the cached meetings, newest first, and publishes each match. For meetings that are not
 // cached it searches only the list entry.
-func (c *ReaderService) findMeetingsOffline(ctx context.Context, s *session.Session, f *meetingSearch) {
-	c.updateMeetingSearch(ctx, f, func() { f.view.Offline, f.view.Meetings = true, nil })
-	seen := c.device.SessionView()
-	for _, line := range seen.List {
+func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
+	svc.updateMeetingSearch(ctx, search, func() { search.view.Offline, search.view.Meetings = true, nil })
+	view := svc.device.SessionView()
+	for _, line := range view.List {
 		if ctx.Err() != nil {
 			return
 		}
-		if !f.view.Filter.Matches(line.Kind, line.Starts) {
+		if !search.view.Filter.Matches(line.Kind, line.Starts) {
 			continue
 		}
 		m, here := s.CachedMeeting(line.ID)
 		if !here {
 			m = meeting.State{Description: meeting.Description{Title: line.Title, Kind: line.Kind, Place: line.Place}}
 		}
-		if !matchesUnit(m, seen.Me.ID, f.view.Filter) {
+		if !matchesUnit(m, view.Me.ID, search.view.Filter) {
 			continue
 		}
-		one := protocol.MeetingMatch{Meeting: line, Hits: index.New(m).Find(m, seen.Me.ID, f.query, protocol.MaxMeetingHits)}
-		if f.view.Phrase != "" {
-			addCachedPageHits(ctx, s, m, seen.Me.ID, f.query, &one)
+		one := protocol.MeetingMatch{Meeting: line, Hits: index.New(m).Find(m, view.Me.ID, search.query, protocol.MaxMeetingHits)}
+		if search.view.Phrase != "" {
+			addCachedPageHits(ctx, s, m, view.Me.ID, search.query, &one)
 		}
-		if len(one.Hits) > 0 || f.view.Phrase == "" {
-			c.updateMeetingSearch(ctx, f, func() { f.view.Meetings, f.stateAtSearch[line.ID] = append(f.view.Meetings, one), m })
+		if len(one.Hits) > 0 || search.view.Phrase == "" {
+			svc.updateMeetingSearch(ctx, search, func() { search.view.Meetings, search.stateAtSearch[line.ID] = append(search.view.Meetings, one), m })
 		}
 	}
 }

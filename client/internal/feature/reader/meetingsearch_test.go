@@ -27,7 +27,7 @@ func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 		{"not closed, nothing known of then", meeting.State{}, state(false), 7},
 	} {
 		if left := filterVisible(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
-			t.Errorf("%s: %d pages and %d places", c.name, left.Pages, len(left.Hits))
+			t.Errorf("%s: %d pages and %d hits", c.name, left.Pages, len(left.Hits))
 		}
 	}
 }

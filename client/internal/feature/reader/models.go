@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ReaderView is the view model of the document reader.
-type ReaderView struct {
+// View is the view model of the document reader.
+type View struct {
 	Status agenda.Status
 	// Position is the displayed page, or zero if there is nothing to read.
 	Position  agenda.Position

@@ -3,106 +3,109 @@ package reader
 import (
 	"slices"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 )
 
-// Reader returns the view model of the reader for a meeting.
-func (c *ReaderService) Reader(id string) ReaderView {
-	c.mu.Lock()
-	f := c.updateFollowState(id)
-	c.mu.Unlock()
-	v := c.device.SessionView()
-	out := readerView(v, id, f, c.device.Now())
-	out.HasPresented = c.agenda.HasPresented(id, v.Meetings[id].Current)
-	return c.withNavigation(id, out)
+// View returns the view model of the reader for a meeting.
+func (svc *Service) View(meetingID string) View {
+	svc.mu.Lock()
+	f := svc.updateFollowState(meetingID)
+	svc.mu.Unlock()
+	v := svc.device.SessionView()
+	out := readerView(v, meetingID, f, svc.device.Now())
+	out.HasPresented = svc.agenda.HasPresented(meetingID, v.Meetings[meetingID].Current)
+	return svc.withNavigation(meetingID, out)
 }
 
 // TurnPage moves by delta pages within the document. If the user is presenting and following, the page turns for
 // everyone.
-func (c *ReaderService) TurnPage(id string, delta int) (code string) {
-	v := c.Reader(id)
-	return c.goToPage(id, v, v.Page+delta)
+func (svc *Service) TurnPage(meetingID string, delta int) error {
+	v := svc.View(meetingID)
+	return svc.goToPage(meetingID, v, v.Page+delta)
 }
 
 // ShowPage is like TurnPage with a 1-based page number, which is clamped to the document.
-func (c *ReaderService) ShowPage(id string, page int) (code string) {
-	return c.goToPage(id, c.Reader(id), page)
+func (svc *Service) ShowPage(meetingID string, page int) error {
+	return svc.goToPage(meetingID, svc.View(meetingID), page)
 }
 
-func (c *ReaderService) goToPage(id string, v ReaderView, page int) string {
+func (svc *Service) goToPage(meetingID string, v View, page int) error {
 	page = min(max(page, 1), v.Pages)
 	if v.Position.IsZero() || page == v.Page {
-		return ""
+		return nil
 	}
 	if v.MaxPage > 0 && page > v.MaxPage {
-		return codeFollowersHeld
+		return device.NewError(codeFollowersHeld)
 	}
 	if v.CanTurnForAll {
 		to := v.Position
 		to.Place.Page = page
-		code := c.device.Submit(id, to.Item, meeting.ShowPage{Item: to.Item, PageRef: to.Place})
-		if code == "" {
-			c.mu.Lock()
-			c.recordNavigation(id, v.Position, to)
-			c.mu.Unlock()
+		err := svc.device.Submit(meetingID, to.Item, meeting.ShowPage{Item: to.Item, PageRef: to.Place})
+		if err == nil {
+			svc.mu.Lock()
+			svc.recordNavigation(meetingID, v.Position, to)
+			svc.mu.Unlock()
 		}
-		return code
+		return err
 	}
-	c.navigate(id, func(f FollowState) FollowState { return f.TurnTo(page) })
-	return ""
+	svc.navigate(meetingID, func(f FollowState) FollowState { return f.TurnTo(page) })
+	return nil
 }
 
-// OpenDocument opens a document at a page for this user only. Version 0 means the latest. It returns not_found if the
-// document is missing or hidden.
-func (c *ReaderService) OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) (code string) {
-	s := c.device.SessionView().Meetings[id]
+// OpenDocument opens a document at a page for this user only. Version 0 means the latest. It fails with not_found if
+// the document is missing or hidden.
+func (svc *Service) OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error {
+	s := svc.device.SessionView().Meetings[meetingID]
 	to := agenda.ResolvePosition(s, agenda.Position{Item: item, Place: meeting.PageRef{Document: doc, Version: version, Page: max(page, 1)}})
 	if to.IsZero() {
-		return string(meeting.NotFound)
+		return device.NewError(meeting.NotFound)
 	}
-	c.navigate(id, func(f FollowState) FollowState { return f.Open(to) })
-	return ""
+	svc.navigate(meetingID, func(f FollowState) FollowState { return f.Open(to) })
+	return nil
 }
 
 // BackToPresenter resumes following the presenter.
-func (c *ReaderService) BackToPresenter(id string) { c.navigate(id, FollowState.Rejoin) }
+func (svc *Service) BackToPresenter(meetingID string) {
+	svc.navigate(meetingID, FollowState.Rejoin)
+}
 
 // PresentThis presents the current page to everyone and resumes following.
-func (c *ReaderService) PresentThis(id string) (code string) {
-	at := c.Reader(id).Position
-	if at.IsZero() {
-		return string(meeting.NotFound)
+func (svc *Service) PresentThis(meetingID string) error {
+	pos := svc.View(meetingID).Position
+	if pos.IsZero() {
+		return device.NewError(meeting.NotFound)
 	}
-	if code := c.device.Submit(id, at.Item, meeting.ShowPage{Item: at.Item, PageRef: at.Place}); code != "" {
-		return code
+	if err := svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place}); err != nil {
+		return err
 	}
-	c.navigate(id, FollowState.Rejoin)
-	return ""
+	svc.navigate(meetingID, FollowState.Rejoin)
+	return nil
 }
 
 // PresentNewest presents the latest version of the presented document at the corresponding page. The user must control
 // the presentation.
-func (c *ReaderService) PresentNewest(id string) (code string) {
-	v := c.Reader(id)
+func (svc *Service) PresentNewest(meetingID string) error {
+	v := svc.View(meetingID)
 	if !v.CanTurnForAll {
-		return string(meeting.NotAllowed)
+		return device.NewError(meeting.NotAllowed)
 	}
-	return c.PresentPosition(id, c.mapToLatest(id, v.Position))
+	return svc.PresentPosition(meetingID, svc.mapToLatest(meetingID, v.Position))
 }
 
 // PresentPosition presents any page of the running item. Version 0 means the latest.
-func (c *ReaderService) PresentPosition(id string, at agenda.Position) (code string) {
-	return c.device.Submit(id, at.Item, meeting.ShowPage{Item: at.Item, PageRef: at.Place})
+func (svc *Service) PresentPosition(meetingID string, pos agenda.Position) error {
+	return svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 }
 
 // ShareViewport broadcasts the presenter's viewport, given as fractions of the page height. It may be called on every
 // scroll, and does nothing unless the user is presenting.
-func (c *ReaderService) ShareViewport(id string, top, height float64) {
-	v := c.Reader(id)
-	if in := c.device.CurrentLogin(); in != nil && v.CanTurnForAll && top == top && height == height {
-		in.Session.SendViewport(id, v.Position.Item, session.Viewport{Place: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
+func (svc *Service) ShareViewport(meetingID string, top, height float64) {
+	v := svc.View(meetingID)
+	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnForAll && top == top && height == height {
+		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{Place: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
 	}
 }
 
@@ -112,26 +115,26 @@ const ProjectorViewportHeight = 0.35
 
 // IsPresentedPagePortrait reports whether the presented page is taller than it is wide. A page of unknown size counts
 // as portrait.
-func (c *ReaderService) IsPresentedPagePortrait(id string) bool {
-	at := c.Reader(id).Presenting.Position
-	d, ok := c.device.SessionView().Meetings[id].Contents[at.Item].Document(at.Place.Document)
-	i := slices.IndexFunc(d.Versions, func(v meeting.Version) bool { return v.Number == at.Place.Version })
+func (svc *Service) IsPresentedPagePortrait(meetingID string) bool {
+	pos := svc.View(meetingID).Presenting.Position
+	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
+	i := slices.IndexFunc(d.Versions, func(v meeting.Version) bool { return v.Number == pos.Place.Version })
 	if !ok || i < 0 {
-		return !at.IsZero()
+		return !pos.IsZero()
 	}
-	doc, _ := c.Document(id, at.Item, d.Versions[i].Hash)
+	doc, _ := svc.Document(meetingID, pos.Item, d.Versions[i].Hash)
 	if doc == nil {
 		return true
 	}
-	w, h := doc.PageSize(at.Place.Page)
+	w, h := doc.PageSize(pos.Place.Page)
 	return h > w
 }
 
 // ScrollProjector scrolls the projector to top, a fraction of the page height. It is for presenters who do not have
 // the page on their own screen.
-func (c *ReaderService) ScrollProjector(id string, top float64) {
-	p := c.Reader(id).Presenting
-	if in := c.device.CurrentLogin(); in != nil && p.IsMe && !p.Position.IsZero() {
-		in.Session.SendViewport(id, p.Position.Item, session.Viewport{Place: p.Position.Place, Top: min(max(top, 0), 1-ProjectorViewportHeight), Height: ProjectorViewportHeight})
+func (svc *Service) ScrollProjector(meetingID string, top float64) {
+	p := svc.View(meetingID).Presenting
+	if login := svc.device.CurrentLogin(); login != nil && p.IsMe && !p.Position.IsZero() {
+		login.Session.SendViewport(meetingID, p.Position.Item, session.Viewport{Place: p.Position.Place, Top: min(max(top, 0), 1-ProjectorViewportHeight), Height: ProjectorViewportHeight})
 	}
 }

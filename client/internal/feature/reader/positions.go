@@ -42,26 +42,26 @@ type navigation struct {
 	syncedAt  time.Time
 }
 
-// navigationOf returns a meeting's navigation state, creating it if needed. The caller holds c.mu.
-func (c *ReaderService) navigationOf(id string) *navigation {
-	p := c.navigation[id]
+// navigationOf returns a meeting's navigation state, creating it if needed. The caller holds svc.mu.
+func (svc *Service) navigationOf(meetingID string) *navigation {
+	p := svc.navigation[meetingID]
 	if p == nil {
 		p = &navigation{unsynced: map[meeting.LayerID]meeting.PageRef{}}
-		c.navigation[id] = p
+		svc.navigation[meetingID] = p
 	}
 	return p
 }
 
 // schedulePositionSync records a page that the user navigated to and syncs it after a delay, or immediately if the
-// user changed documents. The caller holds c.mu.
-func (c *ReaderService) schedulePositionSync(id string, to agenda.Position) {
+// user changed documents. The caller holds svc.mu.
+func (svc *Service) schedulePositionSync(meetingID string, to agenda.Position) {
 	if to.IsZero() {
 		return
 	}
-	p := c.navigationOf(id)
-	wait := max(syncDwellTime, minSyncInterval-c.device.Now().Sub(p.syncedAt))
-	for sheet := range p.unsynced {
-		if sheet != agenda.LayerAt(to) {
+	p := svc.navigationOf(meetingID)
+	wait := max(syncDwellTime, minSyncInterval-svc.device.Now().Sub(p.syncedAt))
+	for layerID := range p.unsynced {
+		if layerID != agenda.LayerAt(to) {
 			wait = 0
 		}
 	}
@@ -69,23 +69,23 @@ func (c *ReaderService) schedulePositionSync(id string, to agenda.Position) {
 	if p.syncTimer != nil {
 		p.syncTimer.Stop()
 	}
-	p.syncTimer = time.AfterFunc(wait, func() { c.syncPositions(id) })
+	p.syncTimer = time.AfterFunc(wait, func() { svc.syncPositions(meetingID) })
 }
 
 // syncPositions sends the user's reading positions in a meeting to their other devices. Offline, they are queued like
 // any command.
-func (c *ReaderService) syncPositions(id string) {
-	c.syncMu.Lock()
-	defer c.syncMu.Unlock()
-	c.mu.Lock()
-	unsynced := c.takeUnsynced(id)
-	c.mu.Unlock()
-	c.submitPositions(id, unsynced)
+func (svc *Service) syncPositions(meetingID string) {
+	svc.syncMu.Lock()
+	defer svc.syncMu.Unlock()
+	svc.mu.Lock()
+	unsynced := svc.takeUnsynced(meetingID)
+	svc.mu.Unlock()
+	svc.submitPositions(meetingID, unsynced)
 }
 
-// takeUnsynced returns and clears the unsynced positions. The caller holds c.mu.
-func (c *ReaderService) takeUnsynced(id string) map[meeting.LayerID]meeting.PageRef {
-	p := c.navigation[id]
+// takeUnsynced returns and clears the unsynced positions. The caller holds svc.mu.
+func (svc *Service) takeUnsynced(meetingID string) map[meeting.LayerID]meeting.PageRef {
+	p := svc.navigation[meetingID]
 	if p == nil || len(p.unsynced) == 0 {
 		return nil
 	}
@@ -93,50 +93,50 @@ func (c *ReaderService) takeUnsynced(id string) map[meeting.LayerID]meeting.Page
 		p.syncTimer.Stop()
 	}
 	out := p.unsynced
-	p.unsynced, p.syncedAt = map[meeting.LayerID]meeting.PageRef{}, c.device.Now()
+	p.unsynced, p.syncedAt = map[meeting.LayerID]meeting.PageRef{}, svc.device.Now()
 	return out
 }
 
 // submitPositions submits the positions and ignores errors (full outbox, removed document), since only a reading
 // position is lost. The caller holds syncMu, so that positions are sent in order.
-func (c *ReaderService) submitPositions(id string, unsynced map[meeting.LayerID]meeting.PageRef) {
-	for sheet, at := range unsynced {
-		_ = c.device.SubmitInk(id, sheet, true, meeting.SaveReadingPosition{Item: sheet.Item, PageRef: at})
+func (svc *Service) submitPositions(meetingID string, unsynced map[meeting.LayerID]meeting.PageRef) {
+	for layerID, at := range unsynced {
+		_ = svc.device.SubmitInk(meetingID, layerID, true, meeting.SaveReadingPosition{Item: layerID.Item, PageRef: at})
 	}
 }
 
 // syncAllPositions syncs the positions of all meetings when the user leaves the room.
-func (c *ReaderService) syncAllPositions(in *device.Login) {
-	c.syncMu.Lock()
-	defer c.syncMu.Unlock()
-	c.mu.Lock()
-	if c.login != in { // another user has signed in
-		c.mu.Unlock()
+func (svc *Service) syncAllPositions(login *device.Login) {
+	svc.syncMu.Lock()
+	defer svc.syncMu.Unlock()
+	svc.mu.Lock()
+	if svc.login != login { // another user has signed in
+		svc.mu.Unlock()
 		return
 	}
 	all := map[string]map[meeting.LayerID]meeting.PageRef{}
-	for id := range c.navigation {
-		all[id] = c.takeUnsynced(id)
+	for id := range svc.navigation {
+		all[id] = svc.takeUnsynced(id)
 	}
-	c.mu.Unlock()
+	svc.mu.Unlock()
 	for id, unsynced := range all {
-		c.submitPositions(id, unsynced)
+		svc.submitPositions(id, unsynced)
 	}
 }
 
 // LeaveReader syncs the reading position when the user leaves the reader.
-func (c *ReaderService) LeaveReader(id string) { c.syncPositions(id) }
+func (svc *Service) LeaveReader(meetingID string) { svc.syncPositions(meetingID) }
 
-// recordNavigation records a move by the user, and adds jumps to the back history. The caller holds c.mu.
-func (c *ReaderService) recordNavigation(id string, from, to agenda.Position) {
+// recordNavigation records a move by the user, and adds jumps to the back history. The caller holds svc.mu.
+func (svc *Service) recordNavigation(meetingID string, from, to agenda.Position) {
 	if to.IsZero() || from == to {
 		return
 	}
-	c.schedulePositionSync(id, to)
+	svc.schedulePositionSync(meetingID, to)
 	if from.IsZero() || isAdjacent(from, to) {
 		return
 	}
-	p := c.navigationOf(id)
+	p := svc.navigationOf(meetingID)
 	p.back = append(p.back, from)
 	p.back = p.back[max(len(p.back)-maxHistory, 0):]
 	p.forward = nil
@@ -151,107 +151,107 @@ func isAdjacent(a, b agenda.Position) bool {
 
 // LastPage returns the page of the latest version that corresponds to where the user last read, on any device and in
 // any version. If that page was removed, it returns the preceding one. The default is 1.
-func (c *ReaderService) LastPage(id string, item meeting.ItemID, doc meeting.DocumentID) int {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	sheet := meeting.LayerID{Item: item, Document: doc}
-	at, ok := c.navigationOf(id).unsynced[sheet]
+func (svc *Service) LastPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	layerID := meeting.LayerID{Item: item, Document: doc}
+	at, ok := svc.navigationOf(meetingID).unsynced[layerID]
 	if !ok {
-		last, _ := c.device.SessionView().Notes[id].Position(sheet)
+		last, _ := svc.device.SessionView().Notes[meetingID].Position(layerID)
 		at.Version, at.Page = last.Version, last.Page
 	}
 	if at.Page == 0 {
 		return 1
 	}
-	d, _ := c.device.SessionView().Meetings[id].Contents[item].Document(doc)
-	_, near := c.agenda.MapPage(id, sheet, at.Version, at.Page, d.Latest().Number)
+	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
+	_, near := svc.agenda.MapPage(meetingID, layerID, at.Version, at.Page, d.Latest().Number)
 	return max(near, 1)
 }
 
 // OpenNewest switches to the latest version of the open document, at the corresponding page.
-func (c *ReaderService) OpenNewest(id string) (code string) {
-	at := c.mapToLatest(id, c.Reader(id).Position)
-	return c.OpenDocument(id, at.Item, at.Place.Document, at.Place.Version, at.Place.Page)
+func (svc *Service) OpenNewest(meetingID string) error {
+	pos := svc.mapToLatest(meetingID, svc.View(meetingID).Position)
+	return svc.OpenDocument(meetingID, pos.Item, pos.Place.Document, pos.Place.Version, pos.Place.Page)
 }
 
 // mapToLatest returns the corresponding position in the latest version.
-func (c *ReaderService) mapToLatest(id string, at agenda.Position) agenda.Position {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	d, _ := c.device.SessionView().Meetings[id].Contents[at.Item].Document(at.Place.Document)
-	_, near := c.agenda.MapPage(id, agenda.LayerAt(at), at.Place.Version, at.Place.Page, d.Latest().Number)
-	at.Place.Version, at.Place.Page = 0, min(max(near, 1), d.Latest().Pages)
-	return at
+func (svc *Service) mapToLatest(meetingID string, pos agenda.Position) agenda.Position {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
+	_, near := svc.agenda.MapPage(meetingID, agenda.LayerAt(pos), pos.Place.Version, pos.Place.Page, d.Latest().Number)
+	pos.Place.Version, pos.Place.Page = 0, min(max(near, 1), d.Latest().Pages)
+	return pos
 }
 
 // GoBack returns to the position before the last jump. Turning to an adjacent page is not a jump. If the user is
 // presenting and stays within the item, the page is shown to everyone.
-func (c *ReaderService) GoBack(id string) (code string) {
-	return c.navigateHistory(id, func(p *navigation) (from, to *[]agenda.Position) { return &p.back, &p.forward })
+func (svc *Service) GoBack(meetingID string) error {
+	return svc.navigateHistory(meetingID, func(p *navigation) (from, to *[]agenda.Position) { return &p.back, &p.forward })
 }
 
 // GoForward is the reverse of GoBack.
-func (c *ReaderService) GoForward(id string) (code string) {
-	return c.navigateHistory(id, func(p *navigation) (from, to *[]agenda.Position) { return &p.forward, &p.back })
+func (svc *Service) GoForward(meetingID string) error {
+	return svc.navigateHistory(meetingID, func(p *navigation) (from, to *[]agenda.Position) { return &p.forward, &p.back })
 }
 
-func (c *ReaderService) navigateHistory(id string, which func(*navigation) (from, to *[]agenda.Position)) string {
-	v := c.Reader(id)
-	c.mu.Lock()
-	from, to := which(c.navigationOf(id))
-	var at agenda.Position
-	for at.IsZero() && len(*from) > 0 { // skip positions that no longer exist
+func (svc *Service) navigateHistory(meetingID string, which func(*navigation) (from, to *[]agenda.Position)) error {
+	v := svc.View(meetingID)
+	svc.mu.Lock()
+	from, to := which(svc.navigationOf(meetingID))
+	var pos agenda.Position
+	for pos.IsZero() && len(*from) > 0 { // skip positions that no longer exist
 		last := len(*from) - 1
-		at = agenda.ResolvePosition(c.device.SessionView().Meetings[id], (*from)[last])
+		pos = agenda.ResolvePosition(svc.device.SessionView().Meetings[meetingID], (*from)[last])
 		*from = (*from)[:last]
 	}
-	if !at.IsZero() && !v.Position.IsZero() {
+	if !pos.IsZero() && !v.Position.IsZero() {
 		*to = append(*to, v.Position)
 	}
-	c.schedulePositionSync(id, at)
-	c.mu.Unlock()
+	svc.schedulePositionSync(meetingID, pos)
+	svc.mu.Unlock()
 	switch {
-	case at.IsZero():
-		return ""
-	case v.CanTurnForAll && at.Item == v.Position.Item:
-		return c.device.Submit(id, at.Item, meeting.ShowPage{Item: at.Item, PageRef: at.Place})
+	case pos.IsZero():
+		return nil
+	case v.CanTurnForAll && pos.Item == v.Position.Item:
+		return svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	}
-	c.navigateWithoutHistory(id, func(f FollowState) FollowState { return f.Open(at) })
-	return ""
+	svc.navigateWithoutHistory(meetingID, func(f FollowState) FollowState { return f.Open(pos) })
+	return nil
 }
 
-// ToggleBookmark adds or removes a bookmark on the current page, on all the user's devices. It returns too_many if the
-// limit is reached.
-func (c *ReaderService) ToggleBookmark(id string) (code string) {
-	at := c.Reader(id).Position
-	if at.IsZero() {
-		return string(meeting.NotFound)
+// ToggleBookmark adds or removes a bookmark on the current page, on all the user's devices. It fails with too_many if
+// the limit is reached.
+func (svc *Service) ToggleBookmark(meetingID string) (err error) {
+	pos := svc.View(meetingID).Position
+	if pos.IsZero() {
+		return device.NewError(meeting.NotFound)
 	}
-	c.mu.Lock()
-	there := c.bookmarksByPage(id, agenda.LayerAt(at), at.Place.Version)[at.Place.Page]
-	c.mu.Unlock()
+	svc.mu.Lock()
+	there := svc.bookmarksByPage(meetingID, agenda.LayerAt(pos), pos.Place.Version)[pos.Place.Page]
+	svc.mu.Unlock()
 	if len(there) == 0 {
-		return c.SetBookmark(id, at, true)
+		return svc.SetBookmark(meetingID, pos, true)
 	}
 	for _, mark := range there { // remove each from the version it was set on
-		at.Place.Version, at.Place.Page = mark.Version, mark.Page
-		code = cmp.Or(code, c.SetBookmark(id, at, false))
+		pos.Place.Version, pos.Place.Page = mark.Version, mark.Page
+		err = cmp.Or(err, svc.SetBookmark(meetingID, pos, false))
 	}
-	return code
+	return err
 }
 
 // SetBookmark adds or removes a bookmark.
-func (c *ReaderService) SetBookmark(id string, at agenda.Position, on bool) (code string) {
-	return c.device.SubmitInk(id, agenda.LayerAt(at), true, meeting.BookmarkPage{Item: at.Item, PageRef: at.Place, On: on})
+func (svc *Service) SetBookmark(meetingID string, pos agenda.Position, on bool) error {
+	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: on})
 }
 
 // bookmarksByPage groups a document's bookmarks by their page in the given version, including those mapped from
-// earlier versions. Key 0 holds those without a certain match. The caller holds c.mu.
-func (c *ReaderService) bookmarksByPage(id string, sheet meeting.LayerID, version int) map[int][]notes.Position {
+// earlier versions. Key 0 holds those without a certain match. The caller holds svc.mu.
+func (svc *Service) bookmarksByPage(meetingID string, layerID meeting.LayerID, version int) map[int][]notes.Position {
 	out := map[int][]notes.Position{}
-	for _, mark := range c.device.SessionView().Notes[id].Bookmarks(sheet) {
+	for _, mark := range svc.device.SessionView().Notes[meetingID].Bookmarks(layerID) {
 		if mark.Version <= version {
-			page, _ := c.agenda.MapPage(id, sheet, mark.Version, mark.Page, version)
+			page, _ := svc.agenda.MapPage(meetingID, layerID, mark.Version, mark.Page, version)
 			out[page] = append(out[page], mark)
 		}
 	}
@@ -260,18 +260,18 @@ func (c *ReaderService) bookmarksByPage(id string, sheet meeting.LayerID, versio
 
 // Bookmarks lists the accessible bookmarks in agenda order. They refer to the latest version, or to their own version
 // if the page has no certain match.
-func (c *ReaderService) Bookmarks(id string) []Bookmark {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	m := c.device.SessionView().Meetings[id]
+func (svc *Service) Bookmarks(meetingID string) []Bookmark {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	m := svc.device.SessionView().Meetings[meetingID]
 	var out []Bookmark
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			marks := c.bookmarksByPage(id, meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number)
+			marks := svc.bookmarksByPage(meetingID, meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number)
 			add := func(place meeting.PageRef, old bool) {
 				place.Document = d.ID
-				if at := (agenda.Position{Item: item, Place: place}); agenda.ResolvePosition(m, at) == at {
-					out = append(out, Bookmark{Position: at, Number: m.Number(item), Title: d.Title, OnOldVersion: old})
+				if pos := (agenda.Position{Item: item, Place: place}); agenda.ResolvePosition(m, pos) == pos {
+					out = append(out, Bookmark{Position: pos, Number: m.Number(item), Title: d.Title, OnOldVersion: old})
 				}
 			}
 			for _, page := range slices.Sorted(maps.Keys(marks)) {
@@ -288,15 +288,15 @@ func (c *ReaderService) Bookmarks(id string) []Bookmark {
 }
 
 // withNavigation adds the history and bookmark state to a reader view.
-func (c *ReaderService) withNavigation(id string, v ReaderView) ReaderView {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	p := c.navigationOf(id)
+func (svc *Service) withNavigation(meetingID string, v View) View {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	p := svc.navigationOf(meetingID)
 	v.CanGoBack, v.CanGoForward = len(p.back) > 0, len(p.forward) > 0
 	if v.Position.IsZero() {
 		return v
 	}
-	marks := c.bookmarksByPage(id, agenda.LayerAt(v.Position), v.Position.Place.Version)
+	marks := svc.bookmarksByPage(meetingID, agenda.LayerAt(v.Position), v.Position.Place.Version)
 	v.Bookmarked = len(marks[v.Position.Place.Page]) > 0
 	for _, page := range slices.Sorted(maps.Keys(marks)) {
 		if page > 0 {
@@ -320,34 +320,34 @@ type legacyBookmark struct {
 
 // migrateLegacyPositions moves positions and bookmarks from the legacy local record to the user's stream once the
 // meeting is fully loaded, then deletes the record. Corrupt or obsolete entries are ignored.
-func (c *ReaderService) migrateLegacyPositions(in *device.Login, v session.View) {
+func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) {
 	if v.ConnState != session.Live {
 		return
 	}
 	for id, m := range v.Meetings {
-		if !isFullyLoaded(m, v.Me.ID) || !c.beginMigration(in, id) {
+		if !isFullyLoaded(m, v.Me.ID) || !svc.beginMigration(login, id) {
 			continue
 		}
-		data, ok := in.Area.Load(recordLegacyPositions + id)
+		data, ok := login.Area.Load(recordLegacyPositions + id)
 		var old legacyPositions
 		if !ok {
 			continue
 		}
 		if json.Unmarshal(data, &old) == nil {
-			submitLegacyPositions(in, id, m, v.Notes[id], old)
+			submitLegacyPositions(login, id, m, v.Notes[id], old)
 		}
-		_ = in.Area.Delete(recordLegacyPositions + id) // on failure the migration repeats, which is harmless
+		_ = login.Area.Delete(recordLegacyPositions + id) // on failure the migration repeats, which is harmless
 	}
 }
 
 // beginMigration returns true only on the first call for each meeting.
-func (c *ReaderService) beginMigration(in *device.Login, id string) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.login != in || c.migrated[id] {
+func (svc *Service) beginMigration(login *device.Login, meetingID string) bool {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	if svc.login != login || svc.migrated[meetingID] {
 		return false
 	}
-	c.migrated[id] = true
+	svc.migrated[meetingID] = true
 	return true
 }
 
@@ -359,17 +359,17 @@ func isFullyLoaded(m meeting.State, who meeting.PersonID) bool {
 	})
 }
 
-func submitLegacyPositions(in *device.Login, id string, m meeting.State, known notes.State, old legacyPositions) {
+func submitLegacyPositions(login *device.Login, meetingID string, m meeting.State, known notes.State, old legacyPositions) {
 	for _, k := range old.Marks[:min(len(old.Marks), notes.MaxMarks)] {
-		if at := agenda.ResolvePosition(m, agenda.Position{Item: k.Item, Place: meeting.PageRef{Document: k.Document, Page: k.Page}}); at.Place.Page == k.Page && !at.IsZero() {
-			_ = in.Session.SubmitInk(id, agenda.LayerAt(at), true, meeting.BookmarkPage{Item: at.Item, PageRef: at.Place, On: true})
+		if pos := agenda.ResolvePosition(m, agenda.Position{Item: k.Item, Place: meeting.PageRef{Document: k.Document, Page: k.Page}}); pos.Place.Page == k.Page && !pos.IsZero() {
+			_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: true})
 		}
 	}
 	for item, content := range maps.All(m.Contents) {
 		for _, d := range content.Documents {
-			at := agenda.ResolvePosition(m, agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Page: old.Pages[string(item)+"/"+string(d.ID)]}})
-			if _, ok := known.Position(agenda.LayerAt(at)); !ok && !at.IsZero() {
-				_ = in.Session.SubmitInk(id, agenda.LayerAt(at), true, meeting.SaveReadingPosition{Item: at.Item, PageRef: at.Place})
+			pos := agenda.ResolvePosition(m, agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Page: old.Pages[string(item)+"/"+string(d.ID)]}})
+			if _, ok := known.Position(agenda.LayerAt(pos)); !ok && !pos.IsZero() {
+				_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.SaveReadingPosition{Item: pos.Item, PageRef: pos.Place})
 			}
 		}
 	}

@@ -37,30 +37,30 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 			time.Sleep(syncDwellTime - time.Millisecond)
 			synctest.Wait()
 			if waits() != 1 {
-				t.Fatal("kept while turning")
+				t.Fatal("saved while pages were being turned")
 			}
 		}
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
 		if waits() != 0 {
-			t.Fatal("not kept at rest")
+			t.Fatal("not saved after the reader paused")
 		}
 		turn(at("a", 40))
 		time.Sleep(minSyncInterval - time.Millisecond)
 		synctest.Wait()
 		if waits() != 1 {
-			t.Error("kept again too soon")
+			t.Error("saved again too soon")
 		}
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
 		if waits() != 0 {
-			t.Error("not kept at last")
+			t.Error("not saved in the end")
 		}
 		turn(at("a", 41))
 		turn(at("b", 1))
 		synctest.Wait()
 		if waits() != 0 {
-			t.Error("a document that was left is not kept at once")
+			t.Error("the position was not saved on leaving the document")
 		}
 	})
 }
@@ -69,14 +69,14 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 type lockCheckingDevice struct {
 	*devicetest.Device
 	t *testing.T
-	c *ReaderService
+	c *Service
 	n int
 }
 
-func (w *lockCheckingDevice) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) string {
+func (w *lockCheckingDevice) SubmitInk(id string, sheet meeting.LayerID, private bool, cmd meeting.Command) error {
 	if w.n++; w.c.syncMu.TryLock() {
 		w.c.syncMu.Unlock()
-		w.t.Error("a later place could overtake this one")
+		w.t.Error("a later position could be sent before this one")
 	}
 	return w.Device.SubmitInk(id, sheet, private, cmd)
 }
@@ -88,13 +88,13 @@ func TestPositionsAreSentInOrder(t *testing.T) {
 	d.c = New(d, agenda.New(d))
 	d.Enter()
 	for page := 2; page < 5; page++ {
-		if code := d.c.OpenDocument("m", "1", "doc", 0, page); code != "" {
-			t.Fatalf("page %d: %q", page, code)
+		if err := d.c.OpenDocument("m", "1", "doc", 0, page); err != nil {
+			t.Fatalf("page %d: %q", page, err)
 		}
 		d.c.LeaveReader("m")
 	}
 	d.c.syncAllPositions(d.CurrentLogin())
 	if d.n != 3 {
-		t.Errorf("%d places were sent, want 3", d.n)
+		t.Errorf("%d positions were sent, want 3", d.n)
 	}
 }

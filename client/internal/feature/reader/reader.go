@@ -8,34 +8,34 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func readerView(v session.View, id string, f FollowState, device time.Time) ReaderView {
-	c := newMeetingContext(v, id, device)
-	out := ReaderView{Status: c.Status(), Position: f.Position(), Following: f.Following(), OffPresentedPage: f.IsOffPresentedPage(), Presenting: c.Presenting()}
+func readerView(v session.View, meetingID string, f FollowState, deviceTime time.Time) View {
+	c := newMeetingContext(v, meetingID, deviceTime)
+	out := View{Status: c.Status(), Position: f.Position(), Following: f.Following(), OffPresentedPage: f.IsOffPresentedPage(), Presenting: c.Presenting()}
 	out.Phase = c.State.Phase
 	c.fillPresenterActions(&out)
-	c.fillHoldState(id, &out)
-	out.Followers, out.KnowsFollowers = v.Followers[protocol.ItemStream(id, string(c.State.Current))], c.knowsFollowers()
+	c.fillHoldState(meetingID, &out)
+	out.Followers, out.KnowsFollowers = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))], c.knowsFollowers()
 	if f.Position().IsZero() {
 		return out
 	}
-	at := f.Position()
-	out.ItemRow = c.Item(at.Item)
-	d, _ := c.State.Contents[at.Item].Document(at.Place.Document)
-	shown, _ := d.Version(at.Place.Version)
-	out.Document = c.Document(at.Item, d)
-	out.Hash, out.Page, out.Pages = shown.Hash, at.Place.Page, shown.Pages
+	pos := f.Position()
+	out.ItemRow = c.Item(pos.Item)
+	d, _ := c.State.Contents[pos.Item].Document(pos.Place.Document)
+	shown, _ := d.Version(pos.Place.Version)
+	out.Document = c.Document(pos.Item, d)
+	out.Hash, out.Page, out.Pages = shown.Hash, pos.Place.Page, shown.Pages
 	out.HasNewerVersion = d.Latest().Number > shown.Number
 	out.CanPrevious, out.CanNext = out.Page > 1, out.Page < out.Pages
-	out.SameDocument = at.Item == f.Presented().Item && at.Place.Document == f.Presented().Place.Document && at.Place.Version == f.Presented().Place.Version
+	out.SameDocument = pos.Item == f.Presented().Item && pos.Place.Document == f.Presented().Place.Document && pos.Place.Version == f.Presented().Place.Version
 	out.CanTurnForAll = out.Presenting.IsMe && out.Following
-	out.CanPresentThis = at.Item == c.State.Current && c.WouldChange(meeting.ShowPage{Item: at.Item, PageRef: at.Place})
-	if part, ok := v.Viewports[protocol.ItemStream(id, string(at.Item))]; ok && out.Following && part.Place == at.Place {
+	out.CanPresentThis = pos.Item == c.State.Current && c.WouldChange(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.Following && part.Place == pos.Place {
 		out.Viewport = &part
 	}
 	return out
 }
 
-func (c meetingContext) fillPresenterActions(out *ReaderView) {
+func (c meetingContext) fillPresenterActions(out *View) {
 	cur := c.State.Current
 	if cur == "" {
 		return

@@ -20,9 +20,9 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	}
 	m.Do("ngan", meeting.RequestPresenter{Item: "1"})
 	if r := readerView(m.View("tuong"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 1 {
-		t.Error("the chair who reads is not told of a wish")
+		t.Error("the chair's reader does not show the request")
 	}
 	if r := readerView(m.View("ngan"), "m", FollowState{}, agendatest.Noon); r.PresenterRequests != 0 || !r.CanWithdrawRequest {
-		t.Error("who asked is told of it as if he could answer")
+		t.Error("the requester is shown the request as if they could answer it")
 	}
 }

@@ -91,48 +91,48 @@ type documentSearch struct {
 	scans  []UnsearchableDocument
 }
 
-// Search starts a search in a meeting's documents, replacing the previous one. It uses the server if reachable, and
-// the cache otherwise. Results appear in SearchResults. A phrase without letters or digits ends the search, and
-// returns "invalid" unless it is empty.
-func (c *ReaderService) Search(id string, in SearchScope, phrase string) (code string) {
+// Search starts a search in a meeting's documents, replacing the previous one. It uses the server if reachable, and the
+// cache otherwise. Results appear in SearchResults. A phrase without letters or digits ends the search, and fails with
+// the code "invalid" unless it is empty.
+func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) error {
 	phrase = strings.TrimSpace(phrase)
 	q, ok := text.ParseQuery(phrase)
-	c.mu.Lock()
-	defer c.device.MarkChanged()
-	defer c.mu.Unlock()
-	if old := c.searches[id]; old != nil {
+	svc.mu.Lock()
+	defer svc.device.MarkChanged()
+	defer svc.mu.Unlock()
+	if old := svc.searches[meetingID]; old != nil {
 		old.cancel()
-		delete(c.searches, id)
+		delete(svc.searches, meetingID)
 	}
-	login := c.device.CurrentLogin()
+	login := svc.device.CurrentLogin()
 	if !ok || login == nil {
 		if phrase == "" {
-			return ""
+			return nil
 		}
-		return protocol.CodeInvalid
+		return device.NewError(protocol.CodeInvalid)
 	}
-	l := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: in, Busy: true, Exact: q.Exact()}}
+	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, Busy: true, Exact: q.Exact()}}
 	ctx, cancel := context.WithCancel(login.Context)
-	l.cancel = cancel
-	c.searches[id] = l
+	search.cancel = cancel
+	svc.searches[meetingID] = search
 	s := login.Session
-	c.device.Go(func() {
+	svc.device.Go(func() {
 		defer cancel()
-		c.runSearch(ctx, s, id, l)
+		svc.runSearch(ctx, s, meetingID, search)
 	})
-	return ""
+	return nil
 }
 
 // SearchResults returns the results so far, limited to what the user may currently see.
-func (c *ReaderService) SearchResults(id string) SearchView {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	l := c.searches[id]
-	if l == nil {
+func (svc *Service) SearchResults(meetingID string) SearchView {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	search := svc.searches[meetingID]
+	if search == nil {
 		return SearchView{}
 	}
-	v, m := l.view, c.device.SessionView().Meetings[id]
-	for _, h := range l.hits {
+	v, m := search.view, svc.device.SessionView().Meetings[meetingID]
+	for _, h := range search.hits {
 		d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document)
 		if !ok || agenda.ResolvePosition(m, h.Position) != h.Position {
 			continue
@@ -144,7 +144,7 @@ func (c *ReaderService) SearchResults(id string) SearchView {
 		g.Hits = append(g.Hits, h)
 		v.Total++
 	}
-	for _, s := range l.scans {
+	for _, s := range search.scans {
 		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
 			s.Title = d.Title
 			v.Unsearchable = append(v.Unsearchable, s)
@@ -154,53 +154,53 @@ func (c *ReaderService) SearchResults(id string) SearchView {
 }
 
 // runSearch searches on the server and falls back to the cache.
-func (c *ReaderService) runSearch(ctx context.Context, s *session.Session, id string, l *documentSearch) {
-	err := c.searchServer(ctx, s, id, l)
+func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) {
+	err := svc.searchServer(ctx, s, meetingID, search)
 	kept := session.CodeOf(err) == session.CodeNetwork || session.CodeOf(err) == session.CodeNotCached
 	if kept && ctx.Err() == nil {
-		c.searchCache(ctx, s, id, l)
+		svc.searchCache(ctx, s, meetingID, search)
 		err = nil
 	}
-	c.updateSearch(ctx, id, l, func() {
-		l.view.Busy = false
+	svc.updateSearch(ctx, meetingID, search, func() {
+		search.view.Busy = false
 		if err != nil {
-			l.view.Code = device.ErrorCode(err)
+			search.view.Code = device.ErrorCode(err)
 		}
 	})
 }
 
 // updateSearch applies change unless the search was cancelled or replaced.
-func (c *ReaderService) updateSearch(ctx context.Context, id string, l *documentSearch, change func()) {
-	c.mu.Lock()
-	if c.searches[id] == l && ctx.Err() == nil {
+func (svc *Service) updateSearch(ctx context.Context, meetingID string, search *documentSearch, change func()) {
+	svc.mu.Lock()
+	if svc.searches[meetingID] == search && ctx.Err() == nil {
 		change()
 	}
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
-func (c *ReaderService) searchServer(ctx context.Context, s *session.Session, id string, l *documentSearch) error {
-	if link := c.device.SessionView().ConnState; link == session.Offline || link == session.Ended {
+func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) error {
+	if connState := svc.device.SessionView().ConnState; connState == session.Offline || connState == session.Ended {
 		return &session.Error{Code: session.CodeNetwork}
 	}
 	for from, total := 0, 0; ; {
-		found, err := s.Server().Search(ctx, id, string(l.view.Scope.Item), l.view.Scope.Hash, l.view.Phrase, from)
+		found, err := s.Server().Search(ctx, meetingID, string(search.view.Scope.Item), search.view.Scope.Hash, search.view.Phrase, from)
 		if err != nil {
 			return err
 		}
 		total += len(found.Hits)
-		c.updateSearch(ctx, id, l, func() {
+		svc.updateSearch(ctx, meetingID, search, func() {
 			for _, h := range found.Hits {
-				l.add(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
+				search.add(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
 					Hash: h.Hash, Before: h.Before, Match: h.Match, After: h.After, Boxes: h.Boxes})
 			}
 			for _, u := range found.Unsearched {
-				l.view.UnindexedPages += u.Unread
+				search.view.UnindexedPages += u.Unread
 				if u.Scanned > 0 {
-					l.scans = append(l.scans, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
+					search.scans = append(search.scans, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), Whole: u.Scan(), Scanned: u.Scanned})
 				}
 			}
-			l.view.More = l.view.More || found.Next > 0 && total >= MaxSearchHits
+			search.view.More = search.view.More || found.Next > 0 && total >= MaxSearchHits
 		})
 		if found.Next <= from || total >= MaxSearchHits {
 			return nil
@@ -219,23 +219,23 @@ func (l *documentSearch) add(h SearchHit) {
 }
 
 // searchCache searches the cached texts and publishes results after each document.
-func (c *ReaderService) searchCache(ctx context.Context, s *session.Session, id string, l *documentSearch) {
-	m := c.device.SessionView().Meetings[id]
-	c.mu.Lock()
-	l.view.Offline, l.hits, l.scans, l.view.More, l.view.UnindexedPages = true, nil, nil, false, 0
-	c.mu.Unlock()
+func (svc *Service) searchCache(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) {
+	m := svc.device.SessionView().Meetings[meetingID]
+	svc.mu.Lock()
+	search.view.Offline, search.hits, search.scans, search.view.More, search.view.UnindexedPages = true, nil, nil, false, 0
+	svc.mu.Unlock()
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
 			for _, v := range d.Versions {
-				in := l.view.Scope
-				newest := v.Number == d.Latest().Number && (in.Item == "" || in.Item == item)
-				if wanted := v.Hash == in.Hash || in.Hash == "" && newest; !wanted || seen[v.Hash] {
+				scope := search.view.Scope
+				newest := v.Number == d.Latest().Number && (scope.Item == "" || scope.Item == item)
+				if wanted := v.Hash == scope.Hash || scope.Hash == "" && newest; !wanted || seen[v.Hash] {
 					continue
 				}
 				seen[v.Hash] = true
-				at := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
-				if !c.searchCachedDocument(ctx, s, id, l, at, v) {
+				pos := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
+				if !svc.searchCachedDocument(ctx, s, meetingID, search, pos, v) {
 					return
 				}
 			}
@@ -244,8 +244,8 @@ func (c *ReaderService) searchCache(ctx context.Context, s *session.Session, id 
 }
 
 // searchCachedDocument searches one cached document version. It returns false if the search should stop.
-func (c *ReaderService) searchCachedDocument(ctx context.Context, s *session.Session, id string, l *documentSearch, at agenda.Position, v meeting.Version) bool {
-	ref := session.DocumentRef{Meeting: id, Item: at.Item, Hash: v.Hash}
+func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session, meetingID string, search *documentSearch, pos agenda.Position, v meeting.Version) bool {
+	ref := session.DocumentRef{Meeting: meetingID, Item: pos.Item, Hash: v.Hash}
 	var hits []SearchHit
 	missing, scanned := 0, 0
 	for page := 1; page <= v.Pages && len(hits) <= MaxSearchHits; page++ {
@@ -257,25 +257,25 @@ func (c *ReaderService) searchCachedDocument(ctx context.Context, s *session.Ses
 			missing++
 			continue
 		}
-		places, blank := searchPageText(data, l.query)
+		places, blank := searchPageText(data, search.query)
 		if blank {
 			scanned++
 		}
-		at.Place.Page = page
+		pos.Place.Page = page
 		for _, p := range places {
-			hits = append(hits, SearchHit{Position: at, Hash: v.Hash, Before: p.Before, Match: p.Match, After: p.After, Boxes: p.Boxes})
+			hits = append(hits, SearchHit{Position: pos, Hash: v.Hash, Before: p.Before, Match: p.Match, After: p.After, Boxes: p.Boxes})
 		}
 	}
 	full := false
-	c.updateSearch(ctx, id, l, func() {
+	svc.updateSearch(ctx, meetingID, search, func() {
 		for _, h := range hits {
-			l.add(h)
+			search.add(h)
 		}
-		l.view.UncachedPages += missing
+		search.view.UncachedPages += missing
 		if scanned > 0 {
-			l.scans = append(l.scans, UnsearchableDocument{Item: at.Item, Document: at.Place.Document, Whole: scanned == v.Pages, Scanned: scanned})
+			search.scans = append(search.scans, UnsearchableDocument{Item: pos.Item, Document: pos.Place.Document, Whole: scanned == v.Pages, Scanned: scanned})
 		}
-		full = l.view.More
+		full = search.view.More
 	})
 	return !full
 }
@@ -285,8 +285,8 @@ func (c *ReaderService) searchCachedDocument(ctx context.Context, s *session.Ses
 func isGarbageRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
 
 // searchPageText searches a page's cached JSON text. A substring check skips most pages without decoding them.
-func searchPageText(kept []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
-	raw := string(kept)
+func searchPageText(data []byte, q text.Query) (places []protocol.PageMatch, blank bool) {
+	raw := string(data)
 	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {
 		form := text.Fold(raw)
 		if q.Exact() {
@@ -299,7 +299,7 @@ func searchPageText(kept []byte, q text.Query) (places []protocol.PageMatch, bla
 		}
 	}
 	var page protocol.PageText
-	if json.Unmarshal(kept, &page) != nil {
+	if json.Unmarshal(data, &page) != nil {
 		return nil, false
 	}
 	return page.Find(q, protocol.MaxHits), !page.HasLegibleText()

@@ -10,10 +10,10 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ReaderService tracks which page the user reads in each meeting and whether they follow the presenter.
-type ReaderService struct {
+// Service tracks which page the user reads in each meeting and whether they follow the presenter.
+type Service struct {
 	device device.Host
-	agenda *agenda.AgendaService
+	agenda *agenda.Service
 
 	syncMu        sync.Mutex // held while positions are submitted; acquire before mu
 	mu            sync.Mutex
@@ -30,92 +30,92 @@ type ReaderService struct {
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host, a *agenda.AgendaService) *ReaderService {
-	c := &ReaderService{device: d, agenda: a}
-	c.onEnter(nil)
-	d.AddHooks(device.Hooks{OnEnter: c.onEnter, OnChange: c.onChange, Reconcile: c.migrateLegacyPositions, OnLeave: c.syncAllPositions})
-	return c
+func New(d device.Host, a *agenda.Service) *Service {
+	svc := &Service{device: d, agenda: a}
+	svc.onEnter(nil)
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLeave: svc.syncAllPositions})
+	return svc
 }
 
-func (c *ReaderService) onEnter(in *device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.login = in
-	c.follows, c.layers, c.docs = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoad{}
-	c.meetingSearch = nil
-	c.searches, c.navigation, c.migrated = map[string]*documentSearch{}, map[string]*navigation{}, map[string]bool{}
+func (svc *Service) onEnter(login *device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.login = login
+	svc.follows, svc.layers, svc.docs = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoad{}
+	svc.meetingSearch = nil
+	svc.searches, svc.navigation, svc.migrated = map[string]*documentSearch{}, map[string]*navigation{}, map[string]bool{}
 }
 
 // onChange follows the presenters, updates the layer subscriptions and reports the follow status to the session.
-func (c *ReaderService) onChange(in *device.Login) {
+func (svc *Service) onChange(login *device.Login) {
 	type place struct {
 		id        string
 		item      meeting.ItemID
 		following bool
 	}
-	var told []place
+	var reports []place
 	layers := map[string]meeting.LayerID{}
-	c.mu.Lock()
-	if c.login != in {
-		c.mu.Unlock()
+	svc.mu.Lock()
+	if svc.login != login {
+		svc.mu.Unlock()
 		return
 	}
-	v := c.device.SessionView()
+	v := svc.device.SessionView()
 	for id, m := range v.Meetings {
-		f := c.updateFollowState(id)
-		if at := agenda.LayerAt(f.Position()); c.layers[id] != at {
-			c.layers[id], layers[id] = at, at
+		f := svc.updateFollowState(id)
+		if at := agenda.LayerAt(f.Position()); svc.layers[id] != at {
+			svc.layers[id], layers[id] = at, at
 		}
-		if in.IsDisplayed(id) && m.Current != "" && m.MaySee(v.Me.ID, m.Current) {
-			told = append(told, place{id, m.Current, f.Following()})
+		if login.IsDisplayed(id) && m.Current != "" && m.MaySee(v.Me.ID, m.Current) {
+			reports = append(reports, place{id, m.Current, f.Following()})
 		}
 	}
-	c.mu.Unlock()
-	for id, sheet := range layers {
-		in.Session.SubscribeLayer(id, sheet)
+	svc.mu.Unlock()
+	for id, layerID := range layers {
+		login.Session.SubscribeLayer(id, layerID)
 	}
-	for _, p := range told {
-		in.Session.SetFollowing(p.id, p.item, p.following)
+	for _, p := range reports {
+		login.Session.SetFollowing(p.id, p.item, p.following)
 	}
 }
 
-// updateFollowState refreshes and returns the user's follow state in a meeting. The caller holds c.mu.
-func (c *ReaderService) updateFollowState(id string) FollowState {
-	v := c.device.SessionView()
-	m, ok := v.Meetings[id]
+// updateFollowState refreshes and returns the user's follow state in a meeting. The caller holds svc.mu.
+func (svc *Service) updateFollowState(meetingID string) FollowState {
+	v := svc.device.SessionView()
+	m, ok := v.Meetings[meetingID]
 	if !ok {
-		return c.follows[id]
+		return svc.follows[meetingID]
 	}
-	f := c.follows[id].Update(m)
-	f = f.ClampTo(maxAllowedPage(v, id, f.Position()))
-	c.follows[id] = f
+	f := svc.follows[meetingID].Update(m)
+	f = f.ClampTo(maxAllowedPage(v, meetingID, f.Position()))
+	svc.follows[meetingID] = f
 	return f
 }
 
 // CurrentPosition returns the page that the user is reading in a meeting.
-func (c *ReaderService) CurrentPosition(id string) agenda.Position {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.updateFollowState(id).Position()
+func (svc *Service) CurrentPosition(meetingID string) agenda.Position {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return svc.updateFollowState(meetingID).Position()
 }
 
 // navigate changes the reading position and records it in the history. The presented page is not recorded, because it
 // has its own back button.
-func (c *ReaderService) navigate(id string, step func(FollowState) FollowState) {
-	c.mu.Lock()
-	f := c.follows[id]
+func (svc *Service) navigate(meetingID string, step func(FollowState) FollowState) {
+	svc.mu.Lock()
+	f := svc.follows[meetingID]
 	from := f.Position()
 	if f.Following() {
 		from = agenda.Position{}
 	}
-	c.recordNavigation(id, from, step(f).Position())
-	c.mu.Unlock()
-	c.navigateWithoutHistory(id, step)
+	svc.recordNavigation(meetingID, from, step(f).Position())
+	svc.mu.Unlock()
+	svc.navigateWithoutHistory(meetingID, step)
 }
 
-func (c *ReaderService) navigateWithoutHistory(id string, step func(FollowState) FollowState) {
-	c.mu.Lock()
-	c.follows[id] = step(c.follows[id])
-	c.mu.Unlock()
-	c.device.RefreshFeatures()
+func (svc *Service) navigateWithoutHistory(meetingID string, step func(FollowState) FollowState) {
+	svc.mu.Lock()
+	svc.follows[meetingID] = step(svc.follows[meetingID])
+	svc.mu.Unlock()
+	svc.device.RefreshFeatures()
 }

@@ -16,8 +16,8 @@ type VersionRow struct {
 
 // Versions returns a document's title and versions, oldest first, or nothing if the user may not read it. Access to a
 // document covers all its versions.
-func (c *ReaderService) Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, out []VersionRow) {
-	d, ok := c.device.SessionView().Meetings[id].Contents[item].Document(doc)
+func (svc *Service) Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, out []VersionRow) {
+	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
 	if !ok {
 		return "", nil
 	}
@@ -31,7 +31,7 @@ func (c *ReaderService) Versions(id string, item meeting.ItemID, doc meeting.Doc
 
 // PageMapping returns, for each page of version old, the page of version now that shares most of its words, or 0.
 // known is false while the map is being fetched.
-func (c *ReaderService) PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
-	m, known := c.agenda.AnchorMap(id, meeting.LayerID{Item: item, Document: doc}, old, now)
+func (svc *Service) PageMapping(meetingID string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool) {
+	m, known := svc.agenda.AnchorMap(meetingID, meeting.LayerID{Item: item, Document: doc}, old, now)
 	return m.Pages, known
 }

@@ -49,15 +49,15 @@ type Announcement struct {
 // announcementLifetime is how long an announcement is shown unless it is dismissed.
 const announcementLifetime = 3 * time.Hour
 
-// RequestService provides the views and commands for assistance requests and announcements.
-type RequestService struct{ device device.Host }
+// Service provides the views and commands for assistance requests and announcements.
+type Service struct{ device device.Host }
 
 // New creates the service.
-func New(d device.Host) *RequestService { return &RequestService{d} }
+func New(d device.Host) *Service { return &Service{d} }
 
 // AssistanceRequests returns the view of a meeting's requests.
-func (c *RequestService) AssistanceRequests(id string) View {
-	return viewOf(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()))
+func (svc *Service) AssistanceRequests(meetingID string) View {
+	return viewOf(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 }
 
 func viewOf(c agenda.MeetingContext) View {
@@ -67,17 +67,17 @@ func viewOf(c agenda.MeetingContext) View {
 	if s.MaySee(c.Me, s.Current) {
 		out.Item = s.Current
 	}
-	for n, call := range s.Inboxes[c.Me].ServiceRequests {
-		if call.IsPending() || n == len(s.Inboxes[c.Me].ServiceRequests)-1 {
-			out.Mine = append(out.Mine, call)
+	for n, request := range s.Inboxes[c.Me].ServiceRequests {
+		if request.IsPending() || n == len(s.Inboxes[c.Me].ServiceRequests)-1 {
+			out.Mine = append(out.Mine, request)
 		}
 	}
 	if out.CanHandle {
-		for _, call := range s.Secretariat[""].ServiceRequests {
-			if call.IsPending() {
-				p, _ := s.Person(call.Person)
-				_, there := s.People[call.Person]
-				out.Waiting = append(out.Waiting, Request{call, agenda.PersonRowOf(p), s.Seating.SeatOf(call.Person), !there})
+		for _, request := range s.Secretariat[""].ServiceRequests {
+			if request.IsPending() {
+				p, _ := s.Person(request.Person)
+				_, there := s.People[request.Person]
+				out.Waiting = append(out.Waiting, Request{request, agenda.PersonRowOf(p), s.Seating.SeatOf(request.Person), !there})
 			}
 		}
 	}
@@ -85,9 +85,9 @@ func viewOf(c agenda.MeetingContext) View {
 }
 
 // AnnouncementRecipients lists the people who can be sent a private announcement, by precedence.
-func (c *RequestService) AnnouncementRecipients(id string) (out []device.PersonRow) {
-	v := c.device.SessionView()
-	for _, p := range agenda.ByPrecedence(v.Meetings[id]) {
+func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.PersonRow) {
+	v := svc.device.SessionView()
+	for _, p := range agenda.ByPrecedence(v.Meetings[meetingID]) {
 		if p.Person != v.Me.ID && !p.Has(meeting.Projector) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
@@ -96,31 +96,31 @@ func (c *RequestService) AnnouncementRecipients(id string) (out []device.PersonR
 }
 
 // RequestAssistance sends a request to the secretaries. Only questions have text.
-func (c *RequestService) RequestAssistance(id string, kind secretariat.ServiceKind, text string) (code string) {
-	return c.device.Submit(id, "", meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind, Text: text})
+func (svc *Service) RequestAssistance(meetingID string, kind secretariat.ServiceKind, text string) error {
+	return svc.device.Submit(meetingID, "", meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind, Text: text})
 }
 
 // SetRequestState changes a request's state. Secretaries may change any; others may only withdraw their own.
-func (c *RequestService) SetRequestState(id string, call secretariat.ServiceRequestID, to secretariat.ServiceState) (code string) {
-	return c.device.Submit(id, "", meeting.SetServiceState{Call: call, State: to})
+func (svc *Service) SetRequestState(meetingID string, request secretariat.ServiceRequestID, to secretariat.ServiceState) error {
+	return svc.device.Submit(meetingID, "", meeting.SetServiceState{Call: request, State: to})
 }
 
 // SendAnnouncement sends a message to everyone, to an item's audience, or to one person.
-func (c *RequestService) SendAnnouncement(id string, item meeting.ItemID, to meeting.PersonID, text string) (code string) {
-	return c.device.Submit(id, item, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: to, Text: text})
+func (svc *Service) SendAnnouncement(meetingID string, item meeting.ItemID, to meeting.PersonID, text string) error {
+	return svc.device.Submit(meetingID, item, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: to, Text: text})
 }
 
 // dismissedRecord returns the name of the cache record with a meeting's dismissed announcements.
-func dismissedRecord(id string) string { return "notices-" + id }
+func dismissedRecord(meetingID string) string { return "notices-" + meetingID }
 
 // Announcements returns the user's undismissed announcements, oldest first.
-func (c *RequestService) Announcements(id string) []Announcement {
-	s := agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now())
-	away := c.dismissedIDs(id)
+func (svc *Service) Announcements(meetingID string) []Announcement {
+	s := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	dismissed := svc.dismissedIDs(meetingID)
 	var out []Announcement
 	add := func(all secretariat.Announcements) {
 		for _, n := range all {
-			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(away, string(n.ID)) {
+			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed, string(n.ID)) {
 				out = append(out, Announcement{n.ID, s.Name(n.By), n.Text, n.At})
 			}
 		}
@@ -134,12 +134,12 @@ func (c *RequestService) Announcements(id string) []Announcement {
 	return out
 }
 
-func (c *RequestService) dismissedIDs(id string) []string {
-	in := c.device.CurrentLogin()
-	if in == nil {
+func (svc *Service) dismissedIDs(meetingID string) []string {
+	login := svc.device.CurrentLogin()
+	if login == nil {
 		return nil
 	}
-	data, _ := in.Area.Load(dismissedRecord(id))
+	data, _ := login.Area.Load(dismissedRecord(meetingID))
 	return strings.Fields(string(data))
 }
 
@@ -147,12 +147,12 @@ func (c *RequestService) dismissedIDs(id string) []string {
 const maxDismissed = 200
 
 // DismissAnnouncement hides an announcement on this device.
-func (c *RequestService) DismissAnnouncement(id string, n secretariat.AnnouncementID) {
-	in := c.device.CurrentLogin()
-	if in == nil {
+func (svc *Service) DismissAnnouncement(meetingID string, n secretariat.AnnouncementID) {
+	login := svc.device.CurrentLogin()
+	if login == nil {
 		return
 	}
-	all := append(c.dismissedIDs(id), string(n))
-	_ = in.Area.Save(dismissedRecord(id), []byte(strings.Join(all[max(0, len(all)-maxDismissed):], " "))) // on failure it is shown again
-	c.device.MarkChanged()
+	all := append(svc.dismissedIDs(meetingID), string(n))
+	_ = login.Area.Save(dismissedRecord(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissed):], " "))) // on failure it is shown again
+	svc.device.MarkChanged()
 }

@@ -32,10 +32,10 @@ func TestRequestViewByRole(t *testing.T) {
 	}
 	m.Do("van", meeting.SetServiceState{Call: "a", State: secretariat.Served})
 	if v := viewAs(m, "ngan"); len(v.Mine) != 1 || v.Mine[0].State != secretariat.Served {
-		t.Errorf("who was served: %+v", v)
+		t.Errorf("the requester after being served: %+v", v)
 	}
 	if v := viewAs(m, "van"); len(v.Waiting) != 0 {
-		t.Errorf("what is done waits: %+v", v)
+		t.Errorf("a finished task needs action: %+v", v)
 	}
 }
 
@@ -62,13 +62,13 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 		t.Errorf("a member reads %q", got)
 	}
 	if got := texts("ngan", "a"); got != "b" {
-		t.Errorf("after the first was put away: %q", got)
+		t.Errorf("after the first was dismissed: %q", got)
 	}
 	if got := texts("tuong"); got != "acb" {
-		t.Errorf("the one it is for reads %q", got)
+		t.Errorf("the recipient sees %q", got)
 	}
 	if got := texts("van"); got != "" {
-		t.Errorf("who gave them reads %q", got)
+		t.Errorf("the assigner sees %q", got)
 	}
 	later := devicetest.New(t, m.View("ngan"), agendatest.Noon.Add(announcementLifetime))
 	if all := New(later).Announcements("m"); len(all) != 0 {

@@ -56,11 +56,11 @@ type AttendanceView struct {
 	CanRecord bool
 }
 
-// RollCallService provides the attendance and seating views and commands.
-type RollCallService struct{ device device.Host }
+// Service provides the attendance and seating views and commands.
+type Service struct{ device device.Host }
 
 // New creates the service.
-func New(d device.Host) *RollCallService { return &RollCallService{d} }
+func New(d device.Host) *Service { return &Service{d} }
 
 // QuorumOf returns the quorum of the current or next sitting.
 func QuorumOf(c agenda.MeetingContext) Quorum {
@@ -73,8 +73,8 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 }
 
 // Attendance returns the attendance list of a meeting.
-func (c *RollCallService) Attendance(id string) AttendanceView {
-	return attendanceView(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()))
+func (svc *Service) Attendance(meetingID string) AttendanceView {
+	return attendanceView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 }
 
 func attendanceView(c agenda.MeetingContext) AttendanceView {
@@ -127,34 +127,33 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 }
 
 // AttendanceReport fetches the attendance list as "pdf" or "xlsx". done is called once, on any goroutine.
-func (c *RollCallService) AttendanceReport(id, form string, done func(data []byte, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		data, err := s.AttendanceReport(ctx, id, form)
-		done(data, device.ErrorCode(err))
-	}, func(code string) { done(nil, code) })
+func (svc *Service) AttendanceReport(meetingID, format string, done func(data []byte, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		return s.AttendanceReport(ctx, meetingID, format)
+	})
 }
 
 // CheckIn records the user as present.
-func (c *RollCallService) CheckIn(id string) (code string) {
-	return c.device.Submit(id, "", meeting.RecordPresence{As: attendance.Present, Sitting: c.Attendance(id).Sitting})
+func (svc *Service) CheckIn(meetingID string) error {
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{As: attendance.Present, Sitting: svc.Attendance(meetingID).Sitting})
 }
 
 // RecordPresence records a person's attendance status.
-func (c *RollCallService) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) (code string) {
-	return c.device.Submit(id, "", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as, Sitting: c.Attendance(id).Sitting})
+func (svc *Service) RecordPresence(meetingID string, who meeting.PersonID, as attendance.Presence) error {
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as, Sitting: svc.Attendance(meetingID).Sitting})
 }
 
 // MarkAllPresent records everyone without an entry as present, except those who declined.
-func (c *RollCallService) MarkAllPresent(id string) (code string) {
+func (svc *Service) MarkAllPresent(meetingID string) error {
 	var who []meeting.PersonID
-	list := c.Attendance(id)
+	list := svc.Attendance(meetingID)
 	for _, r := range list.Rows {
 		if r.IsExpected() {
 			who = append(who, r.ID)
 		}
 	}
 	if len(who) == 0 {
-		return ""
+		return nil
 	}
-	return c.device.Submit(id, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.Sitting, OnlyUnrecorded: true})
+	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.Sitting, OnlyUnrecorded: true})
 }

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func TestAttendanceListsMembersFirstAndCountsTheOthersApart(t *testing.T) {
+func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	m := agendatest.New(t)
 	for _, p := range []meeting.Participant{
 		{Person: "khach", Name: "Khách", Roles: []meeting.Role{meeting.Guest}},
@@ -34,7 +34,7 @@ func TestAttendanceListsMembersFirstAndCountsTheOthersApart(t *testing.T) {
 	}
 	for _, r := range out.Rows {
 		if want := r.ID == "van"; r.IsExpected() != want {
-			t.Errorf("%s is noted by the one button: %t", r.ID, r.IsExpected())
+			t.Errorf("%s is included in mark-all-present: %t", r.ID, r.IsExpected())
 		}
 	}
 	// Use a custom committee rule that lets stand-ins vote.
@@ -43,7 +43,7 @@ func TestAttendanceListsMembersFirstAndCountsTheOthersApart(t *testing.T) {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}
 	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.Noon)).CanRecord {
-		t.Error("a chair notes down others")
+		t.Error("a chair can record other people's attendance")
 	}
 }
 
@@ -55,10 +55,10 @@ func TestNoCheckInRightAfterSitting(t *testing.T) {
 		return agenda.NewMeetingView(m.View("ngan"), "m", agendatest.Noon.Add(after)).CheckIn.IsPending()
 	}
 	if !asked(0) {
-		t.Error("who is late is not asked")
+		t.Error("a late voter is not asked to vote")
 	}
 	m.Do("tuong", meeting.EndSitting{})
 	if asked(time.Minute) || !asked(time.Hour) {
-		t.Error("asked at once after the sitting, or not before the next")
+		t.Error("check-in is offered right after the sitting, or not before the next")
 	}
 }

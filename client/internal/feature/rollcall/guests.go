@@ -15,8 +15,8 @@ import (
 // GuestRow is a guest of the running item. As is their status; "" and attendance.Left mean that they are outside.
 type GuestRow struct {
 	device.PersonRow
-	As    attendance.Presence
-	Since time.Time
+	Presence attendance.Presence
+	Since    time.Time
 }
 
 // GuestsView lists the guests of the running item. Item is "" if there are none.
@@ -39,15 +39,15 @@ func GuestsOf(c agenda.MeetingContext) GuestsView {
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.Latest(p.Person)
-			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), As: last.As, Since: last.At})
+			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), Presence: last.As, Since: last.At})
 		}
 	}
 	return out
 }
 
 // SetGuestPresence calls in, admits or dismisses an item's guests. If who is empty, it applies to all of them.
-func (c *RollCallService) SetGuestPresence(id string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) (code string) {
-	return c.device.Submit(id, "", meeting.SetGuestPresence{Item: item, People: who, As: as})
+func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) error {
+	return svc.device.Submit(meetingID, "", meeting.SetGuestPresence{Item: item, People: who, As: as})
 }
 
 // GuestCall asks the user, as a guest, to enter for an item. It has the item's number but not its title.
@@ -60,7 +60,9 @@ type GuestCall struct {
 }
 
 // PendingGuestCall returns the item for which the user has been called in.
-func (c *RollCallService) PendingGuestCall() GuestCall { return guestCallFor(c.device.SessionView()) }
+func (svc *Service) PendingGuestCall() GuestCall {
+	return guestCallFor(svc.device.SessionView())
+}
 
 func guestCallFor(v session.View) GuestCall {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
@@ -73,6 +75,6 @@ func guestCallFor(v session.View) GuestCall {
 }
 
 // AcceptGuestCall records that the user has entered the room after being called.
-func (c *RollCallService) AcceptGuestCall(to GuestCall) (code string) {
-	return c.SetGuestPresence(to.Meeting, to.Item, attendance.Present, c.device.SessionView().Me.ID)
+func (svc *Service) AcceptGuestCall(to GuestCall) error {
+	return svc.SetGuestPresence(to.Meeting, to.Item, attendance.Present, svc.device.SessionView().Me.ID)
 }

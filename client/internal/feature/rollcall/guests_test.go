@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func TestTheGuestsOfTheRunningItem(t *testing.T) {
+func TestGuestsOfRunningItem(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
 		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
@@ -27,11 +27,11 @@ func TestTheGuestsOfTheRunningItem(t *testing.T) {
 		t.Errorf("an item without guests has %+v", v)
 	}
 	m.Do("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	if v := of("tuong"); len(v.Rows) != 1 || v.Rows[0].ID != "moi" || v.Rows[0].As != "" || !v.CanCall || v.Number != "2" {
-		t.Errorf("before he is called: %+v", v)
+	if v := of("tuong"); len(v.Rows) != 1 || v.Rows[0].ID != "moi" || v.Rows[0].Presence != "" || !v.CanCall || v.Number != "2" {
+		t.Errorf("before the guest is called: %+v", v)
 	}
 	m.Do("tuong", meeting.SetGuestPresence{Item: "2", As: attendance.Called})
-	if v := of("ngan"); v.CanCall || v.Rows[0].As != attendance.Called || !v.Rows[0].Since.Equal(agendatest.Noon) {
+	if v := of("ngan"); v.CanCall || v.Rows[0].Presence != attendance.Called || !v.Rows[0].Since.Equal(agendatest.Noon) {
 		t.Errorf("a member sees %+v", v)
 	}
 	if to := guestCallFor(m.View("moi")); to.Item != "2" || to.Number != "2" || to.Meeting != "m" {
@@ -42,6 +42,6 @@ func TestTheGuestsOfTheRunningItem(t *testing.T) {
 	}
 	m.Do("moi", meeting.SetGuestPresence{Item: "2", People: []meeting.PersonID{"moi"}, As: attendance.Present})
 	if to := guestCallFor(m.View("moi")); to.Meeting != "" {
-		t.Errorf("who is in is called to %+v", to)
+		t.Errorf("a guest who has entered is still called to %+v", to)
 	}
 }

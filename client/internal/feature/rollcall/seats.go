@@ -39,8 +39,8 @@ type SeatsView struct {
 }
 
 // Seats returns a meeting's seating plan.
-func (c *RollCallService) Seats(id string) SeatsView {
-	return SeatsOf(agenda.NewMeetingContext(c.device.SessionView(), id, c.device.Now()))
+func (svc *Service) Seats(meetingID string) SeatsView {
+	return SeatsOf(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 }
 
 // SeatsOf builds the seating plan from a meeting context.
@@ -74,19 +74,18 @@ func SeatsOf(c agenda.MeetingContext) SeatsView {
 }
 
 // SeatCards fetches a PDF with check-in QR codes for the door and each seat. done is called once, on any goroutine.
-func (c *RollCallService) SeatCards(id string, done func(data []byte, code string)) {
-	c.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		data, err := s.SeatCards(ctx, id, strings.TrimPrefix(c.device.JoinInfo().URL, "https://"))
-		done(data, device.ErrorCode(err))
-	}, func(code string) { done(nil, code) })
+func (svc *Service) SeatCards(meetingID string, done func(data []byte, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
+		return s.SeatCards(ctx, meetingID, strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
+	})
 }
 
 // ArrangeSeats sets the seat layout and seats everyone by precedence.
-func (c *RollCallService) ArrangeSeats(id string, a meeting.ArrangeSeats) (code string) {
-	return c.device.Submit(id, "", a)
+func (svc *Service) ArrangeSeats(meetingID string, a meeting.ArrangeSeats) error {
+	return svc.device.Submit(meetingID, "", a)
 }
 
 // AssignSeat assigns or clears a person's seat.
-func (c *RollCallService) AssignSeat(id string, g meeting.AssignSeat) (code string) {
-	return c.device.Submit(id, "", g)
+func (svc *Service) AssignSeat(meetingID string, g meeting.AssignSeat) error {
+	return svc.device.Submit(meetingID, "", g)
 }

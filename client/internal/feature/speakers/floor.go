@@ -56,17 +56,17 @@ type QueueEntry struct {
 }
 
 // Floor returns the floor view of a meeting.
-func (c *SpeakerService) Floor(id string) FloorView {
-	out := floorView(newMeetingContext(c.device.SessionView(), id, c.device.Now()))
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if chosen, ok := c.timeLimits[id]; ok && out.CanGiveFloor {
+func (svc *Service) Floor(meetingID string) FloorView {
+	out := floorView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	if chosen, ok := svc.timeLimits[meetingID]; ok && out.CanGiveFloor {
 		out.TimeLimit = chosen
 	}
 	return out
 }
 
-func floorView(c meetingContext) FloorView {
+func floorView(c agenda.MeetingContext) FloorView {
 	s := c.State
 	content, known := s.Contents[s.Current]
 	// A request could not be shown before the item's stream has loaded.
@@ -117,8 +117,8 @@ func lastTimeLimit(s meeting.State) time.Duration {
 }
 
 // FloorPeople lists the people who could be given the floor and are neither speaking nor queued.
-func (c *SpeakerService) FloorPeople(id string) []device.PersonRow {
-	s := c.device.SessionView().Meetings[id]
+func (svc *Service) FloorPeople(meetingID string) []device.PersonRow {
+	s := svc.device.SessionView().Meetings[meetingID]
 	f := s.Contents[s.Current].Floor
 	var out []device.PersonRow
 	for _, p := range agenda.ByPrecedence(s) {
@@ -130,69 +130,69 @@ func (c *SpeakerService) FloorPeople(id string) []device.PersonRow {
 }
 
 // RequestFloor requests to speak on the running item, for the user if who is "", or for a person who raised a hand.
-func (c *SpeakerService) RequestFloor(id string, who meeting.PersonID, kind floor.Kind) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.RequestFloor{Item: i, Type: kind, Person: who} })
+func (svc *Service) RequestFloor(meetingID string, who meeting.PersonID, kind floor.Kind) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.RequestFloor{Item: i, Type: kind, Person: who} })
 }
 
 // WithdrawFloorRequest withdraws a request to speak; the user's own if who is "".
-func (c *SpeakerService) WithdrawFloorRequest(id string, who meeting.PersonID) (code string) {
+func (svc *Service) WithdrawFloorRequest(meetingID string, who meeting.PersonID) error {
 	if who == "" {
-		who = c.device.SessionView().Me.ID
+		who = svc.device.SessionView().Me.ID
 	}
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: who} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: who} })
 }
 
 // GiveFloor gives a person the floor with the current time limit. If present is set, they also become the presenter.
 // Chair only.
-func (c *SpeakerService) GiveFloor(id string, who meeting.PersonID, present bool) (code string) {
-	seconds := int(c.Floor(id).TimeLimit / time.Second)
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
-		waits := c.device.SessionView().Meetings[id].Contents[i].Floor.QueuePosition(who) > 0
+func (svc *Service) GiveFloor(meetingID string, who meeting.PersonID, present bool) error {
+	seconds := int(svc.Floor(meetingID).TimeLimit / time.Second)
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		waits := svc.device.SessionView().Meetings[meetingID].Contents[i].Floor.QueuePosition(who) > 0
 		return meeting.GiveFloor{Item: i, To: who, Seconds: seconds, Present: present, IfWaiting: waits}
 	})
 }
 
 // ExtendFloor extends the speaker's time, counting from now if it has already run out.
-func (c *SpeakerService) ExtendFloor(id string, by time.Duration) (code string) {
-	s := c.Floor(id).Speaker
+func (svc *Service) ExtendFloor(meetingID string, by time.Duration) error {
+	s := svc.Floor(meetingID).Speaker
 	limit := s.Elapsed + max(s.Remaining, 0) + by
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.LimitSpeech{Item: i, Person: s.ID, Seconds: int(limit.Round(time.Second) / time.Second)}
 	})
 }
 
 // EndFloor ends a person's speech (chair only), or the user's own if who is "".
-func (c *SpeakerService) EndFloor(id string, who meeting.PersonID) (code string) {
+func (svc *Service) EndFloor(meetingID string, who meeting.PersonID) error {
 	if who == "" {
-		who = c.device.SessionView().Me.ID
+		who = svc.device.SessionView().Me.ID
 	}
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: who} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: who} })
 }
 
 // MoveInQueue moves a queued person before another one, or last if before is "". Chair only.
-func (c *SpeakerService) MoveInQueue(id string, who, before meeting.PersonID) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+func (svc *Service) MoveInQueue(meetingID string, who, before meeting.PersonID) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.MoveFloorRequest{Item: i, Person: who, Before: before}
 	})
 }
 
 // SortQueue sets the queue's order, which also applies to later requests. Chair only.
-func (c *SpeakerService) SortQueue(id string, by floor.Sorting) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: by} })
+func (svc *Service) SortQueue(meetingID string, by floor.Sorting) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: by} })
 }
 
 // CloseFloor closes or reopens the queue for new requests. Chair only.
-func (c *SpeakerService) CloseFloor(id string, on bool) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: on} })
+func (svc *Service) CloseFloor(meetingID string, on bool) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: on} })
 }
 
 // SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.
-func (c *SpeakerService) SetSpeechTimeLimit(id string, each time.Duration) {
-	c.mu.Lock()
-	if c.timeLimits == nil {
-		c.timeLimits = map[string]time.Duration{}
+func (svc *Service) SetSpeechTimeLimit(meetingID string, limit time.Duration) {
+	svc.mu.Lock()
+	if svc.timeLimits == nil {
+		svc.timeLimits = map[string]time.Duration{}
 	}
-	c.timeLimits[id] = each
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.timeLimits[meetingID] = limit
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/agenda/agendatest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
@@ -16,7 +17,7 @@ func TestFloorViewByRole(t *testing.T) {
 	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})
 	see := func(who meeting.PersonID) FloorView {
-		return floorView(newMeetingContext(m.View(who), "m", agendatest.Noon))
+		return floorView(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
 	}
 	if v := see("ngan"); v.Item != "" || v.CanAsk {
 		t.Errorf("before the sitting: %+v", v)

@@ -34,21 +34,21 @@ type QuestionsView struct {
 }
 
 // Questions returns the questions view of a meeting.
-func (c *SpeakerService) Questions(id string) QuestionsView {
-	return questionsView(newMeetingContext(c.device.SessionView(), id, c.device.Now()))
+func (svc *Service) Questions(meetingID string) QuestionsView {
+	return questionsView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 }
 
-func questionsView(c meetingContext) QuestionsView {
+func questionsView(c agenda.MeetingContext) QuestionsView {
 	s := c.State
 	content, known := s.Contents[s.Current]
 	if !known || !agenda.InSitting(s.Phase) || !s.MaySee(c.Me, s.Current) {
 		return QuestionsView{}
 	}
-	runs := s.MayChair(c.Me)
-	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanChange: runs || s.People[c.Me].Has(meeting.Secretary)}
+	isChair := s.MayChair(c.Me)
+	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanChange: isChair || s.People[c.Me].Has(meeting.Secretary)}
 	out.CanAsk = out.Enabled && !s.People[c.Me].Has(meeting.Projector)
 	for _, q := range content.Floor.Questions {
-		if !q.Open() || !runs && q.Asker != c.Me {
+		if !q.Open() || !isChair && q.Asker != c.Me {
 			continue
 		}
 		asker, _ := s.Person(q.Asker)
@@ -56,15 +56,15 @@ func questionsView(c meetingContext) QuestionsView {
 		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), To: agenda.PersonRowOf(to), Text: q.Text, State: q.State,
 			Mine: q.Asker == c.Me, Answering: q.State == floor.Called && content.Floor.Speech.Person == q.To,
 			CanWithdraw: c.WouldChange(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
-			CanCall:     runs && c.Can(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
+			CanCall:     isChair && c.Can(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
 	}
 	return out
 }
 
 // QuestionPeople lists the people who can be asked about the running item, starting with its reporter.
-func (c *SpeakerService) QuestionPeople(id string) []device.PersonRow {
-	v := c.device.SessionView()
-	s := v.Meetings[id]
+func (svc *Service) QuestionPeople(meetingID string) []device.PersonRow {
+	v := svc.device.SessionView()
+	s := v.Meetings[meetingID]
 	var out []device.PersonRow
 	for _, p := range agenda.ByPrecedence(s) {
 		if !p.Has(meeting.Projector) && p.Person != v.Me.ID && s.MaySee(p.Person, s.Current) {
@@ -76,31 +76,31 @@ func (c *SpeakerService) QuestionPeople(id string) []device.PersonRow {
 }
 
 // AskQuestion addresses a question about the running item to a person.
-func (c *SpeakerService) AskQuestion(id string, to meeting.PersonID, text string) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+func (svc *Service) AskQuestion(meetingID string, to meeting.PersonID, text string) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.AskQuestion{Item: i, Question: floor.QuestionID(uuid.NewString()), To: to, Text: text}
 	})
 }
 
 // WithdrawQuestion withdraws a question. The chair may withdraw any; others only their own.
-func (c *SpeakerService) WithdrawQuestion(id string, q floor.QuestionID) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.WithdrawQuestion{Item: i, Question: q} })
+func (svc *Service) WithdrawQuestion(meetingID string, q floor.QuestionID) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.WithdrawQuestion{Item: i, Question: q} })
 }
 
 // CallQuestion gives the floor to the question's addressee. Chair only.
-func (c *SpeakerService) CallQuestion(id string, q floor.QuestionID) (code string) {
-	seconds := int(c.Floor(id).TimeLimit / time.Second)
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command {
+func (svc *Service) CallQuestion(meetingID string, q floor.QuestionID) error {
+	seconds := int(svc.Floor(meetingID).TimeLimit / time.Second)
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.CallQuestion{Item: i, Question: q, Seconds: seconds}
 	})
 }
 
 // MarkQuestionAnswered marks a question as answered. Chair only.
-func (c *SpeakerService) MarkQuestionAnswered(id string, q floor.QuestionID) (code string) {
-	return agenda.SubmitToCurrentItem(c.device, id, func(i meeting.ItemID) meeting.Command { return meeting.MarkQuestionAnswered{Item: i, Question: q} })
+func (svc *Service) MarkQuestionAnswered(meetingID string, q floor.QuestionID) error {
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.MarkQuestionAnswered{Item: i, Question: q} })
 }
 
 // SetQuestionsEnabled sets whether a meeting accepts questions.
-func (c *SpeakerService) SetQuestionsEnabled(id string, on bool) (code string) {
-	return c.device.Submit(id, "", meeting.EnableQuestions{On: on})
+func (svc *Service) SetQuestionsEnabled(meetingID string, on bool) error {
+	return svc.device.Submit(meetingID, "", meeting.EnableQuestions{On: on})
 }

@@ -7,12 +7,10 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/agenda"
 )
 
-// SpeakerService provides the floor and question views and commands.
-type SpeakerService struct {
+// Service provides the floor and question views and commands.
+type Service struct {
 	device device.Host
 
 	mu sync.Mutex
@@ -21,21 +19,14 @@ type SpeakerService struct {
 }
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host) *SpeakerService {
-	c := &SpeakerService{device: d}
-	d.AddHooks(device.Hooks{OnEnter: c.onEnter})
-	return c
+func New(d device.Host) *Service {
+	svc := &Service{device: d}
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter})
+	return svc
 }
 
-func (c *SpeakerService) onEnter(*device.Login) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.timeLimits = nil
-}
-
-// meetingContext wraps the shared meeting context.
-type meetingContext struct{ agenda.MeetingContext }
-
-func newMeetingContext(v session.View, id string, clock time.Time) meetingContext {
-	return meetingContext{agenda.NewMeetingContext(v, id, clock)}
+func (svc *Service) onEnter(*device.Login) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.timeLimits = nil
 }

@@ -31,30 +31,30 @@ type AssignOptions struct {
 }
 
 // CanAssignTasks reports whether the user may assign tasks.
-func (a *TaskService) CanAssignTasks() bool {
-	v := a.device.SessionView()
+func (svc *Service) CanAssignTasks() bool {
+	v := svc.device.SessionView()
 	return canAssignInOwnName(v) || len(representedChairs(v)) > 0
 }
 
 // TaskAssignOptions returns the user's choices for assigning a task.
-func (a *TaskService) TaskAssignOptions() AssignOptions {
-	v := a.device.SessionView()
-	g := AssignOptions{InOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
-	g.CanAssign = g.InOwnName || len(g.OnBehalfOf) > 0
+func (svc *Service) TaskAssignOptions() AssignOptions {
+	v := svc.device.SessionView()
+	options := AssignOptions{InOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
+	options.CanAssign = options.InOwnName || len(options.OnBehalfOf) > 0
 	for _, p := range v.Roster.Sorted() {
 		if p.Kind != roster.KindProjector {
-			g.People = append(g.People, device.NewPersonRow(p))
+			options.People = append(options.People, device.NewPersonRow(p))
 		}
 	}
 	all := v.Tasks.All()
-	for i := len(all) - 1; i >= 0 && len(g.Recent) < maxRecentAssignees; i-- {
+	for i := len(all) - 1; i >= 0 && len(options.Recent) < maxRecentAssignees; i-- {
 		who := all[i].Assignee.Person
 		p, exists := v.Roster.People[who]
-		if exists && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(g.Recent, func(u device.PersonRow) bool { return u.ID == who }) {
-			g.Recent = append(g.Recent, device.NewPersonRow(p))
+		if exists && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(options.Recent, func(u device.PersonRow) bool { return u.ID == who }) {
+			options.Recent = append(options.Recent, device.NewPersonRow(p))
 		}
 	}
-	return g
+	return options
 }
 
 // canAssignInOwnName mirrors the server's rule: the user chairs a meeting of the room or is a room secretary.
@@ -82,17 +82,17 @@ func representedChairs(v session.View) (out []device.PersonRow) {
 
 // MonthCalendar describes a month for the deadline picker.
 type MonthCalendar struct {
-	Today string // formatted as 2006-01-02
-	Off   []bool // true for each non-working day
+	Today   string // formatted as 2006-01-02
+	DaysOff []bool // true for each non-working day
 }
 
 // TaskMonthCalendar returns the calendar of the month that contains the given time.
-func (a *TaskService) TaskMonthCalendar(month time.Time) MonthCalendar {
-	off := a.device.SessionView().Roster.DaysOff
-	d := MonthCalendar{Today: a.today()}
+func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
+	off := svc.device.SessionView().Roster.DaysOff
+	d := MonthCalendar{Today: svc.today()}
 	first := time.Date(month.Year(), month.Month(), 1, 12, 0, 0, 0, workday.Zone)
 	for day := first; day.Month() == first.Month(); day = day.AddDate(0, 0, 1) {
-		d.Off = append(d.Off, !off.Is(day))
+		d.DaysOff = append(d.DaysOff, !off.Is(day))
 	}
 	return d
 }
@@ -106,8 +106,8 @@ func suggestablePeople(v session.View, of task.Source) []roster.Person {
 
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence being typed about the given source.
 // Values that are not found are empty.
-func (a *TaskService) ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
-	v, today := a.device.SessionView(), a.today()
+func (svc *Service) ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string) {
+	v, today := svc.device.SessionView(), svc.today()
 	if all := task.Propose(sentence, suggestablePeople(v, of), today); len(all) > 0 {
 		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
@@ -115,13 +115,13 @@ func (a *TaskService) ParseTaskSentence(sentence string, of task.Source) (lead m
 }
 
 // NewConclusionTask returns an empty draft for an item's conclusion, in the name of the presiding chair.
-func (a *TaskService) NewConclusionTask(id string, item meeting.ItemID) Draft {
-	v := a.device.SessionView()
-	m := v.Meetings[id]
+func (svc *Service) NewConclusionTask(meetingID string, item meeting.ItemID) Draft {
+	v := svc.device.SessionView()
+	m := v.Meetings[meetingID]
 	_, number := m.Contents[item].Conclusion()
-	w := Draft{Assigner: presidingChair(m), Source: task.Source{Meeting: id, Item: item, Conclusion: number}}
-	if w.Assigner == v.Me.ID {
-		w.Assigner = ""
+	draft := Draft{Assigner: presidingChair(m), Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}}
+	if draft.Assigner == v.Me.ID {
+		draft.Assigner = ""
 	}
-	return w
+	return draft
 }

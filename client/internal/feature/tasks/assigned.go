@@ -45,9 +45,9 @@ type Group struct {
 
 // AssignedTasks returns the tasks that the user assigned, including on behalf of others. Groups with the most late
 // tasks come first.
-func (a *TaskService) AssignedTasks(in Query) []Group {
-	rows := slices.DeleteFunc(slices.Clone(a.Tasks().Assigned), func(r Row) bool {
-		switch in.Status {
+func (svc *Service) AssignedTasks(query Query) []Group {
+	rows := slices.DeleteFunc(slices.Clone(svc.Board().Assigned), func(r Row) bool {
+		switch query.Status {
 		case FilterLate:
 			return !r.Late
 		case FilterNeedsAction:
@@ -57,7 +57,7 @@ func (a *TaskService) AssignedTasks(in Query) []Group {
 		}
 		return r.IsFinished()
 	})
-	rows = text.FilterByName(rows, in.Search, func(r Row) string {
+	rows = text.FilterByName(rows, query.Search, func(r Row) string {
 		said := r.Description + " " + r.Assignee.Name + " " + r.Assignee.Unit + " " + r.Source.Paper
 		for _, p := range r.Helpers {
 			said += " " + p.Name + " " + p.Unit
@@ -65,12 +65,12 @@ func (a *TaskService) AssignedTasks(in Query) []Group {
 		return said
 	})
 	titles := map[string]string{}
-	for _, m := range a.device.SessionView().List {
+	for _, m := range svc.device.SessionView().List {
 		titles[m.ID] = m.Title
 	}
 	var out []Group
 	for _, r := range rows {
-		name := groupOf(r, in.GroupBy, titles)
+		name := groupOf(r, query.GroupBy, titles)
 		at := slices.IndexFunc(out, func(g Group) bool { return g.Name == name })
 		if at < 0 {
 			at, out = len(out), append(out, Group{Name: name})

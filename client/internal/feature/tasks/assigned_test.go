@@ -19,8 +19,8 @@ func TestUnreadTasks(t *testing.T) {
 	d := devicetest.New(t, v, now)
 	d.Enter()
 	a := New(d, nil)
-	news := func(a *TaskService) (out string) {
-		b := a.Tasks()
+	news := func(a *Service) (out string) {
+		b := a.Board()
 		for _, r := range append(b.Mine, b.Assigned...) {
 			if r.New {
 				out += string(r.ID) + " "
@@ -29,19 +29,19 @@ func TestUnreadTasks(t *testing.T) {
 		return out
 	}
 	if got := news(a); got != "" {
-		t.Errorf("on a device that is new to her %q is new", got)
+		t.Errorf("on a new device %q is new", got)
 	}
 	later := now.Add(time.Hour)
 	v.Tasks = task.Apply(v.Tasks,
 		task.Event{By: "tuong", At: later, Body: task.Answered{Ref: task.Ref{Task: "soon"}, Message: task.Message{Step: "a1", Text: "Đúng vậy"}}},
 		task.Event{By: "ngan", At: later, Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}}})
 	d.SetView(v)
-	if got := news(a); got != "soon " || a.Tasks().New != 1 {
+	if got := news(a); got != "soon " || a.Board().New != 1 {
 		t.Errorf("new is %q", got)
 	}
 	d.SetNow(now.Add(13*time.Hour + time.Minute))
 	if w := a.TakeTaskAlerts(); len(w.New)+len(w.Due) != 0 {
-		t.Errorf("told at night: %+v", w)
+		t.Errorf("alerts during quiet hours: %+v", w)
 	}
 	d.SetNow(now.Add(21 * time.Hour))
 	if w := a.TakeTaskAlerts(); len(w.New) != 1 || w.New[0].ID != "soon" {
@@ -52,11 +52,11 @@ func TestUnreadTasks(t *testing.T) {
 	}
 	a.MarkTaskSeen("soon")
 	if got := news(a); got != "" {
-		t.Errorf("after it was looked at %q is new", got)
+		t.Errorf("after viewing, %q is new", got)
 	}
 	d.Wait()
 	if got := news(New(d, nil)); got != "" {
-		t.Errorf("after a new start %q is new", got)
+		t.Errorf("after a restart %q is new", got)
 	}
 }
 
@@ -93,11 +93,11 @@ func TestAssignedTasksByUnit(t *testing.T) {
 func TestCanAssignTasks(t *testing.T) {
 	v := sampleView()
 	if New(devicetest.New(t, v, now), nil).CanAssignTasks() {
-		t.Error("a member gives tasks")
+		t.Error("a member can assign tasks")
 	}
 	v.List = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
 	if !New(devicetest.New(t, v, now), nil).CanAssignTasks() {
-		t.Error("who chairs a meeting gives none")
+		t.Error("a chair cannot assign tasks")
 	}
 	v.List, v.Me.Admin = nil, true
 	v.Roster.People = map[roster.PersonID]roster.Person{"van": {ID: "van", Name: "Lê Văn"}, "tc": {ID: "tc", Name: "Sở Tài chính"}, "wall": {ID: "wall", Kind: roster.KindProjector}}
@@ -116,7 +116,7 @@ func TestCanAssignTasks(t *testing.T) {
 func TestMonthCalendarMarksHolidays(t *testing.T) {
 	d := New(devicetest.New(t, sampleView(), now), nil).TaskMonthCalendar(now.AddDate(0, 1, -20))
 	work := ""
-	for _, off := range d.Off {
+	for _, off := range d.DaysOff {
 		work += map[bool]string{true: "-", false: "x"}[off]
 	}
 	if d.Today != "2027-01-28" || len(work) != 28 || !strings.HasPrefix(work, "xxx") || strings.Count(work, "x") >= 20 {

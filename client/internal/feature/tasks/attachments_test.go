@@ -5,6 +5,7 @@ package tasks
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/device/devicetest"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/shared/domain/task"
@@ -14,10 +15,10 @@ import (
 // fakeUploader completes uploads only when the test calls their callbacks.
 type fakeUploader struct {
 	uploads   []admin.Upload
-	callbacks []func(protocol.UploadResponse) string
+	callbacks []func(protocol.UploadResponse) error
 }
 
-func (s *fakeUploader) UploadFile(upload, _ string, f admin.File, then func(protocol.UploadResponse) string) {
+func (s *fakeUploader) UploadFile(upload, _ string, f admin.File, then func(protocol.UploadResponse) error) {
 	s.uploads = append(s.uploads, admin.Upload{ID: upload, Name: f.Name, Stage: admin.UploadSending})
 	s.callbacks = append(s.callbacks, then)
 }
@@ -32,26 +33,26 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 		a.AttachToStep("step", admin.File{Name: name})
 	}
 	var sent [][]task.File
-	refused := "storage_full"
-	send := func(all []task.File) string {
+	refused := device.NewError("storage_full")
+	send := func(all []task.File) error {
 		sent = append(sent, all)
 		return refused
 	}
-	if waits, code := a.SendStep("step", send); !waits || code != "" || !a.StepAttachments("step").Waits {
-		t.Fatal("it does not wait for its files")
+	if waits, err := a.SendStep("step", send); !waits || err != nil || !a.StepAttachments("step").SendPending {
+		t.Fatal("the step does not wait for its files")
 	}
 	files.callbacks[1](protocol.UploadResponse{Hash: "hb", Name: "b.pdf"})
 	a.DetachFromStep("step", files.uploads[2].ID)
 	if len(sent) != 0 {
-		t.Fatal("it left without a file")
+		t.Fatal("the step was sent without a file")
 	}
 	files.callbacks[0](protocol.UploadResponse{Hash: "ha", Name: "a.pdf"})
 	if len(sent) != 1 || len(sent[0]) != 2 || sent[0][0].Hash != "ha" || sent[0][1].Hash != "hb" || len(d.Notices()) != 1 {
 		t.Fatalf("sent %+v, told %v", sent, d.Notices())
 	}
-	refused = ""
-	if waits, code := a.SendStep("step", send); waits || code != "" || len(sent[1]) != 2 || len(a.StepAttachments("step").Files) != 0 {
-		t.Errorf("once more: %t %s, %+v", waits, code, sent)
+	refused = nil
+	if waits, err := a.SendStep("step", send); waits || err != nil || len(sent[1]) != 2 || len(a.StepAttachments("step").Files) != 0 {
+		t.Errorf("once more: %t %s, %+v", waits, err, sent)
 	}
 	for range task.MaxFiles + 1 {
 		a.AttachToStep("many", admin.File{})

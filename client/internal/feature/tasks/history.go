@@ -24,8 +24,8 @@ type Origin struct {
 }
 
 // TaskHistory lists a task's steps, newest first.
-func (a *TaskService) TaskHistory(id task.ID) []HistoryEntry {
-	v := a.device.SessionView()
+func (svc *Service) TaskHistory(id task.ID) []HistoryEntry {
+	v := svc.device.SessionView()
 	x, _ := v.Tasks.Task(id)
 	out := make([]HistoryEntry, 0, len(x.Steps))
 	for _, s := range slices.Backward(x.Steps) {
@@ -51,8 +51,8 @@ func personName(v session.View, x task.Task, who meeting.PersonID) string {
 }
 
 // TaskOrigin returns the source of a task.
-func (a *TaskService) TaskOrigin(id task.ID) Origin {
-	v := a.device.SessionView()
+func (svc *Service) TaskOrigin(id task.ID) Origin {
+	v := svc.device.SessionView()
 	x, _ := v.Tasks.Task(id)
 	out := Origin{Document: x.Source.Paper}
 	at := slices.IndexFunc(v.List, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })

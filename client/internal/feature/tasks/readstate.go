@@ -40,26 +40,26 @@ type savedReadState struct {
 
 // seenFunc returns a function that reports whether the user has seen a task's current state. On a new device, existing
 // changes count as seen.
-func (m *readState) seenFunc(in *device.Login, v session.View, now time.Time) func(task.Task) bool {
-	if in == nil || !v.TasksLoaded {
+func (m *readState) seenFunc(login *device.Login, v session.View, now time.Time) func(task.Task) bool {
+	if login == nil || !v.TasksLoaded {
 		return func(task.Task) bool { return true }
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.login != in {
-		m.login, m.saved = in, savedReadState{}
-		if data, ok := in.Area.Load(recordSeen); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
+	if m.login != login {
+		m.login, m.saved = login, savedReadState{}
+		if data, ok := login.Area.Load(recordSeen); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
 			m.saved = savedReadState{Since: now}
 			m.run(m.save)
 		}
 	}
-	kept := m.saved
+	saved := m.saved
 	return func(x task.Task) bool {
 		if len(x.Steps) == 0 || x.Steps[len(x.Steps)-1].By == v.Me.ID {
 			return true
 		}
-		mark, ok := kept.Tasks[x.ID]
-		return !x.UpdatedAt.After(kept.Since) || ok && !x.UpdatedAt.After(mark)
+		mark, ok := saved.Tasks[x.ID]
+		return !x.UpdatedAt.After(saved.Since) || ok && !x.UpdatedAt.After(mark)
 	}
 }
 
@@ -91,11 +91,11 @@ func (m *readState) save() {
 }
 
 // MarkTaskSeen records that the user has seen the task's current state.
-func (a *TaskService) MarkTaskSeen(id task.ID) {
-	s := a.viewContext()
+func (svc *Service) MarkTaskSeen(id task.ID) {
+	s := svc.viewContext()
 	if x, exists := s.view.Tasks.Task(id); exists && !s.seen(x) {
-		a.readState.markSeen(x, s.view.Tasks)
-		a.device.MarkChanged()
+		svc.readState.markSeen(x, s.view.Tasks)
+		svc.device.MarkChanged()
 	}
 }
 
@@ -111,26 +111,26 @@ type Alerts struct {
 var quietHours = task.QuietHours{From: 22 * time.Hour, To: 6 * time.Hour}
 
 // TakeTaskAlerts returns the alerts to show now. Each alert is returned only once on this device.
-func (a *TaskService) TakeTaskAlerts() (w Alerts) {
-	if at := a.now(); quietHours.Next(at).After(at) {
-		return w
+func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
+	if at := svc.now(); quietHours.Next(at).After(at) {
+		return alerts
 	}
-	now := a.boardKey()
-	a.mu.Lock()
-	again := !a.lastAlertKey.equal(now)
-	a.lastAlertKey = now
-	a.mu.Unlock()
+	now := svc.boardKey()
+	svc.mu.Lock()
+	again := !svc.lastAlertKey.equal(now)
+	svc.lastAlertKey = now
+	svc.mu.Unlock()
 	if now.login == nil || !now.loaded || !again {
-		return w
+		return alerts
 	}
-	s := a.viewContext()
-	for _, x := range a.readState.takeUnannounced(s) {
-		w.New = append(w.New, s.row(x))
+	s := svc.viewContext()
+	for _, x := range svc.readState.takeUnannounced(s) {
+		alerts.New = append(alerts.New, s.row(x))
 	}
-	if w.Due = a.Reminders(); len(w.Due) > 0 {
-		a.MarkReminded()
+	if alerts.Due = svc.Reminders(); len(alerts.Due) > 0 {
+		svc.MarkReminded()
 	}
-	return w
+	return alerts
 }
 
 // takeUnannounced returns the changed tasks that have not triggered an alert yet, newest first, and marks them as

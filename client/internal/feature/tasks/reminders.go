@@ -15,36 +15,36 @@ const recordReminded = "tasks-reminded"
 // Reminder is a task that the user is reminded of, with the reason.
 type Reminder struct {
 	Row
-	Why task.ReminderReason
+	Reason task.ReminderReason
 	// WorkingDays is the number of working days until or since the deadline.
 	WorkingDays int
 }
 
 // Reminders returns the reminders that became due since the last MarkReminded on this device, most urgent first. On a
 // new device they start the next morning.
-func (a *TaskService) Reminders() []Reminder {
-	v, in := a.device.SessionView(), a.device.CurrentLogin()
-	if in == nil || !v.TasksLoaded {
+func (svc *Service) Reminders() []Reminder {
+	v, login := svc.device.SessionView(), svc.device.CurrentLogin()
+	if login == nil || !v.TasksLoaded {
 		return nil
 	}
-	now := a.now()
-	data, _ := in.Area.Load(recordReminded)
-	kept, err := time.Parse(time.RFC3339, string(data))
+	now := svc.now()
+	data, _ := login.Area.Load(recordReminded)
+	last, err := time.Parse(time.RFC3339, string(data))
 	if err != nil {
-		a.MarkReminded()
+		svc.MarkReminded()
 		return nil
 	}
 	var all []task.Reminder
 	mornings := task.NewSchedule(v.Roster.DaysOff, reminderTime, now)
 	for _, x := range v.Tasks.All() {
-		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(kept, now, reminderTime), now) {
+		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(last, now, reminderTime), now) {
 			if r.To == v.Me.ID {
 				all = append(all, r)
 			}
 		}
 	}
 	var out []Reminder
-	seen := a.viewContext()
+	seen := svc.viewContext()
 	for _, d := range task.Digests(all) {
 		for _, r := range d.Reminders {
 			x, _ := v.Tasks.Task(r.Task)
@@ -55,8 +55,8 @@ func (a *TaskService) Reminders() []Reminder {
 }
 
 // MarkReminded records that all current reminders were shown.
-func (a *TaskService) MarkReminded() {
-	if in := a.device.CurrentLogin(); in != nil {
-		_ = in.Area.Save(recordReminded, []byte(a.now().Format(time.RFC3339))) // on failure they are shown again
+func (svc *Service) MarkReminded() {
+	if login := svc.device.CurrentLogin(); login != nil {
+		_ = login.Area.Save(recordReminded, []byte(svc.now().Format(time.RFC3339))) // on failure they are shown again
 	}
 }

@@ -14,7 +14,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
 	a := New(d, nil)
 	if a.Reminders() != nil {
-		t.Error("somebody is reminded who is not there")
+		t.Error("a reminder is reported for someone who was not reminded")
 	}
 	d.Enter()
 	told := func() (out string) {
@@ -24,7 +24,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 		return out
 	}
 	if got := told(); got != "" {
-		t.Errorf("a device that is new to him says %s", got)
+		t.Errorf("a new device reports %s", got)
 	}
 	for _, c := range []struct {
 		after time.Duration
@@ -39,7 +39,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 		}
 	}
 	if told() == "" {
-		t.Error("what was not said yet is gone")
+		t.Error("the unsent data was deleted")
 	}
 	a.MarkReminded()
 	if got := told(); got != "" {

@@ -14,8 +14,8 @@ func canDivide(x task.Task, who meeting.PersonID) bool {
 }
 
 // Subtasks returns the subtasks that the user can see, most urgent first.
-func (a *TaskService) Subtasks(id task.ID) []Row {
-	s := a.viewContext()
+func (svc *Service) Subtasks(id task.ID) []Row {
+	s := svc.viewContext()
 	var out []Row
 	for _, part := range s.subtasks[id] {
 		x, _ := s.view.Tasks.Task(part)
@@ -27,22 +27,22 @@ func (a *TaskService) Subtasks(id task.ID) []Row {
 
 // SubtaskAssignOptions returns the choices for assigning a subtask: in the user's own name, and not to anyone above
 // them in the task's chain.
-func (a *TaskService) SubtaskAssignOptions(whole task.ID) AssignOptions {
-	v := a.device.SessionView()
-	x, exists := v.Tasks.Task(whole)
-	g := a.TaskAssignOptions()
-	g.CanAssign, g.InOwnName, g.OnBehalfOf = exists && canDivide(x, v.Me.ID), true, nil
+func (svc *Service) SubtaskAssignOptions(parent task.ID) AssignOptions {
+	v := svc.device.SessionView()
+	x, exists := v.Tasks.Task(parent)
+	options := svc.TaskAssignOptions()
+	options.CanAssign, options.InOwnName, options.OnBehalfOf = exists && canDivide(x, v.Me.ID), true, nil
 	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsInAssignerChain(p.ID) }
-	g.People, g.Recent = slices.DeleteFunc(g.People, no), slices.DeleteFunc(g.Recent, no)
-	return g
+	options.People, options.Recent = slices.DeleteFunc(options.People, no), slices.DeleteFunc(options.Recent, no)
+	return options
 }
 
 // NewSubtask returns a subtask draft with the parent's deadline, unless that has passed.
-func (a *TaskService) NewSubtask(whole task.ID) Draft {
-	x, _ := a.device.SessionView().Tasks.Task(whole)
-	w := Draft{Parent: whole}
-	if x.Due >= a.today() {
-		w.Due = x.Due
+func (svc *Service) NewSubtask(parent task.ID) Draft {
+	x, _ := svc.device.SessionView().Tasks.Task(parent)
+	draft := Draft{Parent: parent}
+	if x.Due >= svc.today() {
+		draft.Due = x.Due
 	}
-	return w
+	return draft
 }

@@ -37,7 +37,7 @@ func TestAssignSubtasks(t *testing.T) {
 		return out
 	}
 	if a.CanAssignTasks() {
-		t.Fatal("she gives tasks anyway: this shows nothing")
+		t.Fatal("invalid setup: the user can already assign tasks")
 	}
 	if g := a.SubtaskAssignOptions("soon"); !g.CanAssign || len(g.OnBehalfOf) > 0 || !slices.Equal(names(g.People), []task.PersonID{"binh", "van"}) {
 		t.Errorf("%+v", g)
@@ -51,7 +51,7 @@ func TestAssignSubtasks(t *testing.T) {
 		t.Errorf("%+v", w)
 	}
 	if w := a.NewSubtask("late"); w.Due != "" {
-		t.Errorf("until a day that is over: %+v", w)
+		t.Errorf("deadline in the past: %+v", w)
 	}
 }
 

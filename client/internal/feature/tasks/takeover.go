@@ -12,6 +12,6 @@ func canTakeOver(x task.Task, who roster.Person) bool {
 }
 
 // TakeOverTask makes the user the assigner of a task whose assigner has left the room.
-func (a *TaskService) TakeOverTask(id task.ID) (code string) {
-	return a.device.SubmitTask(task.TakeOver{Ref: task.Ref{Task: id}})
+func (svc *Service) TakeOverTask(id task.ID) error {
+	return svc.device.SubmitTask(task.TakeOver{Ref: task.Ref{Task: id}})
 }

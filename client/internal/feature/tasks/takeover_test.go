@@ -27,7 +27,7 @@ func TestCanTakeOver(t *testing.T) {
 			r, _ := a.Task(x.ID)
 			_, err := task.Decide(all, task.Actor{Person: "ngan", Admin: desk}, task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me}, now.Add(time.Hour))
 			if r.CanTakeOver != (err == nil) || r.CanTakeOver && !r.NeedsAction {
-				t.Errorf("%s, of the office %t: offered %t, waits %t, %v", x.ID, desk, r.CanTakeOver, r.NeedsAction, err)
+				t.Errorf("%s, admin %t: offered %t, needs action %t, %v", x.ID, desk, r.CanTakeOver, r.NeedsAction, err)
 			}
 		}
 	}

@@ -46,8 +46,8 @@ type Board struct {
 	Waiting, Late, New int
 }
 
-// TaskService provides the task views and commands.
-type TaskService struct {
+// Service provides the task views and commands.
+type Service struct {
 	device       device.Host
 	readState    readState
 	uploads      Uploader
@@ -58,25 +58,25 @@ type TaskService struct {
 }
 
 // New creates the service and registers its hooks with d. u uploads the attachments.
-func New(d device.Host, u Uploader) *TaskService {
-	a := &TaskService{device: d, readState: readState{run: d.Go}, uploads: u, attachments: map[string]*stepAttachments{}}
-	d.AddHooks(device.Hooks{OnEnter: a.onEnter, Reconcile: func(in *device.Login, _ session.View) { in.Session.SubscribeTasks() }})
-	return a
+func New(d device.Host, u Uploader) *Service {
+	svc := &Service{device: d, readState: readState{run: d.Go}, uploads: u, attachments: map[string]*stepAttachments{}}
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
+	return svc
 }
 
-// Tasks returns the user's task board.
-func (a *TaskService) Tasks() Board {
-	now := a.boardKey()
-	a.mu.Lock()
-	last := a.cached
-	a.mu.Unlock()
+// Board returns the user's task board.
+func (svc *Service) Board() Board {
+	now := svc.boardKey()
+	svc.mu.Lock()
+	last := svc.cached
+	svc.mu.Unlock()
 	if last.key.equal(now) {
 		return last.board
 	}
-	b := boardOf(a.viewContext())
-	a.mu.Lock()
-	a.cached = cachedBoard{now, b}
-	a.mu.Unlock()
+	b := boardOf(svc.viewContext())
+	svc.mu.Lock()
+	svc.cached = cachedBoard{now, b}
+	svc.mu.Unlock()
 	return b
 }
 
@@ -96,9 +96,9 @@ type boardKey struct {
 	loaded      bool
 }
 
-func (a *TaskService) boardKey() boardKey {
-	v := a.device.SessionView()
-	b := boardKey{login: a.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(a.device.Now()).Truncate(time.Minute), readChanges: a.readState.changeCount(), loaded: v.TasksLoaded}
+func (svc *Service) boardKey() boardKey {
+	v := svc.device.SessionView()
+	b := boardKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readChanges: svc.readState.changeCount(), loaded: v.TasksLoaded}
 	for _, p := range v.Outbox {
 		if _, ok := p.Command.(task.Command); ok && !p.Acknowledged {
 			b.unsent++
@@ -112,8 +112,8 @@ func (b boardKey) equal(o boardKey) bool {
 }
 
 // Task returns one task, or false if the user cannot see it.
-func (a *TaskService) Task(id task.ID) (Row, bool) {
-	s := a.viewContext()
+func (svc *Service) Task(id task.ID) (Row, bool) {
+	s := svc.viewContext()
 	x, exists := s.view.Tasks.Task(id)
 	if !exists {
 		return Row{}, false
@@ -131,11 +131,11 @@ type viewContext struct {
 	seen     func(task.Task) bool
 }
 
-func (a *TaskService) viewContext() viewContext {
-	v := a.device.SessionView()
-	now := v.Now(a.device.Now())
+func (svc *Service) viewContext() viewContext {
+	v := svc.device.SessionView()
+	now := v.Now(svc.device.Now())
 	s := viewContext{view: v, today: now, workdays: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), unsent: map[task.ID]bool{},
-		subtasks: map[task.ID][]task.ID{}, seen: a.readState.seenFunc(a.device.CurrentLogin(), v, now)}
+		subtasks: map[task.ID][]task.ID{}, seen: svc.readState.seenFunc(svc.device.CurrentLogin(), v, now)}
 	for _, x := range v.Tasks.All() {
 		if x.Parent != "" {
 			s.subtasks[x.Parent] = append(s.subtasks[x.Parent], x.ID)
@@ -227,21 +227,21 @@ type Draft struct {
 
 // SuggestConclusionTasks extracts task drafts from the text of an item's conclusion, skipping those already assigned.
 // The assigner is the presiding chair.
-func (a *TaskService) SuggestConclusionTasks(id string, item meeting.ItemID) []Draft {
-	v := a.device.SessionView()
-	m := v.Meetings[id]
+func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID) []Draft {
+	v := svc.device.SessionView()
+	m := v.Meetings[meetingID]
 	conclusion, number := m.Contents[item].Conclusion()
-	giver := presidingChair(m)
-	if giver == v.Me.ID {
-		giver = ""
+	assigner := presidingChair(m)
+	if assigner == v.Me.ID {
+		assigner = ""
 	}
 	var out []Draft
-	for _, p := range task.Propose(conclusion.Text, suggestablePeople(v, task.Source{Meeting: id, Item: item}), a.today()) {
+	for _, p := range task.Propose(conclusion.Text, suggestablePeople(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
 		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
-			return x.Source.Meeting == id && x.Source.Item == item && x.Description == p.Description
+			return x.Source.Meeting == meetingID && x.Source.Item == item && x.Description == p.Description
 		})
 		if !given {
-			out = append(out, Draft{Description: p.Description, Due: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: giver, Source: task.Source{Meeting: id, Item: item, Conclusion: number}})
+			out = append(out, Draft{Description: p.Description, Due: p.Due, Assignee: p.Assignee, Helpers: p.Helpers, Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
 		}
 	}
 	return out
@@ -260,26 +260,26 @@ func presidingChair(m meeting.State) meeting.PersonID {
 	return ""
 }
 
-// AssignTask assigns a new task. It returns the task's ID and an error code, or "" on success.
-func (a *TaskService) AssignTask(w Draft) (id task.ID, code string) {
+// AssignTask assigns a new task. It returns the task's ID.
+func (svc *Service) AssignTask(draft Draft) (id task.ID, err error) {
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
-		Ref: task.Ref{Task: id}, Description: w.Description, Due: w.Due, Assignee: task.Party{Person: w.Assignee}, Assigner: task.Party{Person: w.Assigner},
-		Source: w.Source, Parent: w.Parent, IssuedAt: a.now(),
+		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.Due, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},
+		Source: draft.Source, Parent: draft.Parent, IssuedAt: svc.now(),
 	}
-	for _, who := range w.Helpers {
+	for _, who := range draft.Helpers {
 		c.Helpers = append(c.Helpers, task.Party{Person: who})
 	}
-	return id, a.device.SubmitTask(c)
+	return id, svc.device.SubmitTask(c)
 }
 
 // now returns the estimated server time.
-func (a *TaskService) now() time.Time {
-	return a.device.SessionView().Now(a.device.Now()).UTC().Truncate(time.Millisecond)
+func (svc *Service) now() time.Time {
+	return svc.device.SessionView().Now(svc.device.Now()).UTC().Truncate(time.Millisecond)
 }
 
 // today returns the current date in Vietnam.
-func (a *TaskService) today() string { return a.now().In(workday.Zone).Format(time.DateOnly) }
+func (svc *Service) today() string { return svc.now().In(workday.Zone).Format(time.DateOnly) }
 
 func newStepMessage(text string, files []task.File) task.Message {
 	return task.Message{Step: newStepID(), Text: text, Files: files}
@@ -288,75 +288,75 @@ func newStepMessage(text string, files []task.File) task.Message {
 func newStepID() task.StepID { return task.StepID(uuid.NewString()) }
 
 // AcceptTask confirms that the assignee will do the task.
-func (a *TaskService) AcceptTask(id task.ID) (code string) {
-	return a.device.SubmitTask(task.Accept{Ref: task.Ref{Task: id}})
+func (svc *Service) AcceptTask(id task.ID) error {
+	return svc.device.SubmitTask(task.Accept{Ref: task.Ref{Task: id}})
 }
 
 // ReportOnTask adds a progress report. The files must already be uploaded.
-func (a *TaskService) ReportOnTask(id task.ID, text string, files ...task.File) (code string) {
-	return a.device.SubmitTask(task.Report{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files)})
+func (svc *Service) ReportOnTask(id task.ID, text string, files ...task.File) error {
+	return svc.device.SubmitTask(task.Report{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files)})
 }
 
 // AskOnTask sends a question to the assigner.
-func (a *TaskService) AskOnTask(id task.ID, text string) (code string) {
-	return a.device.SubmitTask(task.Ask{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
+func (svc *Service) AskOnTask(id task.ID, text string) error {
+	return svc.device.SubmitTask(task.Ask{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
 }
 
 // AnswerOnTask answers a question or adds a comment.
-func (a *TaskService) AnswerOnTask(id task.ID, text string) (code string) {
-	return a.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
+func (svc *Service) AnswerOnTask(id task.ID, text string) error {
+	return svc.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
 }
 
 // SetTaskDue sets the deadline. If the user is the assignee, it requests the change and text gives the reason.
-func (a *TaskService) SetTaskDue(id task.ID, due, text string) (code string) {
-	return a.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: due, Text: text, IssuedAt: a.now()})
+func (svc *Service) SetTaskDue(id task.ID, due, text string) error {
+	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: due, Text: text, IssuedAt: svc.now()})
 }
 
 // ReassignTask changes the assignee, or requests the change with a reason.
-func (a *TaskService) ReassignTask(id task.ID, to meeting.PersonID, text string) (code string) {
-	return a.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: newStepID(), To: task.Party{Person: to}, Text: text})
+func (svc *Service) ReassignTask(id task.ID, to meeting.PersonID, text string) error {
+	return svc.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: newStepID(), To: task.Party{Person: to}, Text: text})
 }
 
 // DeclineTaskRequest declines an extension or reassignment request.
-func (a *TaskService) DeclineTaskRequest(id task.ID, wish task.StepID, text string) (code string) {
-	return a.device.SubmitTask(task.Decline{Ref: task.Ref{Task: id}, Request: wish, Text: text})
+func (svc *Service) DeclineTaskRequest(id task.ID, request task.StepID, text string) error {
+	return svc.device.SubmitTask(task.Decline{Ref: task.Ref{Task: id}, Request: request, Text: text})
 }
 
 // SubmitTaskResult reports the task as done.
-func (a *TaskService) SubmitTaskResult(id task.ID, text string, files ...task.File) (code string) {
-	x, _ := a.device.SessionView().Tasks.Task(id)
-	return a.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files), Last: x.Result.ID})
+func (svc *Service) SubmitTaskResult(id task.ID, text string, files ...task.File) error {
+	x, _ := svc.device.SessionView().Tasks.Task(id)
+	return svc.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files), Last: x.Result.ID})
 }
 
 // ConfirmTask marks the task as complete, approving the result shown in r, if any.
-func (a *TaskService) ConfirmTask(r Row) (code string) {
+func (svc *Service) ConfirmTask(r Row) error {
 	c := task.Confirm{Ref: task.Ref{Task: r.ID}}
 	if r.State == task.Submitted {
 		c.Result = r.Result.ID
 	}
-	return a.device.SubmitTask(c)
+	return svc.device.SubmitTask(c)
 }
 
 // ReturnTask rejects the submitted result, with text explaining what is missing.
-func (a *TaskService) ReturnTask(r Row, text string) (code string) {
-	return a.device.SubmitTask(task.Return{Ref: task.Ref{Task: r.ID}, Result: r.Result.ID, Text: text})
+func (svc *Service) ReturnTask(r Row, text string) error {
+	return svc.device.SubmitTask(task.Return{Ref: task.Ref{Task: r.ID}, Result: r.Result.ID, Text: text})
 }
 
 // WithdrawTask cancels the task with a reason.
-func (a *TaskService) WithdrawTask(id task.ID, text string) (code string) {
-	return a.device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: id}, Text: text})
+func (svc *Service) WithdrawTask(id task.ID, text string) error {
+	return svc.device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: id}, Text: text})
 }
 
 // AmendTask changes the task's description and helpers.
-func (a *TaskService) AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string) {
+func (svc *Service) AmendTask(id task.ID, what string, helpers []meeting.PersonID) error {
 	c := task.Amend{Ref: task.Ref{Task: id}, Description: what}
 	for _, who := range helpers {
 		c.Helpers = append(c.Helpers, task.Party{Person: who})
 	}
-	return a.device.SubmitTask(c)
+	return svc.device.SubmitTask(c)
 }
 
 // SetTaskReminders sets the task's reminder rules. nil means the room's default.
-func (a *TaskService) SetTaskReminders(id task.ID, rules *task.ReminderRules) (code string) {
-	return a.device.SubmitTask(task.SetReminders{Ref: task.Ref{Task: id}, Rules: rules})
+func (svc *Service) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
+	return svc.device.SubmitTask(task.SetReminders{Ref: task.Ref{Task: id}, Rules: rules})
 }

@@ -47,7 +47,7 @@ func sampleView() session.View {
 
 func TestBoardSortsByUrgency(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
-	b := New(d, nil).Tasks()
+	b := New(d, nil).Board()
 	order := func(all []Row) (out string) {
 		for _, r := range all {
 			out += string(r.ID) + " "
@@ -61,7 +61,7 @@ func TestBoardSortsByUrgency(t *testing.T) {
 		t.Errorf("given: %s", got)
 	}
 	if b.Waiting != 3 || b.Late != 2 || !b.Loaded {
-		t.Errorf("%d wait, %d are late", b.Waiting, b.Late)
+		t.Errorf("%d waiting, %d late", b.Waiting, b.Late)
 	}
 	for _, c := range []struct {
 		row  Row
@@ -92,12 +92,12 @@ func TestCommandsReferToDisplayedResult(t *testing.T) {
 		t.Errorf("%+v", all)
 	}
 	if _, ok := a.Task("nothing"); ok {
-		t.Error("there is a task that nobody gave")
+		t.Error("an unknown task was found")
 	}
 }
 
 // A conclusion yields one draft per task and skips those already assigned.
-func TestTasksOfAConclusion(t *testing.T) {
+func TestSuggestConclusionTasks(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.Do("van", meeting.Publish{})

@@ -12,7 +12,7 @@ import (
 )
 
 // A manual override has priority over attendance, and attendance over connectivity.
-func TestWhoIsAbsentWhenAVoteOpens(t *testing.T) {
+func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"dead", "left", "came", "never", "silent", "hand"} {
 		m.Do("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Member: true}})
@@ -33,10 +33,10 @@ func TestWhoIsAbsentWhenAVoteOpens(t *testing.T) {
 	// While connectivity is unknown, a person without an entry is absent if anyone else has one.
 	got = mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), voteStatus{}, nil)
 	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
-		t.Errorf("without a look: absent are %v, want %v", got, want)
+		t.Errorf("without a vote status: absent %v, want %v", got, want)
 	}
 	mc.State.Attendance = nil
 	if got = mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
-		t.Errorf("without a roll call: absent are %v", got)
+		t.Errorf("without a roll call: absent %v", got)
 	}
 }

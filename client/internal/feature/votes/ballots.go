@@ -81,122 +81,122 @@ func loadBallot(area *cache.Area, name string) (r ballotRecord, ok bool) {
 }
 
 // ballotRecords returns a copy of the device's ballot records.
-func (c *VoteService) ballotRecords() map[agenda.VoteRef]ballotRecord {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	in := c.currentState()
-	if in == nil {
+func (svc *Service) ballotRecords() map[agenda.VoteRef]ballotRecord {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	login := svc.currentState()
+	if login == nil {
 		return nil
 	}
-	return maps.Clone(in.ballots)
+	return maps.Clone(login.ballots)
 }
 
 // saveBallot saves and publishes a record. If the disk is full it continues in memory; the status banner reports that.
-func (c *VoteService) saveBallot(in *loginState, r ballotRecord) {
+func (svc *Service) saveBallot(login *loginState, r ballotRecord) {
 	if data, err := json.Marshal(r); err == nil {
-		_ = in.Area.Save(recordBallot+r.Name(), data)
+		_ = login.Area.Save(recordBallot+r.Name(), data)
 	}
-	c.publishBallot(in, r)
+	svc.publishBallot(login, r)
 }
 
 // CastBallot casts the user's ballot. A non-secret ballot is queued like any command. A secret ballot is first saved,
 // then blind-signed by the server, and finally cast over an anonymous connection.
-func (c *VoteService) CastBallot(at agenda.VoteRef, b poll.Ballot) (code string) {
-	v := c.device.SessionView()
-	mc := newMeetingContext(v, at.Meeting, c.device.Now())
-	vote, ok := mc.vote(at)
+func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
+	v := svc.device.SessionView()
+	mc := newMeetingContext(v, ref.Meeting, svc.device.Now())
+	vote, ok := mc.vote(ref)
 	if !ok {
-		return protocol.CodeNotFound
+		return device.NewError(protocol.CodeNotFound)
 	}
 	b, what := vote.Plan.Poll.NormalizeBallot(b)
 	if what != "" {
-		return protocol.CodeInvalid
+		return device.NewError(protocol.CodeInvalid)
 	}
-	c.mu.Lock()
-	in := c.currentState()
+	svc.mu.Lock()
+	login := svc.currentState()
 	var old ballotRecord
-	if in != nil {
-		old = in.ballots[at]
+	if login != nil {
+		old = login.ballots[ref]
 	}
-	c.mu.Unlock()
-	if in == nil {
-		return "signed_out"
+	svc.mu.Unlock()
+	if login == nil {
+		return device.ErrSignedOut
 	}
 	if vote.Plan.Poll.Mode != poll.Secret {
-		if code := c.device.Submit(at.Meeting, at.Item, meeting.CastVote{Item: at.Item, Vote: at.Vote, Ballot: b}); code != "" {
-			return code
+		if err := svc.device.Submit(ref.Meeting, ref.Item, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Ballot: b}); err != nil {
+			return err
 		}
-		r := ballotRecord{VoteRef: at, Ballot: b, Previous: old.Previous, Stage: stageSubmitted}
+		r := ballotRecord{VoteRef: ref, Ballot: b, Previous: old.Previous, Stage: stageSubmitted}
 		if old.Stage == stageCounted {
 			r.Previous = &old.Ballot
 		}
-		c.saveBallot(in, r)
-		return ""
+		svc.saveBallot(login, r)
+		return nil
 	}
-	view := mc.ballotView(at.Item, vote, old)
+	view := mc.ballotView(ref.Item, vote, old)
 	if old.Stage != "" || view.Ballot == BallotOnOtherDevice {
-		return "conflict"
+		return device.NewError("conflict")
 	}
 	if !view.MayVote {
-		return string(meeting.BadState)
+		return device.NewError(meeting.BadState)
 	}
 	seed := make([]byte, ballot.SeedSize)
 	_, _ = rand.Read(seed) // documented never to fail
-	r := ballotRecord{VoteRef: at, Secret: true, Key: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageChosen}
-	if !c.createSecretBallot(in, r) {
-		return "conflict"
+	r := ballotRecord{VoteRef: ref, Secret: true, Key: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageChosen}
+	if !svc.createSecretBallot(login, r) {
+		return device.NewError("conflict")
 	}
-	in.wakeSender()
-	return ""
+	login.wakeSender()
+	return nil
 }
 
 // createSecretBallot saves a new secret ballot before it is used. It returns false if another browser tab already
 // saved one, whose seed must not be overwritten.
-func (c *VoteService) createSecretBallot(in *loginState, r ballotRecord) bool {
+func (svc *Service) createSecretBallot(login *loginState, r ballotRecord) bool {
 	data, err := json.Marshal(r)
 	if err == nil {
-		err = in.Area.Create(recordBallot+r.Name(), data)
+		err = login.Area.Create(recordBallot+r.Name(), data)
 	}
 	if errors.Is(err, fs.ErrExist) {
-		in.Area.Refresh()
-		if other, ok := loadBallot(in.Area, recordBallot+r.Name()); ok {
-			c.publishBallot(in, other)
-			in.wakeSender()
+		login.Area.Refresh()
+		if other, ok := loadBallot(login.Area, recordBallot+r.Name()); ok {
+			svc.publishBallot(login, other)
+			login.wakeSender()
 			return false
 		}
-		c.saveBallot(in, r) // the existing record is unreadable
+		svc.saveBallot(login, r) // the existing record is unreadable
 		return true
 	}
-	c.publishBallot(in, r) // even if saving failed; the status banner reports that
+	svc.publishBallot(login, r) // even if saving failed; the status banner reports that
 	return true
 }
 
 // publishBallot stores a record in memory and notifies subscribers.
-func (c *VoteService) publishBallot(in *loginState, r ballotRecord) {
-	c.mu.Lock()
-	in.ballots[r.VoteRef] = r
-	c.mu.Unlock()
-	c.device.MarkChanged()
+func (svc *Service) publishBallot(login *loginState, r ballotRecord) {
+	svc.mu.Lock()
+	login.ballots[r.VoteRef] = r
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
-func (in *loginState) wakeSender() {
+func (login *loginState) wakeSender() {
 	select {
-	case in.wake <- struct{}{}:
+	case login.wake <- struct{}{}:
 	default:
 	}
 }
 
 // ballotSendLoop casts secret ballots and verifies them against the published lists until the user leaves. It retries
 // network failures with backoff.
-func (c *VoteService) ballotSendLoop(in *loginState) {
+func (svc *Service) ballotSendLoop(login *loginState) {
 	wait := minSendRetryDelay
 	for {
 		again := false
-		for _, r := range c.ballotRecords() {
-			if in.Context.Err() != nil {
+		for _, r := range svc.ballotRecords() {
+			if login.Context.Err() != nil {
 				return
 			}
-			again = c.advanceBallot(in, r) || again
+			again = svc.advanceBallot(login, r) || again
 		}
 		var timer <-chan time.Time
 		if again {
@@ -206,9 +206,9 @@ func (c *VoteService) ballotSendLoop(in *loginState) {
 			wait = minSendRetryDelay
 		}
 		select {
-		case <-in.Context.Done():
+		case <-login.Context.Done():
 			return
-		case <-in.wake:
+		case <-login.wake:
 			wait = minSendRetryDelay
 		case <-timer:
 		}
@@ -216,34 +216,34 @@ func (c *VoteService) ballotSendLoop(in *loginState) {
 }
 
 // advanceBallot performs the next steps for one ballot and reports whether to retry later.
-func (c *VoteService) advanceBallot(in *loginState, r ballotRecord) (again bool) {
+func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (again bool) {
 	if !r.Secret {
-		return c.confirmOpenBallot(in, r)
+		return svc.confirmOpenBallot(login, r)
 	}
 	var err error
 	if r.Stage == stageChosen {
-		if r.Signature, err = c.fetchCredential(in, r); err == nil {
+		if r.Signature, err = svc.fetchCredential(login, r); err == nil {
 			r.Stage = stageSigned
-			c.saveBallot(in, r)
+			svc.saveBallot(login, r)
 		}
 	}
 	if r.Stage == stageSigned {
-		if err = c.castSecret(in, r); err == nil {
-			r.Stage, r.At, r.Signature = stageCounted, c.device.SessionView().Now(c.device.Now()), nil
-			c.saveBallot(in, r)
+		if err = svc.castSecret(login, r); err == nil {
+			r.Stage, r.At, r.Signature = stageCounted, svc.device.SessionView().Now(svc.device.Now()), nil
+			svc.saveBallot(login, r)
 		}
 	}
 	if r.Stage == stageCounted {
-		return c.verifyBallot(in, r)
+		return svc.verifyBallot(login, r)
 	}
 	switch {
-	case err == nil || in.Context.Err() != nil:
+	case err == nil || login.Context.Err() != nil:
 		return false
 	case isRetryable(err):
 		return true
 	}
 	r.Stage, r.Code = stageRefused, device.ErrorCode(err)
-	c.saveBallot(in, r)
+	svc.saveBallot(login, r)
 	return false
 }
 
@@ -269,12 +269,12 @@ func (r ballotRecord) blindingRequest() (*ballot.Request, error) {
 }
 
 // fetchCredential obtains the server's blind signature for the ballot's token.
-func (c *VoteService) fetchCredential(in *loginState, r ballotRecord) ([]byte, error) {
+func (svc *Service) fetchCredential(login *loginState, r ballotRecord) ([]byte, error) {
 	req, err := r.blindingRequest()
 	if err != nil {
 		return nil, err
 	}
-	answer, err := in.Session.Server().Credential(in.Context, r.VoteRef, req.Blinded())
+	answer, err := login.Session.Server().Credential(login.Context, r.VoteRef, req.Blinded())
 	if err != nil {
 		return nil, err
 	}
@@ -283,25 +283,25 @@ func (c *VoteService) fetchCredential(in *loginState, r ballotRecord) ([]byte, e
 
 // castSecret casts a ballot after a random delay, so that the order of ballots does not reveal the order of credential
 // requests.
-func (c *VoteService) castSecret(in *loginState, r ballotRecord) error {
+func (svc *Service) castSecret(login *loginState, r ballotRecord) error {
 	req, err := r.blindingRequest()
 	if err != nil {
 		return err
 	}
 	select {
-	case <-time.After(c.capDelay(r.VoteRef, c.castDelay())):
-	case <-in.Context.Done():
-		return in.Context.Err()
+	case <-time.After(svc.capDelay(r.VoteRef, svc.castDelay())):
+	case <-login.Context.Done():
+		return login.Context.Err()
 	}
 	token := req.Token()
-	_, err = in.Session.Server().CastSecret(in.Context, protocol.SecretBallot{Vote: r.Name(), Token: hex.EncodeToString(token[:]), Signature: r.Signature, Marks: r.Ballot.Marks})
+	_, err = login.Session.Server().CastSecret(login.Context, protocol.SecretBallot{Vote: r.Name(), Token: hex.EncodeToString(token[:]), Signature: r.Signature, Marks: r.Ballot.Marks})
 	return err
 }
 
 // capDelay limits a delay to half of the vote's remaining time.
-func (c *VoteService) capDelay(at agenda.VoteRef, d time.Duration) time.Duration {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	if v, ok := mc.vote(at); ok {
+func (svc *Service) capDelay(ref agenda.VoteRef, d time.Duration) time.Duration {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	if v, ok := mc.vote(ref); ok {
 		if timed, left := mc.timeRemaining(v); timed {
 			return min(d, left/2)
 		}
@@ -318,60 +318,60 @@ func randomDelay() time.Duration {
 }
 
 // confirmOpenBallot marks a non-secret ballot as counted once the server has it.
-func (c *VoteService) confirmOpenBallot(in *loginState, r ballotRecord) bool {
+func (svc *Service) confirmOpenBallot(login *loginState, r ballotRecord) bool {
 	if r.Stage != stageSubmitted {
 		return false
 	}
-	mc := newMeetingContext(c.device.SessionView(), r.Meeting, c.device.Now())
+	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.vote(r.VoteRef)
 	if ok && mc.ballotView(r.Item, v, r).Ballot == BallotCounted {
 		r.Stage, r.At, r.Previous = stageCounted, mc.Now, nil
-		c.saveBallot(in, r)
+		svc.saveBallot(login, r)
 	}
 	return false
 }
 
 // onBallotRefused records that the server rejected a non-secret ballot. If it was a change, the previously counted
 // ballot stays valid.
-func (c *VoteService) onBallotRefused(id string, cast meeting.CastVote, code string) {
-	c.mu.Lock()
-	in := c.currentState()
-	at := agenda.VoteRef{Meeting: id, Item: cast.Item, Vote: cast.Vote}
+func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, code string) {
+	svc.mu.Lock()
+	login := svc.currentState()
+	ref := agenda.VoteRef{Meeting: meetingID, Item: cast.Item, Vote: cast.Vote}
 	var r ballotRecord
-	if in != nil {
-		r = in.ballots[at]
+	if login != nil {
+		r = login.ballots[ref]
 	}
-	c.mu.Unlock()
-	if in == nil || r.Secret || cast.Person != "" && cast.Person != c.device.SessionView().Me.ID {
+	svc.mu.Unlock()
+	if login == nil || r.Secret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
 		return
 	}
-	r.VoteRef, r.Stage, r.Code, r.Ballot = at, stageRefused, device.UICode(code), cast.Ballot
+	r.VoteRef, r.Stage, r.Code, r.Ballot = ref, stageRefused, device.UICode(code), cast.Ballot
 	if r.Previous != nil {
 		r.Stage, r.Code, r.Ballot, r.Previous = stageCounted, "", *r.Previous, nil
 	}
-	c.saveBallot(in, r)
+	svc.saveBallot(login, r)
 }
 
 // verifyBallot looks for a counted secret ballot in the published list, and erases the saved choice once it is found.
-func (c *VoteService) verifyBallot(in *loginState, r ballotRecord) (again bool) {
-	mc := newMeetingContext(c.device.SessionView(), r.Meeting, c.device.Now())
+func (svc *Service) verifyBallot(login *loginState, r ballotRecord) (again bool) {
+	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.vote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
 		r.Stage, r.Seed, r.Ballot = stageDone, nil, poll.Ballot{}
-		c.saveBallot(in, r)
+		svc.saveBallot(login, r)
 	}
 	if !ok || v.State != meeting.Announced || v.Digest == "" || r.Check != "" {
 		return false
 	}
-	list, err := in.Session.Server().BallotList(in.Context, r.VoteRef)
+	list, err := login.Session.Server().BallotList(login.Context, r.VoteRef)
 	if err != nil {
-		return in.Context.Err() == nil && isRetryable(err)
+		return login.Context.Err() == nil && isRetryable(err)
 	}
 	r.Check = r.verifyList(list, v)
 	if r.Check == ListFound {
 		r.Stage, r.Seed, r.Ballot = stageDone, nil, poll.Ballot{}
 	}
-	c.saveBallot(in, r)
+	svc.saveBallot(login, r)
 	return false
 }
 
@@ -393,19 +393,19 @@ func (r ballotRecord) verifyList(list protocol.BallotList, v meeting.Voting) Lis
 }
 
 // pruneBallots deletes the records of finished ballots once there are more than 200 records.
-func (c *VoteService) pruneBallots(in *loginState) {
-	const most = 200
-	known := c.ballotRecords()
-	if len(known) <= most {
+func (svc *Service) pruneBallots(login *loginState) {
+	const limit = 200
+	known := svc.ballotRecords()
+	if len(known) <= limit {
 		return
 	}
-	for at, r := range known {
+	for ref, r := range known {
 		if r.Stage != stageDone && r.Stage != stageRefused && (r.Secret || r.Stage != stageCounted) {
 			continue
 		}
-		c.mu.Lock()
-		delete(in.ballots, at)
-		c.mu.Unlock()
-		_ = in.Area.Delete(recordBallot + at.Name())
+		svc.mu.Lock()
+		delete(login.ballots, ref)
+		svc.mu.Unlock()
+		_ = login.Area.Delete(recordBallot + ref.Name())
 	}
 }

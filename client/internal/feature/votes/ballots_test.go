@@ -64,7 +64,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	v := meeting.Voting{Key: mine.Key, Digest: list.Digest, Result: list.Result}
 
 	if got := mine.verifyList(list, v); got != ListFound {
-		t.Errorf("the true list: %q", got)
+		t.Errorf("the genuine list: %q", got)
 	}
 	other := mine
 	other.Ballot = poll.Ballot{Marks: []int{0}}

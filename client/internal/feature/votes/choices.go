@@ -103,8 +103,8 @@ type EligibleVoter struct {
 type StandIn struct{ Name, For string }
 
 // EligibleVoters lists, by precedence, everyone who may see the item, except projectors.
-func (c *VoteService) EligibleVoters(id string, item meeting.ItemID) EligibleVoters {
-	mc := newMeetingContext(c.device.SessionView(), id, c.device.Now())
+func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) EligibleVoters {
+	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	return mc.eligibleVoters(item)
 }
 

@@ -3,6 +3,7 @@ package votes
 import (
 	"slices"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -31,22 +32,22 @@ type ManualTallyView struct {
 
 // ManualTally returns the manual tally form of a vote. ok is false if the user can neither enter nor correct the
 // count.
-func (c *VoteService) ManualTally(at agenda.VoteRef) (f ManualTallyView, ok bool) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
-	if !ok || !mc.canEnterTally(at.Item, v) && !mc.canCorrectTally(at.Item, v) {
+func (svc *Service) ManualTally(ref agenda.VoteRef) (f ManualTallyView, ok bool) {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
+	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
 		return f, false
 	}
-	l, marks := c.statusAndOverrides(at)
-	roll, p := mc.rollForTally(at.Item, v, l, marks), v.Plan.Poll
-	f = ManualTallyView{VoteRef: at, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), Present: roll.VotersPresent(),
+	status, overrides := svc.statusAndOverrides(ref)
+	roll, p := mc.rollForTally(ref.Item, v, status, overrides), v.Plan.Poll
+	f = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), Present: roll.VotersPresent(),
 		MaxMarks: max(1, p.MaxChoices), Correcting: v.State == meeting.Announced,
 		AsksChairman: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
 	switch {
 	case f.Correcting:
 		f.Current = tallyFromResult(p, v.Result)
-	case v.State == meeting.Tallied && l.view.Result != nil:
-		f.Current = tallyFromResult(p, *l.view.Result)
+	case v.State == meeting.Tallied && status.view.Result != nil:
+		f.Current = tallyFromResult(p, *status.view.Result)
 	}
 	if f.Current != nil {
 		// Fall back to the Chairman's vote recorded in earlier, corrected results.
@@ -77,8 +78,8 @@ func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 
 // chairmanOption returns the option that the Chairman voted for, or -1 if the result does not show it.
 func chairmanOption(p poll.Poll, r poll.Result) int {
-	side, told := map[poll.Reason]poll.Side{poll.ChairmanFor: poll.For, poll.ChairmanAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
-	if !told {
+	side, recorded := map[poll.Reason]poll.Side{poll.ChairmanFor: poll.For, poll.ChairmanAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
+	if !recorded {
 		return -1
 	}
 	found := -1
@@ -96,11 +97,11 @@ func chairmanOption(p poll.Poll, r poll.Result) int {
 
 // rollForTally returns the roll that a manual tally must fit: the frozen roll of an announced vote, or else those
 // present now.
-func (c meetingContext) rollForTally(item meeting.ItemID, v meeting.Voting, l voteStatus, marks map[meeting.PersonID]bool) poll.Roll {
+func (c meetingContext) rollForTally(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) poll.Roll {
 	if v.State == meeting.Announced {
 		return v.Roll
 	}
-	return c.State.RollWithout(item, v.Plan, c.absentNow(v, c.State.CurrentRoll(item, v.Plan), l, marks))
+	return c.State.RollWithout(item, v.Plan, c.absentNow(v, c.State.CurrentRoll(item, v.Plan), status, overrides))
 }
 
 func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
@@ -126,19 +127,19 @@ func emptyTally(v meeting.Voting) poll.ManualTally {
 	return f
 }
 
-// EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by Votes.
-func (c *VoteService) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) (code string) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+// EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by List.
+func (svc *Service) EnterManualTally(ref agenda.VoteRef, f poll.ManualTally) error {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	if !ok {
-		return protocol.CodeNotFound
+		return device.NewError(protocol.CodeNotFound)
 	}
-	l, marks := c.statusAndOverrides(at)
-	absent := mc.absentNow(v, mc.State.CurrentRoll(at.Item, v.Plan), l, marks)
-	return c.device.Submit(at.Meeting, at.Item, meeting.EnterManualTally{Item: at.Item, Vote: at.Vote, Absent: absent, Figures: f})
+	status, overrides := svc.statusAndOverrides(ref)
+	absent := mc.absentNow(v, mc.State.CurrentRoll(ref.Item, v.Plan), status, overrides)
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: f})
 }
 
 // CorrectManualTally replaces an announced manual tally, with a reason.
-func (c *VoteService) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.CorrectManualTally{Item: at.Item, Vote: at.Vote, Figures: f, Reason: reason})
+func (svc *Service) CorrectManualTally(ref agenda.VoteRef, f poll.ManualTally, reason string) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CorrectManualTally{Item: ref.Item, Vote: ref.Vote, Figures: f, Reason: reason})
 }

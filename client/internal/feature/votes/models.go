@@ -167,7 +167,7 @@ type VoteRow struct {
 	// Turnout is how many of the Voters have voted. Waiting lists those present who have not.
 	Turnout, Voters int
 	Waiting         []VoterRow
-	InBox           int
+	BallotsReceived int
 	// Disconnected names the voters who were offline when the time ran out.
 	Disconnected []string
 	Reason       string
@@ -194,8 +194,8 @@ type VoteRow struct {
 	CanEdit, CanRemove, CanPose, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
 }
 
-// VotesView is the view model of a meeting's votes, in agenda order.
-type VotesView struct {
+// ListView is the view model of a meeting's votes, in agenda order.
+type ListView struct {
 	Status  agenda.Status
 	Current meeting.ItemID
 	Votes   []VoteRow

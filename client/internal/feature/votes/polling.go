@@ -33,41 +33,41 @@ type voteStatus struct {
 }
 
 // reconcile wakes the ballot sender if needed, and fetches the results of tallied votes that the user runs.
-func (c *VoteService) reconcile(_ *device.Login, v session.View) {
-	c.mu.Lock()
-	in := c.currentState()
-	if in == nil {
-		c.mu.Unlock()
+func (svc *Service) reconcile(_ *device.Login, v session.View) {
+	svc.mu.Lock()
+	login := svc.currentState()
+	if login == nil {
+		svc.mu.Unlock()
 		return
 	}
-	begins := !in.senderStarted
-	in.senderStarted = true
-	open := v.ConnState == session.Live && in.connState != session.Live // just reconnected
-	in.connState = v.ConnState
-	for _, r := range in.ballots {
+	begins := !login.senderStarted
+	login.senderStarted = true
+	open := v.ConnState == session.Live && login.connState != session.Live // just reconnected
+	login.connState = v.ConnState
+	for _, r := range login.ballots {
 		open = open || r.Stage == stageSubmitted || r.Stage == stageCounted && r.Secret && r.Check == ""
 	}
-	c.mu.Unlock()
+	svc.mu.Unlock()
 	if begins {
-		c.device.Go(func() { c.ballotSendLoop(in) })
+		svc.device.Go(func() { svc.ballotSendLoop(login) })
 	}
 	if open {
-		in.wakeSender()
+		login.wakeSender()
 	}
 	for id := range v.Meetings {
-		mc := newMeetingContext(v, id, c.device.Now())
+		mc := newMeetingContext(v, id, svc.device.Now())
 		for item, content := range mc.State.Contents {
 			for _, vote := range content.Votes {
 				if vote.State != meeting.Tallied || !mc.userRunsVote(vote) || v.ConnState != session.Live {
 					continue
 				}
-				if l, _ := c.statusAndOverrides(mc.VoteRef(item, vote)); l.view.Result == nil {
-					c.RefreshVoteStatus(mc.VoteRef(item, vote))
+				if status, _ := svc.statusAndOverrides(mc.VoteRef(item, vote)); status.view.Result == nil {
+					svc.RefreshVoteStatus(mc.VoteRef(item, vote))
 				}
 			}
 		}
 	}
-	c.pruneBallots(in)
+	svc.pruneBallots(login)
 }
 
 // userRunsVote reports whether the user runs the vote: as chair, or as a secretary for a written opinion.
@@ -77,115 +77,115 @@ func (c meetingContext) userRunsVote(v meeting.Voting) bool {
 
 // RefreshVoteStatus fetches a vote's connected voters and progress in the background. Requests are limited to one per
 // three seconds unless the vote's state changes. Call it repeatedly while the vote is shown.
-func (c *VoteService) RefreshVoteStatus(at agenda.VoteRef) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	in := c.currentState()
-	if in == nil || c.device.SessionView().ConnState != session.Live {
+func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	login := svc.currentState()
+	if login == nil || svc.device.SessionView().ConnState != session.Live {
 		return
 	}
-	l, now := in.statuses[at], c.device.Now()
-	state := voteState(c.device.SessionView(), at)
-	if l.busy || l.state == state && now.Sub(l.fetchedAt) < statusPollInterval && now.After(l.fetchedAt) {
+	status, now := login.statuses[ref], svc.device.Now()
+	state := voteState(svc.device.SessionView(), ref)
+	if status.busy || status.state == state && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
 		return
 	}
-	l.busy, l.fetchedAt, l.state = true, now, state
-	in.statuses[at] = l
-	c.device.Go(func() { c.fetchVoteStatus(in, at) })
+	status.busy, status.fetchedAt, status.state = true, now, state
+	login.statuses[ref] = status
+	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
 
 // userRunsVote reports whether the user runs the vote and may therefore see its result first.
-func (c *VoteService) userRunsVote(at agenda.VoteRef) bool {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+func (svc *Service) userRunsVote(ref agenda.VoteRef) bool {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	return ok && mc.userRunsVote(v)
 }
 
-func voteState(v session.View, at agenda.VoteRef) meeting.VoteState {
-	vote, _ := v.Meetings[at.Meeting].Contents[at.Item].FindVote(at.Vote)
+func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
+	vote, _ := v.Meetings[ref.Meeting].Contents[ref.Item].FindVote(ref.Vote)
 	return vote.State
 }
 
 // fetchVoteStatus fetches a vote's status, and keeps polling while the vote is closed but the server has not finished
 // counting.
-func (c *VoteService) fetchVoteStatus(in *loginState, at agenda.VoteRef) {
+func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 	for {
-		view, err := in.Session.Server().Vote(in.Context, at)
-		c.mu.Lock()
-		state := voteState(c.device.SessionView(), at)
-		again := err == nil && state == meeting.Tallied && view.Result == nil && c.currentState() == in && c.userRunsVote(at)
-		l := in.statuses[at]
-		l.busy = again
+		view, err := login.Session.Server().Vote(login.Context, ref)
+		svc.mu.Lock()
+		state := voteState(svc.device.SessionView(), ref)
+		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userRunsVote(ref)
+		status := login.statuses[ref]
+		status.busy = again
 		if err == nil {
-			l.view, l.loaded = view, true
+			status.view, status.loaded = view, true
 		}
-		in.statuses[at] = l
-		c.mu.Unlock()
+		login.statuses[ref] = status
+		svc.mu.Unlock()
 		if err == nil {
-			c.device.MarkChanged()
+			svc.device.MarkChanged()
 		}
 		if !again {
 			return
 		}
 		select {
 		case <-time.After(resultPollInterval):
-		case <-in.Context.Done():
+		case <-login.Context.Done():
 			return
 		}
 	}
 }
 
-// Votes returns a meeting's votes for those who prepare or run them.
-func (c *VoteService) Votes(id string) VotesView {
-	mc := newMeetingContext(c.device.SessionView(), id, c.device.Now())
-	out := VotesView{Status: agenda.StatusOf(mc.View), Current: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
+// List returns a meeting's votes for those who prepare or run them.
+func (svc *Service) List(meetingID string) ListView {
+	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	out := ListView{Status: agenda.StatusOf(mc.View), Current: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
 	out.CanPrepare = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].Has(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySee(mc.Me, item) {
 			continue
 		}
 		for _, v := range mc.State.Contents[item].Votes {
-			l, absent := c.statusAndOverrides(mc.VoteRef(item, v))
-			out.Votes = append(out.Votes, mc.voteRow(item, v, l, absent))
+			status, absent := svc.statusAndOverrides(mc.VoteRef(item, v))
+			out.Votes = append(out.Votes, mc.voteRow(item, v, status, absent))
 		}
 	}
 	return out
 }
 
-func (c *VoteService) statusAndOverrides(at agenda.VoteRef) (voteStatus, map[meeting.PersonID]bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	in := c.currentState()
-	if in == nil {
+func (svc *Service) statusAndOverrides(ref agenda.VoteRef) (voteStatus, map[meeting.PersonID]bool) {
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	login := svc.currentState()
+	if login == nil {
 		return voteStatus{}, nil
 	}
-	marks := map[meeting.PersonID]bool{}
-	for who, off := range in.absentOverrides[at] {
-		marks[who] = off
+	overrides := map[meeting.PersonID]bool{}
+	for who, off := range login.absentOverrides[ref] {
+		overrides[who] = off
 	}
-	return in.statuses[at], marks
+	return login.statuses[ref], overrides
 }
 
-func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, l voteStatus, marks map[meeting.PersonID]bool) VoteRow {
-	p, at := v.Plan.Poll, c.VoteRef(item, v)
+func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) VoteRow {
+	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.rollOf(item, v)
-	out := VoteRow{VoteRef: at, ItemNumber: c.State.Number(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
+	out := VoteRow{VoteRef: ref, ItemNumber: c.State.Number(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
 		State: v.State, Cause: v.Cause, Threshold: p.Requirement(roll), Choices: c.choices(p.Options), Seconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
-		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", InBox: l.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), Pending: c.HasPendingVoteCommand(item, v.ID), Corrections: len(v.Corrected), IsWrittenOpinion: v.Plan.InAdvance, Until: voteDeadline(v)}
+		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), Pending: c.HasPendingVoteCommand(item, v.ID), Corrections: len(v.Corrected), IsWrittenOpinion: v.Plan.InAdvance, Until: voteDeadline(v)}
 	out.Timed, out.Remaining = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
-	here := l.view.Connected
+	here := status.view.Connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.Posed {
-		absent = c.absentNow(v, roll, l, marks)
+		absent = c.absentNow(v, roll, status, overrides)
 		out.Shortfall = p.Shortfall(c.State.RollWithout(item, v.Plan, absent))
 		if !p.Rule.StandIns {
 			out.StandIns = c.eligibleVoters(item).StandIns
 		}
 	}
-	out.Electors = c.voterRows(v, slices.Concat(roll.Voters, roll.Late), here, l.loaded, absent)
+	out.Electors = c.voterRows(v, slices.Concat(roll.Voters, roll.Late), here, status.loaded, absent)
 	if v.State == meeting.Polling {
-		out.Waiting = c.voterRows(v, v.PendingVoters(), here, l.loaded, absent)
+		out.Waiting = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
 	}
 	for _, who := range v.OfflineVoters {
 		out.Disconnected = append(out.Disconnected, c.Name(who))
@@ -194,11 +194,11 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, l voteSta
 	case v.State == meeting.Announced:
 		r := c.result(v, v.Result, v.Digest)
 		out.Result, out.Public = &r, true
-	case v.State == meeting.Tallied && c.userRunsVote(v) && l.view.Result != nil:
+	case v.State == meeting.Tallied && c.userRunsVote(v) && status.view.Result != nil:
 		if v.Plan.InAdvance {
-			v.Choices = meeting.NewPersonMap(l.view.Choices)
+			v.Choices = meeting.NewPersonMap(status.view.Choices)
 		}
-		r := c.result(v, *l.view.Result, l.view.Digest)
+		r := c.result(v, *status.view.Result, status.view.Digest)
 		out.Result = &r
 	}
 	c.fillActions(item, v, &out)
@@ -226,16 +226,16 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 // absentNow returns who would count as absent if the vote opened now. A manual override has priority, then the
 // attendance list, then device connectivity if known. Nobody is absent from a written opinion, which stays open for
 // days.
-func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, l voteStatus, marks map[meeting.PersonID]bool) (out []meeting.PersonID) {
+func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, status voteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
 	if v.Plan.InAdvance {
 		return nil
 	}
 	all := slices.Concat(roll.Voters, roll.Members)
 	slices.Sort(all)
 	for _, who := range slices.Compact(all) {
-		off, marked := marks[who]
+		off, marked := overrides[who]
 		if !marked {
-			off = c.isAbsent(who, l)
+			off = c.isAbsent(who, status)
 		}
 		if off {
 			out = append(out, who)
@@ -247,8 +247,8 @@ func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, l voteStatus
 // isAbsent combines attendance and connectivity. A person recorded as absent counts as present if connected, since
 // they may have arrived late. A person who left is absent even if their device is still connected. Someone with no
 // entry is absent unless connected, provided that connectivity or any attendance is known.
-func (c meetingContext) isAbsent(who meeting.PersonID, l voteStatus) bool {
-	connected := l.loaded && slices.Contains(l.view.Connected, who)
+func (c meetingContext) isAbsent(who meeting.PersonID, status voteStatus) bool {
+	connected := status.loaded && slices.Contains(status.view.Connected, who)
 	switch c.State.Attendance.Latest(who).As {
 	case attendance.Present:
 		return false
@@ -257,7 +257,7 @@ func (c meetingContext) isAbsent(who meeting.PersonID, l voteStatus) bool {
 	case attendance.Absent:
 		return !connected
 	}
-	return !connected && (l.loaded || len(c.State.Attendance) > 0)
+	return !connected && (status.loaded || len(c.State.Attendance) > 0)
 }
 
 func (c meetingContext) fillActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
@@ -277,47 +277,47 @@ func (c meetingContext) fillActions(item meeting.ItemID, v meeting.Voting, out *
 }
 
 // MarkAbsent overrides whether a person counts as absent when the vote opens. The override is local to this device.
-func (c *VoteService) MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent bool) {
-	c.mu.Lock()
-	if in := c.currentState(); in != nil {
-		if in.absentOverrides[at] == nil {
-			in.absentOverrides[at] = map[meeting.PersonID]bool{}
+func (svc *Service) MarkAbsent(ref agenda.VoteRef, who meeting.PersonID, absent bool) {
+	svc.mu.Lock()
+	if login := svc.currentState(); login != nil {
+		if login.absentOverrides[ref] == nil {
+			login.absentOverrides[ref] = map[meeting.PersonID]bool{}
 		}
-		in.absentOverrides[at][who] = absent
+		login.absentOverrides[ref][who] = absent
 	}
-	c.mu.Unlock()
-	c.device.MarkChanged()
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
 }
 
 // PoseVote displays the vote's question to the participants.
-func (c *VoteService) PoseVote(at agenda.VoteRef) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.PoseVote{Item: at.Item, Vote: at.Vote})
+func (svc *Service) PoseVote(ref agenda.VoteRef) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.PoseVote{Item: ref.Item, Vote: ref.Vote})
 }
 
-// OpenVote starts accepting ballots. The absentees are those shown by Votes.
-func (c *VoteService) OpenVote(at agenda.VoteRef) (code string) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+// OpenVote starts accepting ballots. The absentees are those shown by List.
+func (svc *Service) OpenVote(ref agenda.VoteRef) error {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	if !ok {
-		return protocol.CodeNotFound
+		return device.NewError(protocol.CodeNotFound)
 	}
-	l, marks := c.statusAndOverrides(at)
-	absent := mc.absentNow(v, mc.rollOf(at.Item, v), l, marks)
-	return c.device.Submit(at.Meeting, at.Item, meeting.OpenVote{Item: at.Item, Vote: at.Vote, Absent: absent})
+	status, overrides := svc.statusAndOverrides(ref)
+	absent := mc.absentNow(v, mc.rollOf(ref.Item, v), status, overrides)
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.OpenVote{Item: ref.Item, Vote: ref.Vote, Absent: absent})
 }
 
 // RemindVoters reminds those who have not voted.
-func (c *VoteService) RemindVoters(at agenda.VoteRef) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.RemindVoters{Item: at.Item, Vote: at.Vote})
+func (svc *Service) RemindVoters(ref agenda.VoteRef) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.RemindVoters{Item: ref.Item, Vote: ref.Vote})
 }
 
 // ExtendVote extends the deadline, counting from now if it has passed. A written opinion's deadline moves to a working
 // day.
-func (c *VoteService) ExtendVote(at agenda.VoteRef, by time.Duration) (code string) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+func (svc *Service) ExtendVote(ref agenda.VoteRef, by time.Duration) error {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	if !ok {
-		return protocol.CodeNotFound
+		return device.NewError(protocol.CodeNotFound)
 	}
 	from := v.Deadline
 	if from.Before(mc.Now) {
@@ -327,60 +327,60 @@ func (c *VoteService) ExtendVote(at agenda.VoteRef, by time.Duration) (code stri
 	if v.Plan.InAdvance {
 		until = mc.View.Roster.DaysOff.Next(until)
 	}
-	return c.device.Submit(at.Meeting, at.Item, meeting.ExtendVote{Item: at.Item, Vote: at.Vote, Until: until})
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.ExtendVote{Item: ref.Item, Vote: ref.Vote, Until: until})
 }
 
 // CloseVote stops accepting ballots.
-func (c *VoteService) CloseVote(at agenda.VoteRef) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.CloseVote{Item: at.Item, Vote: at.Vote})
+func (svc *Service) CloseVote(ref agenda.VoteRef) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CloseVote{Item: ref.Item, Vote: ref.Vote})
 }
 
 // CancelVote ends a vote without a result and records the reason.
-func (c *VoteService) CancelVote(at agenda.VoteRef, reason string) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.CancelVote{Item: at.Item, Vote: at.Vote, Reason: reason})
+func (svc *Service) CancelVote(ref agenda.VoteRef, reason string) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CancelVote{Item: ref.Item, Vote: ref.Vote, Reason: reason})
 }
 
 // RepeatVote prepares a repeat of a vote, as a non-secret one if openly is set, and returns its reference. It is
 // idempotent across devices until the repeat is opened.
-func (c *VoteService) RepeatVote(at agenda.VoteRef, openly bool) (again agenda.VoteRef, code string) {
-	again = at
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+func (svc *Service) RepeatVote(ref agenda.VoteRef, openly bool) (again agenda.VoteRef, err error) {
+	again = ref
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	if !ok {
-		return at, protocol.CodeNotFound
+		return ref, device.NewError(protocol.CodeNotFound)
 	}
 	mode, before := v.Plan.Poll.Mode, 0
 	if openly && mode == poll.Secret {
 		mode = poll.NamedLive
 	}
-	for _, other := range mc.State.Contents[at.Item].Votes {
+	for _, other := range mc.State.Contents[ref.Item].Votes {
 		switch {
-		case other.RepeatOf != at.Vote:
+		case other.RepeatOf != ref.Vote:
 		case other.State != meeting.Prepared && other.State != meeting.Posed:
 			before++
 		case other.Plan.Poll.Mode == mode:
 			again.Vote = other.ID
-			return again, ""
+			return again, nil
 		}
 	}
-	name := fmt.Sprintf("%s %s %d", at.Name(), mode, before)
+	name := fmt.Sprintf("%s %s %d", ref.Name(), mode, before)
 	again.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
-	return again, c.device.Submit(at.Meeting, at.Item, meeting.RepeatVote{Item: at.Item, Vote: at.Vote, NewID: again.Vote, Openly: openly})
+	return again, svc.device.Submit(ref.Meeting, ref.Item, meeting.RepeatVote{Item: ref.Item, Vote: ref.Vote, NewID: again.Vote, Openly: openly})
 }
 
 // AnnounceVote publishes the result to all participants.
-func (c *VoteService) AnnounceVote(at agenda.VoteRef) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.AnnounceVote{Item: at.Item, Vote: at.Vote})
+func (svc *Service) AnnounceVote(ref agenda.VoteRef) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.AnnounceVote{Item: ref.Item, Vote: ref.Vote})
 }
 
 // RemoveVote deletes a vote that has not been opened.
-func (c *VoteService) RemoveVote(at agenda.VoteRef) (code string) {
-	return c.device.Submit(at.Meeting, at.Item, meeting.RemoveVote{Item: at.Item, Vote: at.Vote})
+func (svc *Service) RemoveVote(ref agenda.VoteRef) error {
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.RemoveVote{Item: ref.Item, Vote: ref.Vote})
 }
 
 // ProjectedVoteOf returns the vote of an item that the projector shows, or nil.
-func ProjectedVoteOf(v session.View, id string, device time.Time, item meeting.ItemID) *ProjectedVote {
-	return newMeetingContext(v, id, device).voteToProject(item)
+func ProjectedVoteOf(v session.View, meetingID string, deviceTime time.Time, item meeting.ItemID) *ProjectedVote {
+	return newMeetingContext(v, meetingID, deviceTime).voteToProject(item)
 }
 
 // voteToProject picks the vote that is accepting ballots, or else the last one posed or announced.

@@ -15,10 +15,10 @@ import (
 	"phonghop/shared/replica"
 )
 
-// VoteService provides the vote views and commands, and sends secret ballots in the background.
-type VoteService struct {
+// Service provides the vote views and commands, and sends secret ballots in the background.
+type Service struct {
 	device device.Host
-	agenda *agenda.AgendaService
+	agenda *agenda.Service
 	// castDelay returns how long a secret ballot waits before it is cast.
 	castDelay func() time.Duration
 
@@ -40,35 +40,35 @@ type loginState struct {
 
 // New creates the service and registers its hooks with d. delay returns how long a secret ballot waits before it is
 // cast; nil means a random time of up to three seconds.
-func New(d device.Host, a *agenda.AgendaService, delay func() time.Duration) *VoteService {
+func New(d device.Host, a *agenda.Service, delay func() time.Duration) *Service {
 	if delay == nil {
 		delay = randomDelay
 	}
-	c := &VoteService{device: d, agenda: a, castDelay: delay}
-	d.AddHooks(device.Hooks{OnEnter: c.onEnter, Reconcile: c.reconcile, OnRefused: c.onRefused, UnsentRecords: pendingBallotRecords})
-	return c
+	svc := &Service{device: d, agenda: a, castDelay: delay}
+	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: svc.reconcile, OnRefused: svc.onRefused, UnsentRecords: pendingBallotRecords})
+	return svc
 }
 
-func (c *VoteService) onEnter(in *device.Login) {
-	p := &loginState{Login: in, ballots: loadBallots(in.Area), wake: make(chan struct{}, 1), statuses: map[agenda.VoteRef]voteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.state = p
+func (svc *Service) onEnter(login *device.Login) {
+	p := &loginState{Login: login, ballots: loadBallots(login.Area), wake: make(chan struct{}, 1), statuses: map[agenda.VoteRef]voteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.state = p
 }
 
-// currentState returns the current login's state, or nil if nobody is signed in. The caller holds c.mu.
-func (c *VoteService) currentState() *loginState {
-	if c.state == nil || c.device.CurrentLogin() != c.state.Login {
+// currentState returns the current login's state, or nil if nobody is signed in. The caller holds svc.mu.
+func (svc *Service) currentState() *loginState {
+	if svc.state == nil || svc.device.CurrentLogin() != svc.state.Login {
 		return nil
 	}
-	return c.state
+	return svc.state
 }
 
 // onRefused records a rejected ballot. It returns false, so the user also gets the usual notice.
-func (c *VoteService) onRefused(r replica.Refused) (taken bool) {
+func (svc *Service) onRefused(r replica.Refused) (taken bool) {
 	name, _ := protocol.ParseStream(r.Stream)
 	if cast, ok := r.Command.(meeting.CastVote); ok {
-		c.onBallotRefused(name.Meeting, cast, r.Code)
+		svc.onBallotRefused(name.Meeting, cast, r.Code)
 	}
 	return false
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -74,33 +75,33 @@ type VoteForm struct {
 }
 
 // PrepareVote adds a vote to an item if vote is "", or edits one that has not been posed.
-func (c *VoteService) PrepareVote(id string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) (code string) {
+func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) error {
 	plan, ok := f.plan()
 	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
-		plan, ok = withRule(plan, f.Rule, c.device.SessionView().Roster.Rules, f.Frozen)
+		plan, ok = withRule(plan, f.Rule, svc.device.SessionView().Roster.Rules, f.Frozen)
 	}
 	if !ok {
-		return protocol.CodeInvalid
+		return device.NewError(protocol.CodeInvalid)
 	}
 	if vote == "" {
 		vote = meeting.VoteID(uuid.NewString())
 	}
-	if d, ok := c.device.SessionView().Meetings[id].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
+	if d, ok := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
 		plan.About.Version = d.Latest().Number // page numbers are specific to a version
 	}
-	return c.device.Submit(id, item, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
+	return svc.device.Submit(meetingID, item, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
 }
 
 // VoteForm returns the form of an existing vote.
-func (c *VoteService) VoteForm(at agenda.VoteRef) (f VoteForm, ok bool) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	if !ok {
 		return f, false
 	}
 	p := v.Plan.Poll
-	about := c.agenda.PositionAsOf(at.Meeting, agenda.Position{Item: at.Item, Place: v.Plan.About}, time.Time{})
-	if d, _ := mc.State.Contents[at.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
+	about := svc.agenda.PositionAsOf(ref.Meeting, agenda.Position{Item: ref.Item, Place: v.Plan.About}, time.Time{})
+	if d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
 	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, Seconds: v.Plan.Seconds, Until: v.Plan.Until,

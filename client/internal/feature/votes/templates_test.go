@@ -13,7 +13,7 @@ import (
 func TestNoSecretOpinions(t *testing.T) {
 	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateOpinion, Mode: poll.Secret}
 	if _, ok := f.plan(); ok {
-		t.Error("a reason was asked for in secret")
+		t.Error("a secret vote asks for a remark")
 	}
 }
 
@@ -22,7 +22,7 @@ func committeeRule() roster.Rule {
 		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieLost, StandIns: true}
 }
 
-func TestAVoteKeepsACopyOfItsRule(t *testing.T) {
+func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}
 	plan, _ := f.plan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
@@ -44,11 +44,11 @@ func TestAVoteKeepsACopyOfItsRule(t *testing.T) {
 		t.Errorf("without the rule in the room: %t, %+v", ok, kept.Poll.Rule)
 	}
 	if _, ok := withRule(plan, "r-2", nil, want); ok {
-		t.Error("a rule that nobody has was taken")
+		t.Error("an unknown rule was accepted")
 	}
 }
 
-func TestARuleFitsElections(t *testing.T) {
+func TestCustomRuleAppliesToElection(t *testing.T) {
 	f := VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2}
 	plan, _ := f.plan()
 	got, ok := withRule(plan, "r-1", map[roster.RuleID]roster.Rule{"r-1": committeeRule()}, poll.Rule{})

@@ -11,8 +11,8 @@ type UnsentCounts struct {
 }
 
 // Unsent counts the user's ballots and commands that the server has not acknowledged.
-func (c *VoteService) Unsent() (u UnsentCounts) {
-	v := c.device.SessionView()
+func (svc *Service) Unsent() (u UnsentCounts) {
+	v := svc.device.SessionView()
 	for _, p := range v.Outbox {
 		switch {
 		case p.Acknowledged:
@@ -22,7 +22,7 @@ func (c *VoteService) Unsent() (u UnsentCounts) {
 			u.Commands++
 		}
 	}
-	for _, r := range c.ballotRecords() {
+	for _, r := range svc.ballotRecords() {
 		if r.isPendingSecret() {
 			u.Ballots++
 		}

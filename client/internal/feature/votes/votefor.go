@@ -1,6 +1,7 @@
 package votes
 
 import (
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
@@ -15,17 +16,17 @@ func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 
 // CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both people. It
 // does not replace a ballot that the person already cast.
-func (c *VoteService) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) (code string) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	v, ok := mc.vote(at)
+func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	v, ok := mc.vote(ref)
 	switch {
 	case !ok:
-		return protocol.CodeNotFound
+		return device.NewError(protocol.CodeNotFound)
 	case !mc.canVoteForOthers(v):
-		return string(meeting.NotAllowed)
+		return device.NewError(meeting.NotAllowed)
 	}
 	if v.Voted.Has(who) {
-		return string(meeting.Exists)
+		return device.NewError(meeting.Exists)
 	}
-	return c.device.Submit(at.Meeting, at.Item, meeting.CastVote{Item: at.Item, Vote: at.Vote, Person: who, Ballot: b})
+	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Person: who, Ballot: b})
 }

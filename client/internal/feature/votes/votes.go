@@ -13,18 +13,18 @@ import (
 
 // ActiveBallots lists the votes in which the user may vote now, and those whose ballot is still pending on this
 // device.
-func (c *VoteService) ActiveBallots() []BallotView {
-	v, known := c.device.SessionView(), c.ballotRecords()
+func (svc *Service) ActiveBallots() []BallotView {
+	v, known := svc.device.SessionView(), svc.ballotRecords()
 	var out []BallotView
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
-		mc := newMeetingContext(v, id, c.device.Now())
+		mc := newMeetingContext(v, id, svc.device.Now())
 		for _, item := range mc.State.Agenda {
 			if !mc.State.MaySee(mc.Me, item) {
 				continue
 			}
 			for _, vote := range mc.State.Contents[item].Votes {
 				b := mc.ballotView(item, vote, known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}])
-				c.resolveSubject(&b, vote.Opened)
+				svc.resolveSubject(&b, vote.Opened)
 				if b.MayVote || b.Ballot == BallotWaiting || b.Ballot == BallotSending {
 					out = append(out, b)
 				}
@@ -35,29 +35,29 @@ func (c *VoteService) ActiveBallots() []BallotView {
 }
 
 // Ballot returns the user's view of one vote, or false if they cannot see it.
-func (c *VoteService) Ballot(at agenda.VoteRef) (b BallotView, ok bool) {
-	mc := newMeetingContext(c.device.SessionView(), at.Meeting, c.device.Now())
-	vote, ok := mc.vote(at)
+func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
+	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	vote, ok := mc.vote(ref)
 	if !ok {
 		return b, false
 	}
-	b = mc.ballotView(at.Item, vote, c.ballotRecords()[at])
-	c.resolveSubject(&b, vote.Opened)
+	b = mc.ballotView(ref.Item, vote, svc.ballotRecords()[ref])
+	svc.resolveSubject(&b, vote.Opened)
 	return b, true
 }
 
 // resolveSubject maps the vote's subject page to the version that was the latest when the vote opened.
-func (c *VoteService) resolveSubject(b *BallotView, opened time.Time) {
-	b.Subject = c.agenda.PositionAsOf(b.Meeting, b.Subject, opened)
-	d, ok := c.device.SessionView().Meetings[b.Meeting].Contents[b.Subject.Item].Document(b.Subject.Place.Document)
+func (svc *Service) resolveSubject(b *BallotView, opened time.Time) {
+	b.Subject = svc.agenda.PositionAsOf(b.Meeting, b.Subject, opened)
+	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.Subject.Item].Document(b.Subject.Place.Document)
 	b.SubjectOutdated = ok && b.Subject.Place.Version > 0 && b.Subject.Place.Version < d.Latest().Number
 }
 
-func (c meetingContext) vote(at agenda.VoteRef) (meeting.Voting, bool) {
-	if !c.State.MaySee(c.Me, at.Item) {
+func (c meetingContext) vote(ref agenda.VoteRef) (meeting.Voting, bool) {
+	if !c.State.MaySee(c.Me, ref.Item) {
 		return meeting.Voting{}, false
 	}
-	return c.State.Contents[at.Item].FindVote(at.Vote)
+	return c.State.Contents[ref.Item].FindVote(ref.Vote)
 }
 
 func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, left time.Duration) {
@@ -80,10 +80,10 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 	c.fillBallotState(item, v, rec, &out)
 	open := v.State == meeting.Polling && (!out.Timed || out.Remaining > 0 || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
-	may := open && c.State.MayVote(c.Me, item, v)
+	allowed := open && c.State.MayVote(c.Me, item, v)
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
-	out.MayVote = may && out.Ballot == BallotNone
-	out.MayChange = may && out.AllowsChanges && out.Ballot != BallotNone
+	out.MayVote = allowed && out.Ballot == BallotNone
+	out.MayChange = allowed && out.AllowsChanges && out.Ballot != BallotNone
 	if v.State == meeting.Announced {
 		r := c.result(v, v.Result, v.Digest)
 		out.Result = &r
@@ -183,10 +183,10 @@ func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
 }
 
 // voterRows builds the rows for the given people, sorted by precedence.
-func (c meetingContext) voterRows(v meeting.Voting, who []meeting.PersonID, here []meeting.PersonID, known bool, absent []meeting.PersonID) []VoterRow {
+func (c meetingContext) voterRows(v meeting.Voting, who []meeting.PersonID, connected []meeting.PersonID, known bool, absent []meeting.PersonID) []VoterRow {
 	out := make([]VoterRow, 0, len(who))
 	for _, id := range c.sortByPrecedence(slices.Clone(who)) {
-		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Connected: slices.Contains(here, id), ConnectionKnown: known,
+		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Connected: slices.Contains(connected, id), ConnectionKnown: known,
 			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), Late: slices.Contains(v.Roll.Late, id)})
 	}
 	return out

@@ -171,10 +171,10 @@ func (v *Page) statusChips() []fyne.CanvasObject {
 	switch {
 	case st.Documents > 0 && st.Ready >= st.Documents:
 		out = append(out, widget.NewChip(i18n.N("state.loaded", st.Documents), widget.ChipNeutral).WithIcon(icons.Check))
-	case st.Documents > 0 && st.Link == session.Live:
+	case st.Documents > 0 && st.ConnState == session.Live:
 		out = append(out, widget.NewChip(i18n.T("state.loading_of", st.Ready+1, st.Documents), widget.ChipNeutral).WithIcon(icons.Download))
 	}
-	if chip := display.ConnectionChip(st); chip != nil && st.Link == session.Connecting {
+	if chip := display.ConnectionChip(st); chip != nil && st.ConnState == session.Connecting {
 		out = append(out, chip)
 	}
 	return out
@@ -187,7 +187,7 @@ func (v *Page) placeholder() []fyne.CanvasObject {
 	case v.data.UnavailableCode != "":
 		leave := widget.NewButton(i18n.T("meetings.title"), widget.Outlined, v.Shell.Pop)
 		return append(out, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), i18n.Refusal(v.data.UnavailableCode), leave))
-	case v.data.Status.Link == session.Offline:
+	case v.data.Status.ConnState == session.Offline:
 		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
 	}
 	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))

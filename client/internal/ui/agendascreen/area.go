@@ -62,32 +62,32 @@ type DeviceService interface {
 	LeaveMeeting(id string)
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(id string) agenda.MeetingView
-	AnswerInvitation(id string, a meeting.GiveRSVP) (code string)
+	AnswerInvitation(id string, a meeting.GiveRSVP) error
 	MarkMeetingSeen(id string)
 }
 
-// ChairService is the part of chair.ChairService that this package uses.
+// ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	ChairAbsence() chair.ChairAbsence
-	ContinueWithoutChair(a chair.ChairAbsence) (code string)
+	ChairAbsence() chair.Absence
+	ContinueWithoutChair(a chair.Absence) error
 }
 
-// SpeakerService is the part of speakers.SpeakerService that this package uses.
+// SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
 	Questions(id string) speakers.QuestionsView
 }
 
-// RollCallService is the part of rollcall.RollCallService that this package uses.
+// RollCallService is the part of rollcall.Service that this package uses.
 type RollCallService interface {
 	Attendance(id string) rollcall.AttendanceView
-	CheckIn(id string) (code string)
+	CheckIn(id string) error
 }
 
-// RequestService is the part of requests.RequestService that this package uses.
+// RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
 	AssistanceRequests(id string) requests.View
 	Announcements(id string) []requests.Announcement

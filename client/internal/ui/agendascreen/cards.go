@@ -108,8 +108,8 @@ func (v *Page) checkInPanel() fyne.CanvasObject {
 			kind = widget.Outlined // only one button per screen is filled
 		}
 		here := widget.NewButton(i18n.T("attendance.i_am_here"), kind, func() {
-			if code := v.RollCall.CheckIn(v.MeetingID); code != "" {
-				v.Shell.ShowResult(code)
+			if err := v.RollCall.CheckIn(v.MeetingID); err != nil {
+				v.Shell.ShowResult(err)
 			}
 			v.Shell.Update()
 		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)

@@ -18,7 +18,7 @@ import (
 // invitation is sent and once the sitting has started.
 func (v *Page) answerPanel() fyne.CanvasObject {
 	i := v.data.Invitation
-	if v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned || !i.Asks || v.data.CheckIn.Presence != "" {
+	if v.data.Phase != meeting.Published && v.data.Phase != meeting.Adjourned || !i.CanAnswer || v.data.CheckIn.Presence != "" {
 		return nil
 	}
 	if i.NeedsAnswer() || v.editingAnswer {
@@ -64,9 +64,9 @@ func (a *Area) AnswerButtons(id string, coming widget.ButtonKind, onAnswered fun
 
 // submitAnswer sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
 func (a *Area) submitAnswer(id string, reply meeting.GiveRSVP, onAnswered func()) bool {
-	code := a.Agenda.AnswerInvitation(id, reply)
-	if code != "" {
-		a.Shell.ShowResult(code)
+	err := a.Agenda.AnswerInvitation(id, reply)
+	if err != nil {
+		a.Shell.ShowResult(err)
 		return false
 	}
 	if onAnswered != nil {

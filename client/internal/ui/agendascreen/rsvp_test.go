@@ -3,6 +3,7 @@ package agendascreen
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/homescreen"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -13,14 +14,14 @@ import (
 // fakeInvited returns a fake whose user is invited to a published meeting.
 func fakeInvited(i agenda.Invitation) *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Running, f.MeetingsView.Direct = nil, ""
+	f.MeetingsView.Running, f.MeetingsView.AutoOpen = nil, ""
 	f.MeetingsView.Coming[0].Invitation = i
 	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, i
 	return f
 }
 
 func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
-	s := screentest.New(t, fakeInvited(agenda.Invitation{Asks: true}), screentest.ViOptions(1), screentest.Tablet)
+	s := screentest.New(t, fakeInvited(agenda.Invitation{CanAnswer: true}), screentest.ViOptions(1), screentest.Tablet)
 	s.Tap(i18n.T("answer.coming"))
 	s.ExpectCommands("answer n coming|||")
 	s.OpenAgenda("m")
@@ -31,19 +32,19 @@ func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
 
 // Nothing is sent without the required field, and a refusal keeps the typed text.
 func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
-	s := screentest.New(t, fakeInvited(agenda.Invitation{Asks: true}), screentest.ViOptions(1), screentest.Phone)
+	s := screentest.New(t, fakeInvited(agenda.Invitation{CanAnswer: true}), screentest.ViOptions(1), screentest.Phone)
 	s.Tap(i18n.T("answer.absent"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
 	s.Tap(i18n.T("answer.away"))
-	s.Fake.Code = "unavailable"
+	s.Fake.Err = device.NewError("unavailable")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
 	v, exists := s.Top().(*answerForm)
 	if !exists || v.reasonField.Text() != "Đi công tác" {
 		t.Fatalf("the typed text is lost after a refusal")
 	}
-	s.Fake.Code = ""
+	s.Fake.Err = nil
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
 	if _, list := s.Top().(*homescreen.Page); !list {
@@ -63,7 +64,7 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 
 // The agenda shows the reply and lets the user change it, unless no reply is requested or the sitting has started.
 func TestAnswerOnTheAgenda(t *testing.T) {
-	f := fakeInvited(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
+	f := fakeInvited(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	if s.Shows(i18n.T("answer.coming")) {
 		t.Error("the list asks again after a reply")
@@ -89,7 +90,7 @@ func TestAnswerOnTheAgenda(t *testing.T) {
 }
 
 func TestAnswerDraftSurvivesRestart(t *testing.T) {
-	f := fakeInvited(agenda.Invitation{Asks: true})
+	f := fakeInvited(agenda.Invitation{CanAnswer: true})
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	s.Tap(i18n.T("answer.stand_in"))
 	s.Top().(*answerForm).nameField.SetText("Nguyễn Thị Ưỡn")

@@ -21,7 +21,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
-	unsaid, gone := agenda.Invitation{Asks: true, Reminded: true}, agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
+	unsaid, gone := agenda.Invitation{CanAnswer: true, Reminded: true}, agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
 	return []screentest.Case{
 		{"agenda-news-vi", screentest.FakeWithNews, screentest.ViOptions(1), screentest.Tablet, toMeeting},
 		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.ViOptions(1), screentest.Tablet, toMeeting},
@@ -35,7 +35,7 @@ func screenCases() []screentest.Case {
 		{"agenda-vi-200", screentest.SignedInFake, screentest.ViOptions(2), screentest.Tablet, toMeeting},
 		{"agenda-offline-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Status = agenda.Status{Link: session.Offline, Pending: 2, Documents: 5, Ready: 5}
+			f.MeetingView.Status = agenda.Status{ConnState: session.Offline, Pending: 2, Documents: 5, Ready: 5}
 			f.MeetingView.RestrictedNow = true
 			return f
 		}, screentest.ViOptions(1), screentest.Phone, toMeeting},

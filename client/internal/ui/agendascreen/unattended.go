@@ -16,7 +16,7 @@ func (a *Area) AddUnattendedPrompt() {
 	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.unattendedPanel)
 }
 
-func (a *Area) unattendedPanel(absence chair.ChairAbsence, postpone func()) fyne.CanvasObject {
+func (a *Area) unattendedPanel(absence chair.Absence, postpone func()) fyne.CanvasObject {
 	help, yes := "alone.secretary_help", "alone.cover"
 	if absence.CanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
@@ -31,9 +31,9 @@ func (a *Area) unattendedPanel(absence chair.ChairAbsence, postpone func()) fyne
 }
 
 // continueMeeting lets the user run the unattended meeting and opens the chair's console.
-func (a *Area) continueMeeting(absence chair.ChairAbsence) {
-	if code := a.Chair.ContinueWithoutChair(absence); code != "" {
-		a.Shell.ShowResult(code)
+func (a *Area) continueMeeting(absence chair.Absence) {
+	if err := a.Chair.ContinueWithoutChair(absence); err != nil {
+		a.Shell.ShowResult(err)
 		return
 	}
 	if a.OpenChairConsole != nil {

@@ -105,7 +105,7 @@ func (a *App) FirstView(stage device.Stage) shell.View {
 		return a.SignIn.NewSignInPage()
 	case stage != device.StageSignedIn:
 		return a.SignIn.NewJoinPage()
-	case a.Shell.Options.Projector || a.agenda.Meetings().Me.Screen:
+	case a.Shell.Options.Projector || a.agenda.Meetings().Me.IsProjector:
 		return a.Projector.NewPage()
 	}
 	return a.Home.NewPage()

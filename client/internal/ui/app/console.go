@@ -45,8 +45,8 @@ func (a *App) connectConsoles() {
 // openVotePage opens the document page that a vote refers to.
 func (a *App) openVotePage(v votes.BallotView) {
 	at := v.Subject.Place
-	if code := a.reader.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); code != "" {
-		a.Shell.ShowResult(code)
+	if err := a.reader.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); err != nil {
+		a.Shell.ShowResult(err)
 		return
 	}
 	if r, ok := a.Shell.Top().(*readerscreen.Page); !ok || r.MeetingID() != v.Meeting {
@@ -62,8 +62,8 @@ func (a *App) openFromConsole(id string, item meeting.ItemID, doc meeting.Docume
 	at := a.agenda.Meeting(id).Presenting.Position
 	switch {
 	case doc != "":
-		if code := a.reader.OpenDocument(id, item, doc, 0, 1); code != "" {
-			a.Shell.ShowResult(code)
+		if err := a.reader.OpenDocument(id, item, doc, 0, 1); err != nil {
+			a.Shell.ShowResult(err)
 			return
 		}
 		a.Reader.Open(id)

@@ -55,7 +55,7 @@ func (a *App) openTaskOrigin(o tasks.Origin) {
 // openAllHits opens the agenda and then the list of all hits for a phrase in the meeting's documents.
 func (a *App) openAllHits(id, phrase string) {
 	a.Agenda.Open(id)
-	a.reader.Search(id, reader.SearchScope{}, phrase)
+	_ = a.reader.Search(id, reader.SearchScope{}, phrase) // the meeting search has accepted this phrase
 	a.Reader.OpenSearchResults(id)
 }
 
@@ -72,7 +72,7 @@ type searchTarget struct {
 // openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
 func (a *App) openSearchHit(id string, hit protocol.MeetingHit, phrase string) {
 	a.pendingTarget = &searchTarget{id, hit, time.Now().Add(searchTargetTimeout)}
-	a.reader.Search(id, reader.SearchScope{}, phrase)
+	_ = a.reader.Search(id, reader.SearchScope{}, phrase) // the meeting search has accepted this phrase
 	a.Agenda.Open(id)
 	a.openPendingTarget()
 }
@@ -89,7 +89,7 @@ func (a *App) openPendingTarget() {
 	switch {
 	case !onAgenda || top.MeetingID != t.meeting || time.Now().After(t.deadline):
 		a.pendingTarget = nil
-	case doc != "" && a.reader.OpenDocument(t.meeting, item, doc, t.hit.Version, t.hit.Page) == "":
+	case doc != "" && a.reader.OpenDocument(t.meeting, item, doc, t.hit.Version, t.hit.Page) == nil:
 		a.pendingTarget = nil
 		a.Reader.Open(t.meeting)
 	case doc == "" && a.findItem(t.meeting, item).Readable:
@@ -109,5 +109,5 @@ func (a *App) autoOpenMeetingID() string {
 	if to.Meeting != "" && slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.Meeting && m.IsInCurrentRoom() }) {
 		return to.Meeting
 	}
-	return v.Direct
+	return v.AutoOpen
 }

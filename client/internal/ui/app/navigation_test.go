@@ -42,7 +42,7 @@ func TestTheConsoleLeadsToEveryDocument(t *testing.T) {
 func TestSearchHitOpensPage(t *testing.T) {
 	f := screentest.FakeWithSearchResults()
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
-	f.Code = "not_found" // the meeting has not loaded yet
+	f.Err = device.NewError("not_found") // the meeting has not loaded yet
 	rows := screentest.LaidOut[*widget.Excerpt](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d hits are shown", len(rows))
@@ -51,7 +51,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 	if _, ok := s.Top().(*agendascreen.Page); !ok || !s.HasCommand("open o0") || !s.HasCommand(`search "đầu tư" in ""`) {
 		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
 	}
-	f.Code = ""
+	f.Err = nil
 	s.Update()
 	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasCommand("document i2 d1 1 6") || area(s).pendingTarget != nil {
 		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
@@ -65,10 +65,10 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s.Pop()
 	s.Pop()
 	// Navigating elsewhere cancels the pending hit.
-	f.Code = "not_found"
+	f.Err = device.NewError("not_found")
 	screentest.LaidOut[*widget.Excerpt](s)[1].Tapped(nil)
 	s.Pop()
-	f.Code = ""
+	f.Err = nil
 	s.Update()
 	if _, ok := s.Top().(*homescreen.Page); !ok || area(s).pendingTarget != nil {
 		t.Errorf("top view = %T", s.Top())
@@ -97,7 +97,7 @@ func TestStagesLeadToTheirScreens(t *testing.T) {
 	}
 	f.CurrentStage = device.StageSignedIn
 	f.MeetingsView, f.MeetingView = screentest.SampleMeetings(), screentest.SampleMeeting()
-	f.MeetingsView.Direct = "m"
+	f.MeetingsView.AutoOpen = "m"
 	s.Update()
 	s.ExpectCommands("open m")
 	if !s.Shows("Dự toán ngân sách nhà nước năm 2027") {

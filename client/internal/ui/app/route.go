@@ -72,12 +72,12 @@ func (a *App) restoreRoute() {
 	}
 	var exists bool
 	if at.Apart {
-		exists = a.reader.OpenDocument(at.Meeting, at.At.Item, at.At.Place.Document, at.At.Place.Version, at.At.Place.Page) == ""
+		exists = a.reader.OpenDocument(at.Meeting, at.At.Item, at.At.Place.Document, at.At.Place.Version, at.At.Place.Page) == nil
 	} else {
-		exists = !a.reader.Reader(at.Meeting).Position.IsZero()
+		exists = !a.reader.View(at.Meeting).Position.IsZero()
 	}
 	// Keep trying while the client is still connecting: the data may yet arrive.
-	if exists || a.agenda.Meeting(at.Meeting).Status.Link != session.Connecting {
+	if exists || a.agenda.Meeting(at.Meeting).Status.ConnState != session.Connecting {
 		a.pendingRoute = nil
 	}
 	if exists {

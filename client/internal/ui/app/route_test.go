@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/readerscreen"
@@ -35,7 +36,7 @@ func withRouteStore(s shell.RouteStore) shell.Options {
 // fakeWithoutAutoOpen returns a signed-in fake that opens no meeting automatically.
 func fakeWithoutAutoOpen() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Direct = ""
+	f.MeetingsView.AutoOpen = ""
 	return f
 }
 
@@ -72,11 +73,11 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 		"the list":             {func(_ *screentest.Fake, at *shell.Route) { at.Meeting, at.Reading, at.Apart = "", false, false }, 1, false},
 		"the agenda":           {func(_ *screentest.Fake, at *shell.Route) { at.Reading, at.Apart = false, false }, 2, false},
 		"nothing is shown":     {func(f *screentest.Fake, at *shell.Route) { f.ReaderView.Position, at.Apart = agenda.Position{}, false }, 2, false},
-		"the document is gone": {func(f *screentest.Fake, _ *shell.Route) { f.Code = "not_found" }, 2, false},
+		"the document is gone": {func(f *screentest.Fake, _ *shell.Route) { f.Err = device.NewError("not_found") }, 2, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := fakeWithoutAutoOpen()
-			f.MeetingView.Status.Link = session.Live
+			f.MeetingView.Status.ConnState = session.Live
 			f.ReaderView.Following, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
 			c.change(f, &was.at)
@@ -91,7 +92,7 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 // Navigating while the client is still connecting cancels the restore.
 func TestNavigationCancelsRouteRestore(t *testing.T) {
 	f := fakeWithoutAutoOpen()
-	f.MeetingView.Status.Link = session.Connecting
+	f.MeetingView.Status.ConnState = session.Connecting
 	f.ReaderView.Position = agenda.Position{}
 	at := &fakeRouteStore{at: shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", Reading: true}, saves: 1}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
@@ -100,7 +101,7 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	}
 	s.Pop()
 	s.Update()
-	f.ReaderView.Position, f.MeetingView.Status.Link = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
+	f.ReaderView.Position, f.MeetingView.Status.ConnState = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}, session.Live
 	s.Update()
 	if _, reads := s.Top().(*readerscreen.Page); reads || at.at.Meeting != "" {
 		t.Errorf("the route was restored after navigation; saved route = %+v", at.at)

@@ -50,54 +50,54 @@ type DeviceService interface {
 	OpenMeeting(id string)
 }
 
-// AgendaService is the part of agenda.AgendaService that navigation uses.
+// AgendaService is the part of agenda.Service that navigation uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(id string) agenda.MeetingView
 }
 
-// ReaderService is the part of reader.ReaderService that navigation uses.
+// ReaderService is the part of reader.Service that navigation uses.
 type ReaderService interface {
-	Reader(id string) reader.ReaderView
-	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) (code string)
-	Search(id string, in reader.SearchScope, typed string) (code string)
+	View(id string) reader.View
+	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
+	Search(id string, in reader.SearchScope, typed string) error
 }
 
 // ServicesOf hands out the feature services of a controller.
 func ServicesOf(c *controller.Controller) Services {
-	loadDocument := func(id string, item meeting.ItemID, hash string) (display.Document, string) {
-		return asDocument(c.ReaderService.Document(id, item, hash))
+	loadDocument := func(id string, item meeting.ItemID, hash string) (display.Document, error) {
+		return asDocument(c.Reader.Document(id, item, hash))
 	}
-	loadTaskDocument := func(id task.ID, hash string) (display.Document, string) {
-		return asDocument(c.ReaderService.TaskDocument(id, hash))
+	loadTaskDocument := func(id task.ID, hash string) (display.Document, error) {
+		return asDocument(c.Reader.TaskDocument(id, hash))
 	}
 	return Services{
-		Shell:    shell.Services{Device: c.Device, Agenda: c.AgendaService, Chair: c.ChairService, Drafts: c.AnnotationService},
+		Shell:    shell.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Drafts: c.Annotations},
 		SignIn:   signinscreen.Services{Device: c.Device},
-		Settings: settingsscreen.Services{Device: c.Device, Agenda: c.AgendaService, Accounts: c.RoomAdminService, Votes: c.VoteService},
-		Home: homescreen.Services{Device: c.Device, Agenda: c.AgendaService, Search: c.ReaderService, Admin: c.MeetingAdminService,
+		Settings: settingsscreen.Services{Device: c.Device, Agenda: c.Agenda, Accounts: c.RoomAdmin, Votes: c.Votes},
+		Home: homescreen.Services{Device: c.Device, Agenda: c.Agenda, Search: c.Reader, Admin: c.MeetingAdmin,
 			LoadDocument: loadDocument},
-		Agenda: agendascreen.Services{Device: c.Device, Agenda: c.AgendaService, Chair: c.ChairService, Speakers: c.SpeakerService,
-			RollCall: c.RollCallService, Requests: c.RequestService},
-		Attendance: attendancescreen.Services{RollCall: c.RollCallService},
-		Speak:      speakscreen.Services{Agenda: c.AgendaService, Speakers: c.SpeakerService},
-		Requests:   requestscreen.Services{Agenda: c.AgendaService, Requests: c.RequestService},
-		Minutes:    minutesscreen.Services{Minutes: c.MinutesService, Conclusions: c.ConclusionService, Requests: c.RequestService},
-		Reports:    reportscreen.Services{Agenda: c.AgendaService, Reports: c.RollCallService},
-		Reader: readerscreen.Services{Agenda: c.AgendaService, Search: c.ReaderService, Reader: c.ReaderService, Chair: c.ChairService,
-			Ink: c.AnnotationService, Requests: c.RequestService, LoadDocument: loadDocument},
-		Compare:   comparescreen.Services{Agenda: c.AgendaService, Reader: c.ReaderService, Ink: c.AnnotationService, LoadDocument: loadDocument},
-		Projector: projectorscreen.Services{Chair: c.ChairService, LoadDocument: loadDocument},
-		Tasks: taskscreen.Services{Agenda: c.AgendaService, Admin: c.MeetingAdminService, Tasks: c.TaskService, Assign: c.TaskService,
-			Steps: c.TaskService, Export: c.TaskService, LoadDocument: loadTaskDocument},
-		Device: c.Device, Meetings: c.AgendaService, Documents: c.ReaderService,
+		Agenda: agendascreen.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Speakers: c.Speakers,
+			RollCall: c.RollCall, Requests: c.Requests},
+		Attendance: attendancescreen.Services{RollCall: c.RollCall},
+		Speak:      speakscreen.Services{Agenda: c.Agenda, Speakers: c.Speakers},
+		Requests:   requestscreen.Services{Agenda: c.Agenda, Requests: c.Requests},
+		Minutes:    minutesscreen.Services{Minutes: c.Minutes, Conclusions: c.Conclusions, Requests: c.Requests},
+		Reports:    reportscreen.Services{Agenda: c.Agenda, Reports: c.RollCall},
+		Reader: readerscreen.Services{Agenda: c.Agenda, Search: c.Reader, Reader: c.Reader, Chair: c.Chair,
+			Ink: c.Annotations, Requests: c.Requests, LoadDocument: loadDocument},
+		Compare:   comparescreen.Services{Agenda: c.Agenda, Reader: c.Reader, Ink: c.Annotations, LoadDocument: loadDocument},
+		Projector: projectorscreen.Services{Chair: c.Chair, LoadDocument: loadDocument},
+		Tasks: taskscreen.Services{Agenda: c.Agenda, Admin: c.MeetingAdmin, Tasks: c.Tasks, Assign: c.Tasks,
+			Steps: c.Tasks, Export: c.Tasks, LoadDocument: loadTaskDocument},
+		Device: c.Device, Meetings: c.Agenda, Documents: c.Reader,
 	}
 }
 
 // asDocument returns a nil interface, not a typed nil pointer, while the document is not available.
-func asDocument(d *reader.Document, code string) (display.Document, string) {
+func asDocument(d *reader.Document, err error) (display.Document, error) {
 	if d == nil {
-		return nil, code
+		return nil, err
 	}
-	return d, code
+	return d, err
 }

@@ -20,16 +20,16 @@ type Services struct {
 	RollCall RollCallService
 }
 
-// RollCallService is the part of rollcall.RollCallService that this package uses.
+// RollCallService is the part of rollcall.Service that this package uses.
 type RollCallService interface {
 	PendingGuestCall() rollcall.GuestCall
-	AcceptGuestCall(to rollcall.GuestCall) (code string)
+	AcceptGuestCall(to rollcall.GuestCall) error
 	Attendance(id string) rollcall.AttendanceView
-	AttendanceReport(id, form string, done func(data []byte, code string))
-	RecordPresence(id string, who meeting.PersonID, as attendance.Presence) (code string)
-	MarkAllPresent(id string) (code string)
+	AttendanceReport(id, form string, done func(data []byte, err error))
+	RecordPresence(id string, who meeting.PersonID, as attendance.Presence) error
+	MarkAllPresent(id string) error
 	Seats(id string) rollcall.SeatsView
-	SeatCards(id string, done func(data []byte, code string))
-	ArrangeSeats(id string, a meeting.ArrangeSeats) (code string)
-	AssignSeat(id string, g meeting.AssignSeat) (code string)
+	SeatCards(id string, done func(data []byte, err error))
+	ArrangeSeats(id string, a meeting.ArrangeSeats) error
+	AssignSeat(id string, g meeting.AssignSeat) error
 }

@@ -177,5 +177,5 @@ func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 
 // export fetches the attendance list as a file and lets the user save it.
 func (v *rollCallPage) export(format string) {
-	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, string)) { v.RollCall.AttendanceReport(v.id, format, done) })
+	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, error)) { v.RollCall.AttendanceReport(v.id, format, done) })
 }

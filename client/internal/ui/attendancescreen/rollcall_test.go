@@ -26,9 +26,9 @@ func TestRollCall(t *testing.T) {
 	s.ExpectCommands("all present m")
 	f.AttendanceView.HasSitting = true
 	var saved string
-	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(string)) {
+	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = name + " " + string(data)
-		done("")
+		done(nil)
 	}
 	s.Update()
 	s.Tap(i18n.T("attendance.table"))

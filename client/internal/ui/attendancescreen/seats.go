@@ -250,7 +250,7 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewButton(i18n.T("seats.cards"), widget.Outlined, func() {
-		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, string)) { v.RollCall.SeatCards(v.id, done) })
+		v.Shell.SaveGeneratedFile("ma-qr-bao-co-mat.pdf", func(done func([]byte, error)) { v.RollCall.SeatCards(v.id, done) })
 	}).WithIcon(icons.QRCode)}
 }
 

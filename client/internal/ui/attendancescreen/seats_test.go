@@ -47,7 +47,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 
 func seatStates() []screentest.Case {
 	open := func(s *screentest.Harness) {
-		s.Options.SaveFile = func(fyne.Window, string, []byte, func(string)) {}
+		s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 		area(s).openSeats("m")
 	}
 	chosen := func(s *screentest.Harness) {
@@ -113,7 +113,7 @@ func testAssignSeats(t *testing.T) {
 	f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	var saved string
-	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(string)) { saved = name + " " + string(data) }
+	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(error)) { saved = name + " " + string(data) }
 	area(s).Open("m")
 	s.Tap(i18n.T("seats.title"))
 	f.Commands = nil

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -78,7 +79,7 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 }
 
 // withConsole runs f with a console on a test canvas, inside a synctest bubble.
-func withConsole(t *testing.T, view chair.ChairView, f func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas)) {
+func withConsole(t *testing.T, view chair.ConsoleView, f func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
 		uitest.App(theme.Options{Mode: theme.Light})
 		r := &fakeActions{view: view}
@@ -96,7 +97,7 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 	const third = longTitle
 	for _, c := range []struct {
 		name string
-		view chair.ChairView
+		view chair.ConsoleView
 		do   func(t *testing.T, c fyne.Canvas)
 		want string
 	}{
@@ -195,14 +196,14 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 		if len(r.commands) != 0 || s.stack.Depth() != 2 {
 			t.Fatalf("withdrew without a reason: %q", r.commands)
 		}
-		r.code = "bad_state"
+		r.err = device.NewError("bad_state")
 		field := findAll[*input.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
 		press(t, c, i18n.T("chair.withdraw"))
 		if field.Text() != "cơ quan trình xin rút" || s.stack.Depth() != 2 {
 			t.Error("what was typed is gone after a refusal")
 		}
-		r.code = ""
+		r.err = nil
 		field.OnSubmitted(field.Text())
 		want := "withdraw i3: cơ quan trình xin rút"
 		if !slices.Equal(r.commands, []string{want, want}) || s.stack.Depth() != 0 {
@@ -247,7 +248,7 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 
 func TestRefusalIsShown(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		r.code = "conflict"
+		r.err = device.NewError("conflict")
 		press(t, c, i18n.T("presenter.bring_back"))
 		if n := len(findAll[*widget.Banner](c)); n != 1 {
 			t.Errorf("%d banners", n)
@@ -262,8 +263,8 @@ func TestRefusalIsShown(t *testing.T) {
 // Transient banners appear and disappear while the console is open.
 func TestBannersFollowView(t *testing.T) {
 	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		for name, now := range map[string]chair.ChairView{"opened": justOpenedView(), "left": justLeftItemView()} {
-			for _, v := range []chair.ChairView{now, sittingView()} {
+		for name, now := range map[string]chair.ConsoleView{"opened": justOpenedView(), "left": justLeftItemView()} {
+			for _, v := range []chair.ConsoleView{now, sittingView()} {
 				r.view = v
 				s.Refresh()
 				want := map[bool]int{true: 1}[v.CanUndoOpening || v.Undo.ID != ""]

@@ -15,7 +15,7 @@ import (
 )
 
 // withConclusion returns a sitting whose running item has a conclusion that awaits approval.
-func withConclusion() chair.ChairView {
+func withConclusion() chair.ConsoleView {
 	v := sittingView()
 	v.CanApprove = true
 	v.Items[1].Conclusion = agenda.Conclusion{Number: 3, By: "Đỗ Thị Lan", At: time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),

@@ -17,7 +17,7 @@ import (
 
 // extremeView returns a sitting with the given number of items, 500-character titles (some a single word) and names of
 // maximum length.
-func extremeView(items int) chair.ChairView {
+func extremeView(items int) chair.ConsoleView {
 	v := longAgendaView()
 	titles := []string{strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10)), strings.Repeat("ượng", 125)}
 	name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
@@ -51,7 +51,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		then  func(*Screen)
 	}{
 		{"sitting", 200, func(*Screen) {}},
-		{"refused", 9, func(s *Screen) { s.handleResult("conflict") }},
+		{"refused", 9, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
 		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
 		{"more", 9, (*Screen).openMore},

@@ -14,12 +14,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// fakeActions is a fake controller. It returns a fixed view, records commands and answers with a preset code.
+// fakeActions is a fake controller. It returns a fixed view, records commands and answers with a preset error.
 type fakeActions struct {
 	uitest.FakeDraftStore
-	view     chair.ChairView
+	view     chair.ConsoleView
 	commands []string
-	code     string
+	err      error
 	// upright is true if the projector shows only a part of the page.
 	upright bool
 }
@@ -28,65 +28,65 @@ func fakeServices(r *fakeActions) Services {
 	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Drafts: r}
 }
 
-func (r *fakeActions) record(format string, args ...any) string {
+func (r *fakeActions) record(format string, args ...any) error {
 	r.commands = append(r.commands, fmt.Sprintf(format, args...))
-	return r.code
+	return r.err
 }
 
-func (r *fakeActions) Chair(string) chair.ChairView { return r.view }
-func (r *fakeActions) PerformStep(_ string, st chair.Step) string {
+func (r *fakeActions) Console(string) chair.ConsoleView { return r.view }
+func (r *fakeActions) PerformStep(_ string, st chair.Step) error {
 	return r.record("do %s %s", st.Kind, st.Item)
 }
-func (r *fakeActions) Pause(_ string, until time.Time) string {
+func (r *fakeActions) Pause(_ string, until time.Time) error {
 	if until.IsZero() {
 		return r.record("pause")
 	}
 	return r.record("pause until %s", until.Format("15:04"))
 }
-func (r *fakeActions) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
+func (r *fakeActions) ApproveConclusion(_ string, item meeting.ItemID, number int) error {
 	return r.record("approve %d of %s", number, item)
 }
-func (r *fakeActions) SetProjectorMode(_ string, show meeting.ProjectorView) string {
+func (r *fakeActions) SetProjectorMode(_ string, show meeting.ProjectorView) error {
 	return r.record("wall %s", show)
 }
-func (r *fakeActions) EndSitting(string) string   { return r.record("end sitting") }
-func (r *fakeActions) UndoOpening(string) string  { return r.record("undo opening") }
-func (r *fakeActions) CloseMeeting(string) string { return r.record("close") }
-func (r *fakeActions) PassChair(_ string, to meeting.PersonID) string {
+func (r *fakeActions) EndSitting(string) error   { return r.record("end sitting") }
+func (r *fakeActions) UndoOpening(string) error  { return r.record("undo opening") }
+func (r *fakeActions) CloseMeeting(string) error { return r.record("close") }
+func (r *fakeActions) PassChair(_ string, to meeting.PersonID) error {
 	return r.record("pass chair to %s", to)
 }
-func (r *fakeActions) AllowActing(_ string, who meeting.PersonID, on bool) string {
+func (r *fakeActions) AllowActing(_ string, who meeting.PersonID, on bool) error {
 	return r.record("allow %s %t", who, on)
 }
-func (r *fakeActions) StartItem(_ string, i meeting.ItemID) string { return r.record("start %s", i) }
-func (r *fakeActions) EndItem(_ string, i meeting.ItemID) string   { return r.record("end %s", i) }
-func (r *fakeActions) SuspendItem(_ string, i meeting.ItemID) string {
+func (r *fakeActions) StartItem(_ string, i meeting.ItemID) error { return r.record("start %s", i) }
+func (r *fakeActions) EndItem(_ string, i meeting.ItemID) error   { return r.record("end %s", i) }
+func (r *fakeActions) SuspendItem(_ string, i meeting.ItemID) error {
 	return r.record("suspend %s", i)
 }
-func (r *fakeActions) PostponeItem(_ string, i meeting.ItemID, why string) string {
+func (r *fakeActions) PostponeItem(_ string, i meeting.ItemID, why string) error {
 	return r.record("postpone %s: %s", i, why)
 }
-func (r *fakeActions) ReinstateItem(_ string, i meeting.ItemID) string { return r.record("hold %s", i) }
-func (r *fakeActions) ReturnToItem(string) string                      { return r.record("go back") }
-func (r *fakeActions) WithdrawItem(_ string, i meeting.ItemID, why string) string {
+func (r *fakeActions) ReinstateItem(_ string, i meeting.ItemID) error { return r.record("hold %s", i) }
+func (r *fakeActions) ReturnToItem(string) error                      { return r.record("go back") }
+func (r *fakeActions) WithdrawItem(_ string, i meeting.ItemID, why string) error {
 	return r.record("withdraw %s: %s", i, why)
 }
-func (r *fakeActions) PresentPosition(_ string, at agenda.Position) string {
+func (r *fakeActions) PresentPosition(_ string, at agenda.Position) error {
 	return r.record("show %s page %d", at.Place.Document, at.Place.Page)
 }
 func (r *fakeActions) IsPresentedPagePortrait(string) bool   { return r.upright }
 func (r *fakeActions) ScrollProjector(_ string, top float64) { r.record("wall from %.2f", top) }
-func (r *fakeActions) GivePresenter(_ string, to meeting.PersonID) string {
+func (r *fakeActions) GivePresenter(_ string, to meeting.PersonID) error {
 	return r.record("give %s", to)
 }
-func (r *fakeActions) DeclinePresenterRequest(_ string, who meeting.PersonID) string {
+func (r *fakeActions) DeclinePresenterRequest(_ string, who meeting.PersonID) error {
 	return r.record("decline %s", who)
 }
-func (r *fakeActions) HoldFollowers(_ string, on bool) string { return r.record("together %t", on) }
-func (r *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) string {
+func (r *fakeActions) HoldFollowers(_ string, on bool) error { return r.record("together %t", on) }
+func (r *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, as attendance.Presence, who ...meeting.PersonID) error {
 	return r.record("guests %s %s %v", i, as, who)
 }
-func (r *fakeActions) Recall(string) string { return r.record("recall") }
+func (r *fakeActions) Recall(string) error { return r.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
@@ -100,12 +100,12 @@ func newItemRow(id, number, title string, state meeting.ItemState, used, planned
 }
 
 // sittingView returns a meeting whose second item is running.
-func sittingView() chair.ChairView {
+func sittingView() chair.ConsoleView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
-	v := chair.ChairView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
+	v := chair.ConsoleView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, Source: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
 			PhaseKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), Presiding: "Nguyễn Văn Minh", Current: "i2", IsChair: true,
-			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{Link: session.Live}}}
+			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{ConnState: session.Live}}}
 	v.Items = []agenda.ItemRow{
 		newItemRow("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
 		newItemRow("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", meeting.Running, 18, 30),
@@ -132,7 +132,7 @@ func sittingView() chair.ChairView {
 }
 
 // breakView returns a meeting in a break that ends in five minutes.
-func breakView() chair.ChairView {
+func breakView() chair.ConsoleView {
 	v := sittingView()
 	v.Phase, v.PhaseKey, v.Resumes = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
 	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
@@ -141,7 +141,7 @@ func breakView() chair.ChairView {
 }
 
 // publishedView returns a meeting that is published but not opened.
-func publishedView() chair.ChairView {
+func publishedView() chair.ConsoleView {
 	v := sittingView()
 	v.Phase, v.PhaseKey, v.Current, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
@@ -156,14 +156,14 @@ func publishedView() chair.ChairView {
 }
 
 // noQuorumView returns a meeting that is not opened and has no quorum.
-func noQuorumView() chair.ChairView {
+func noQuorumView() chair.ConsoleView {
 	v := publishedView()
 	v.Quorum.Present = 11
 	return v
 }
 
 // longAgendaView returns a sitting with 40 long-titled items, whose running item is over time.
-func longAgendaView() chair.ChairView {
+func longAgendaView() chair.ConsoleView {
 	v := sittingView()
 	v.Title = longTitle
 	v.Items[1].Used, v.Items[1].Title = 47*time.Minute, longTitle
@@ -173,12 +173,12 @@ func longAgendaView() chair.ChairView {
 	for n := range 12 {
 		v.PresenterRequests = append(v.PresenterRequests, chair.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
 	}
-	v.Status.Link = session.Offline
+	v.Status.ConnState = session.Offline
 	return v
 }
 
 // deputyView returns the view of a user who may preside but is not presiding.
-func deputyView() chair.ChairView {
+func deputyView() chair.ConsoleView {
 	v := sittingView()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanPassChair = true, false
@@ -187,21 +187,21 @@ func deputyView() chair.ChairView {
 }
 
 // justLeftItemView returns the view just after the chair moved to the next item.
-func justLeftItemView() chair.ChairView {
+func justLeftItemView() chair.ConsoleView {
 	v := sittingView()
 	v.Undo = chair.UndoTarget{ID: "i1", Number: "1"}
 	return v
 }
 
 // justOpenedView returns the view just after the sitting was opened.
-func justOpenedView() chair.ChairView {
+func justOpenedView() chair.ConsoleView {
 	v := sittingView()
 	v.CanUndoOpening = true
 	return v
 }
 
 // actingSecretaryView returns the view of a secretary who acts and presents for the chair.
-func actingSecretaryView() chair.ChairView {
+func actingSecretaryView() chair.ConsoleView {
 	v := sittingView()
 	v.OnBehalf, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
@@ -210,7 +210,7 @@ func actingSecretaryView() chair.ChairView {
 }
 
 // withSeats returns a sitting that has a seating plan.
-func withSeats() chair.ChairView {
+func withSeats() chair.ConsoleView {
 	v := sittingView()
 	v.HasSeats = true
 	return v

@@ -37,7 +37,7 @@ func newFooter(s *Screen) *footer {
 }
 
 // update applies the view. It reuses the primary button, which ignores taps briefly after its label changes.
-func (f *footer) update(v chair.ChairView) {
+func (f *footer) update(v chair.ConsoleView) {
 	f.step = v.Next
 	f.next.Hidden = v.Next.Kind == ""
 	if !f.next.Hidden {
@@ -70,7 +70,7 @@ func stepLabel(st chair.Step) string {
 }
 
 // stepHint returns the text beside the primary button: the title of the next item, or why the button is disabled.
-func stepHint(v chair.ChairView) string {
+func stepHint(v chair.ConsoleView) string {
 	if v.Next.Kind == "" || v.Next.Pending {
 		return ""
 	}

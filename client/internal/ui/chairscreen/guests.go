@@ -35,10 +35,10 @@ var guestSteps = map[attendance.Presence]guestStep{
 
 // guestGroup returns the group of a guest. A guest who has left counts as outside.
 func guestGroup(g rollcall.GuestRow) attendance.Presence {
-	if g.As == attendance.Left {
+	if g.Presence == attendance.Left {
 		return ""
 	}
-	return g.As
+	return g.Presence
 }
 
 // buildGuests lists the guests of the running item as outside, called or inside, with one button per group.

@@ -17,11 +17,11 @@ import (
 )
 
 func guestRow(id, name, position string, as attendance.Presence) rollcall.GuestRow {
-	return rollcall.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, As: as}
+	return rollcall.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, Presence: as}
 }
 
 // withGuests returns a sitting with two guests outside, one called and one in the room.
-func withGuests() chair.ChairView {
+func withGuests() chair.ConsoleView {
 	v := sittingView()
 	v.Guests = rollcall.GuestsView{Item: "i2", Number: "2", CanCall: true, Rows: []rollcall.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),

@@ -34,12 +34,12 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 }
 
 type narrowPage struct {
-	view func() chair.ChairView
+	view func() chair.ConsoleView
 	then func(*Screen)
 }
 
 func narrowPages() map[string]narrowPage {
-	hidden := func() chair.ChairView {
+	hidden := func() chair.ConsoleView {
 		v := sittingView()
 		v.HiddenFromProjector = true
 		return v

@@ -26,9 +26,9 @@ func (s *Screen) push(model func() (any, bool), build func() fyne.CanvasObject) 
 func (s *Screen) back() { s.stack.Back() }
 
 // closePagesWithResult closes all pages and shows the result of a command on the console.
-func (s *Screen) closePagesWithResult(code string) {
+func (s *Screen) closePagesWithResult(err error) {
 	s.stack.Clear()
-	s.handleResult(code)
+	s.handleResult(err)
 }
 
 func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
@@ -106,7 +106,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 }
 
 // askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
-func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) string) {
+func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meeting.ItemID, string) error) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.id+"/"+string(i.ID), field)
 	submit := func() {
@@ -119,12 +119,12 @@ func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meet
 			field.SetError(i18n.Refusal("too_long"))
 			return
 		}
-		if code := drop(s.id, i.ID, reason); code != "" {
-			field.SetError(i18n.Refusal(code))
+		if err := drop(s.id, i.ID, reason); err != nil {
+			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
 		typed.Discard()
-		s.closePagesWithResult("")
+		s.closePagesWithResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
 	foot := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.back() }), widget.NewButton(word, widget.Filled, submit))
@@ -133,12 +133,12 @@ func (s *Screen) askReason(i agenda.ItemRow, word string, drop func(string, meet
 	s.stack.Push(pane.Page{Object: page, Focus: field.Focusable()})
 }
 
-func hasMoreActions(v chair.ChairView) bool {
+func hasMoreActions(v chair.ConsoleView) bool {
 	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || canDelegate(v))
 }
 
 // canDelegate reports whether the user may choose which secretaries act for the chair.
-func canDelegate(v chair.ChairView) bool {
+func canDelegate(v chair.ConsoleView) bool {
 	return v.IsChair && v.OnBehalf == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 

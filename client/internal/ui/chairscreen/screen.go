@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -51,11 +52,11 @@ type Section interface {
 
 // Screen is the chair's console for one meeting. All methods must be called on the main goroutine.
 type Screen struct {
-	services    Services
-	id          string
-	options     Options
-	view        chair.ChairView
-	lastRefusal string // refusal code of the last command
+	services Services
+	id       string
+	options  Options
+	view     chair.ConsoleView
+	lastErr  error // of the last command
 	// scrolledTo is the item to which the agenda was last scrolled automatically. After that, the user controls the
 	// scrolling.
 	scrolledTo      meeting.ItemID
@@ -134,10 +135,10 @@ func (s *Screen) Back() bool { return s.stack.Escape() }
 // Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
 // the models, language or theme, and every few seconds to advance the times.
 func (s *Screen) Refresh() {
-	s.view = s.services.Chair.Chair(s.id)
+	s.view = s.services.Chair.Console(s.id)
 	v := s.view
 	changed := s.top.Show(s.topModel(), s.buildTop)
-	changed = s.notices.Show([]any{v.Status.Link, s.lastRefusal, v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
+	changed = s.notices.Show([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
 	changed = s.currentPanel.Show(s.currentItemModel(), s.buildCurrentItem) || changed
 	changed = s.attendance.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
 	changed = s.guests.Show(v.Guests, s.buildGuests) || changed
@@ -156,9 +157,9 @@ func (s *Screen) Refresh() {
 	s.scrollToCurrentItem()
 }
 
-// handleResult stores the refusal code of a command and refreshes the console.
-func (s *Screen) handleResult(code string) {
-	s.lastRefusal = code
+// handleResult stores the error of a command and refreshes the console.
+func (s *Screen) handleResult(err error) {
+	s.lastErr = err
 	s.Refresh()
 }
 
@@ -203,11 +204,11 @@ func (s *Screen) buildTop() fyne.CanvasObject {
 // buildNotices builds the transient banners. They appear above the primary button, where they move nothing.
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if s.view.Status.Link == session.Offline {
+	if s.view.Status.ConnState == session.Offline {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("chair.offline"), "", nil))
 	}
-	if s.lastRefusal != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(s.lastRefusal), i18n.T("common.close"), func() { s.handleResult("") }))
+	if s.lastErr != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.lastErr), i18n.T("common.close"), func() { s.handleResult(nil) }))
 	}
 	if back := s.view.Undo; back.ID != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.ReturnToItem(s.id)) }))
@@ -237,7 +238,7 @@ func (s *Screen) stopActing() {
 	s.handleResult(s.services.Chair.AllowActing(s.id, s.view.Me.Person, false))
 }
 
-func phaseChip(v chair.ChairView) *widget.Chip {
+func phaseChip(v chair.ConsoleView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
 		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(sinceOpened(v))), widget.ChipLive)
@@ -251,7 +252,7 @@ func phaseChip(v chair.ChairView) *widget.Chip {
 	return widget.NewChip(i18n.T(v.PhaseKey), widget.ChipNeutral)
 }
 
-func sinceOpened(v chair.ChairView) time.Duration {
+func sinceOpened(v chair.ConsoleView) time.Duration {
 	if v.OpenedAt.IsZero() {
 		return 0
 	}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/chair"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -30,7 +31,7 @@ func TestScreenshots(t *testing.T) {
 	light := theme.Options{Mode: theme.Light}
 	for _, p := range []struct {
 		name     string
-		view     func() chair.ChairView
+		view     func() chair.ConsoleView
 		size     fyne.Size
 		language i18n.Language
 		options  theme.Options
@@ -47,7 +48,7 @@ func TestScreenshots(t *testing.T) {
 		{"overfull", longAgendaView, tablet, i18n.Vietnamese, light, nil},
 		{"overfull-upright-en", longAgendaView, upright, i18n.English, light, nil},
 		{"behalf", actingSecretaryView, tablet, i18n.Vietnamese, light, nil},
-		{"arriving", func() chair.ChairView { return chair.ChairView{} }, tablet, i18n.Vietnamese, light, nil},
+		{"arriving", func() chair.ConsoleView { return chair.ConsoleView{} }, tablet, i18n.Vietnamese, light, nil},
 		{"item", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
 		{"item-phone-en", sittingView, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
 		{"reason-phone", sittingView, phone, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
@@ -70,7 +71,7 @@ func TestScreenshots(t *testing.T) {
 		{"in-break-phone", breakView, phone, i18n.Vietnamese, light, nil},
 		{"prolong-phone", breakView, phone, i18n.Vietnamese, light, (*Screen).pickBreak},
 		{"presenter", sittingView, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
-		{"refused", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.handleResult("conflict") }},
+		{"refused", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
 		{"close", sittingView, tablet, i18n.Vietnamese, light, (*Screen).confirmClose},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {

@@ -27,12 +27,12 @@ type Services struct {
 	LoadDocument display.DocumentLoader
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meeting(id string) agenda.MeetingView
 }
 
-// ReaderService is the part of reader.ReaderService that this package uses.
+// ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
 	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reader.VersionRow)
 	// PageMapping maps each page of an older version to the page of the newer version with the same text, or to 0 if
@@ -40,7 +40,7 @@ type ReaderService interface {
 	PageMapping(id string, item meeting.ItemID, doc meeting.DocumentID, old, now int) (pages []int, known bool)
 }
 
-// InkService is the part of annotations.AnnotationService that this package uses.
+// InkService is the part of annotations.Service that this package uses.
 type InkService interface {
 	InkAt(id string, at agenda.Position) annotations.InkView
 }

@@ -1,9 +1,11 @@
 package comparescreen
 
 import (
+	"cmp"
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
@@ -49,7 +51,7 @@ type compareSide struct {
 	version reader.VersionRow
 	doc     display.Document
 	shown   display.Document
-	code    string
+	err     error
 }
 
 func newCompareSide(a *Area) *compareSide {
@@ -106,11 +108,11 @@ func (c *comparePage) Model() any {
 	p := c.currentPair()
 	c.showInk(c.older, p.older)
 	c.showInk(c.newer, p.newer)
-	return compareModel{c.title, c.versions, c.status.Link, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOld, c.adjusting}
+	return compareModel{c.title, c.versions, c.status.ConnState, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOld, c.adjusting}
 }
 
 func (s *compareSide) snapshot() compareSideModel {
-	out := compareSideModel{Number: s.version.Number, Code: s.code}
+	out := compareSideModel{Number: s.version.Number, Code: device.ErrorCode(s.err)}
 	if s.doc != nil {
 		out.Hash = s.doc.Hash()
 	}
@@ -119,10 +121,10 @@ func (s *compareSide) snapshot() compareSideModel {
 
 // loadDocument loads the document of one side. After a failure, only the user can retry.
 func (c *comparePage) loadDocument(s *compareSide) {
-	if s.version.Hash == "" || s.code != "" || s.doc != nil && s.doc.Hash() == s.version.Hash {
+	if s.version.Hash == "" || s.err != nil || s.doc != nil && s.doc.Hash() == s.version.Hash {
 		return
 	}
-	s.doc, s.code = c.LoadDocument(c.id, c.item, s.version.Hash)
+	s.doc, s.err = c.LoadDocument(c.id, c.item, s.version.Hash)
 }
 
 func (c *comparePage) showInk(s *compareSide, page int) {
@@ -130,7 +132,7 @@ func (c *comparePage) showInk(s *compareSide, page int) {
 }
 
 func (c *comparePage) retry() {
-	c.older.code, c.newer.code = "", ""
+	c.older.err, c.newer.err = nil, nil
 	c.Shell.Redraw()
 }
 
@@ -174,9 +176,9 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 	if !hasMultipleVersions(c.versions) || c.newer.version.Hash == "" {
 		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
 	}
-	if code := c.older.code + c.newer.code; code != "" {
+	if err := cmp.Or(c.older.err, c.newer.err); err != nil {
 		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(code), again)), nil)
+		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
 	}
 	p := c.currentPair()
 	c.showPage(c.older, p.older)
@@ -280,6 +282,6 @@ func (c *comparePage) versionIndex(version int) int {
 }
 
 func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
-	c.older.version, c.older.doc, c.older.code, c.shift, c.manual = v, nil, "", 0, false
+	c.older.version, c.older.doc, c.older.err, c.shift, c.manual = v, nil, nil, 0, false
 	c.Shell.Redraw()
 }

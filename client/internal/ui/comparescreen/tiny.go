@@ -26,8 +26,8 @@ func (c *comparePage) drawTiny() fyne.CanvasObject {
 	switch {
 	case !hasMultipleVersions(c.versions):
 		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
-	case s.code != "":
-		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.Refusal(s.code), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry))
+	case s.err != nil:
+		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry))
 	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
 		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
 	}

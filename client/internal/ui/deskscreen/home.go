@@ -27,14 +27,14 @@ func (h *homePage) object() fyne.CanvasObject { return h.part.Object() }
 
 func (h *homePage) refresh() {
 	v := h.screen.services.Agenda.Meetings()
-	v.Status = agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
+	v.Status = agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
 	h.part.Show(v, func() fyne.CanvasObject { return h.build(v) })
 }
 
 // secretaryMeetings returns the meetings of this room in which the user is a secretary.
 func secretaryMeetings(rows []agenda.MeetingRow) []agenda.MeetingRow {
 	return slices.DeleteFunc(slices.Clone(rows), func(m agenda.MeetingRow) bool {
-		return !m.IsInCurrentRoom() || !slices.Contains(m.Functions, meeting.Secretary)
+		return !m.IsInCurrentRoom() || !slices.Contains(m.Roles, meeting.Secretary)
 	})
 }
 
@@ -49,7 +49,7 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.room.OpenLists).WithIcon(icons.List),
 			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.rules.Open).WithIcon(icons.Vote)))
 	}
-	objects = append(objects, maintenanceBanners(v.Upkeep)...)
+	objects = append(objects, maintenanceBanners(v.Maintenance)...)
 	none := true
 	for _, group := range []struct {
 		title string

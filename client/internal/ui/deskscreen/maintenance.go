@@ -16,21 +16,21 @@ func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 	notice := func(text ...string) {
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), "", nil))
 	}
-	if len(u.Guessed) > 0 {
-		notice(i18n.T("upkeep.guessing"), i18n.T("upkeep.guessing_names", strings.Join(u.Guessed, "; ")))
-	} else if u.Guessing {
+	if len(u.GuessedNames) > 0 {
+		notice(i18n.T("upkeep.guessing"), i18n.T("upkeep.guessing_names", strings.Join(u.GuessedNames, "; ")))
+	} else if u.PINGuessing {
 		notice(i18n.T("upkeep.guessing"))
 	}
-	if len(u.Lacks) > 0 {
-		notice(i18n.T("restored.server"), i18n.T("restored.lacks", strings.Join(u.Lacks, "; ")))
+	if len(u.LostTitles) > 0 {
+		notice(i18n.T("restored.server"), i18n.T("restored.lacks", strings.Join(u.LostTitles, "; ")))
 	}
-	if u.Ballots {
+	if u.BallotsLost {
 		notice(i18n.T("upkeep.ballots"))
 	}
 	if u.Damaged > 0 {
 		text := i18n.N("upkeep.damaged", u.Damaged)
-		if len(u.Names) > 0 {
-			text += " " + i18n.T("upkeep.damaged_names", strings.Join(u.Names, "; "))
+		if len(u.DamagedTitles) > 0 {
+			text += " " + i18n.T("upkeep.damaged_names", strings.Join(u.DamagedTitles, "; "))
 		}
 		notice(text)
 	}
@@ -41,13 +41,13 @@ func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 		}
 		notice(i18n.T(u.BackupKey), last, i18n.T("upkeep.tell_operator"))
 	}
-	if page, err := url.Parse(u.Recovery); u.Recovery != "" && err == nil {
+	if page, err := url.Parse(u.RecoveryURL); u.RecoveryURL != "" && err == nil {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("upkeep.recovery"), i18n.T("upkeep.recovery_open"), func() {
 			_ = fyne.CurrentApp().OpenURL(page) // the browser reports its own errors
 		}))
 	}
-	if !u.Certificate.IsZero() {
-		notice(i18n.T("upkeep.certificate", i18n.Date(u.Certificate.Local())), i18n.T("upkeep.certificate_where"))
+	if !u.CertificateDeadline.IsZero() {
+		notice(i18n.T("upkeep.certificate", i18n.Date(u.CertificateDeadline.Local())), i18n.T("upkeep.certificate_where"))
 	}
 	return out
 }

@@ -7,8 +7,8 @@
 //   - roomadmin, rules and signins: the room's roster and lists, its voting rules and days off, and its sign-in log.
 //   - serverstatus: a separate screen with the server's health and the room's devices.
 //
-// Each package declares the methods that it needs from the feature services. In those interfaces, a sole or last string
-// result is a refusal code, "" if the command was accepted. The done callbacks receive the code later, on any goroutine.
+// Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on
+// any goroutine.
 package deskscreen
 
 import (
@@ -36,7 +36,7 @@ type Services struct {
 	Rules  rules.Service
 }
 
-// Agenda is implemented by agenda.AgendaService.
+// Agenda is implemented by agenda.Service.
 type Agenda interface{ Meetings() agenda.MeetingsView }
 
 // Device is implemented by device.Device.
@@ -52,7 +52,7 @@ type Callbacks struct {
 	// OnRead opens a document in the reader.
 	OnRead func(meeting string, item meeting.ItemID, doc meeting.DocumentID)
 	// Save saves a file on the device; see pane.Host.Save.
-	Save func(name string, data []byte, done func(code string))
+	Save func(name string, data []byte, done func(error))
 	// Votes shows the votes of an item.
 	Votes editor.VotesPanel
 }
@@ -80,9 +80,9 @@ func New(services Services, meeting string, files filepicker.Files, callbacks Ca
 	s.host = pane.NewHost(services.Drafts, s.Refresh)
 	s.host.Save = callbacks.Save
 	s.files, s.room, s.rules = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
-	s.forms = meetingform.New(s.host, services.Forms, func(id, refusalCode string) {
+	s.forms = meetingform.New(s.host, services.Forms, func(id string, lastErr error) {
 		s.openEditor(id)
-		s.editor.Meeting.ShowResult(refusalCode)
+		s.editor.Meeting.ShowResult(lastErr)
 	})
 	if meeting == "" {
 		s.home = newHomePage(s)

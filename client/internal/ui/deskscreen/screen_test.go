@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/storage"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/desktest"
@@ -57,7 +58,7 @@ func TestCopyThisMeeting(t *testing.T) {
 func TestRefusedCopy(t *testing.T) {
 	meetingSuite.Run(t, desktest.PublishedView(), func(b harness) {
 		b.TapCard(i18n.T("desk.copy_this"))
-		b.Fake.Code = "too_many"
+		b.Fake.Err = device.NewError("too_many")
 		b.Press(i18n.T("desk.create"))
 		if b.UI.editor.Meeting.ID != "new" || b.UI.editor.Meeting.RefusalCode != "too_many" {
 			t.Errorf("editor of %s shows refusal %q", b.UI.editor.Meeting.ID, b.UI.editor.Meeting.RefusalCode)
@@ -81,9 +82,9 @@ func TestRoomNameAutosaveAndUndo(t *testing.T) {
 		b.Press(i18n.T("desk.name_room"))
 		b.Field(0).SetText("Phòng họp B")
 		b.Press(i18n.T("common.done"))
-		b.Fake.Pending[0]("")
+		b.Fake.Pending[0](nil)
 		b.UI.Undo()
-		b.Fake.Pending[1]("")
+		b.Fake.Pending[1](nil)
 		b.WantCalls("name room Phòng họp B", "name room "+was)
 	})
 }
@@ -119,7 +120,7 @@ func TestResponseAfterCloseIsIgnored(t *testing.T) {
 		b.Press(i18n.T("common.done"))
 		b.WantCalls("name room Phòng họp B")
 		b.UI.Close()
-		b.Fake.Pending[0]("")
+		b.Fake.Pending[0](nil)
 		if b.Host.Stack.Depth() != 2 {
 			t.Error("a response was handled after Close")
 		}
@@ -142,7 +143,7 @@ func TestOnlyOwnMeetingsAreListed(t *testing.T) {
 
 func TestConnectionStateIsShown(t *testing.T) {
 	offline := desktest.DraftView()
-	offline.Status.Link = session.Offline
+	offline.Status.ConnState = session.Offline
 	meetingSuite.Run(t, offline, func(b harness) {
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner in the editor")
@@ -152,8 +153,8 @@ func TestConnectionStateIsShown(t *testing.T) {
 		if b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("offline banner while connected")
 		}
-		b.Fake.MeetingList.Status.Link = session.Offline
-		b.Fake.Roster.Status.Link = session.Offline
+		b.Fake.MeetingList.Status.ConnState = session.Offline
+		b.Fake.Roster.Status.ConnState = session.Offline
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner on the meeting list")
@@ -167,13 +168,13 @@ func TestConnectionStateIsShown(t *testing.T) {
 
 // showMaintenanceAlerts shows all maintenance alerts at once.
 func showMaintenanceAlerts(b harness) {
-	b.Fake.MeetingList.Upkeep = agenda.MaintenanceAlerts{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
-		Damaged: 2, Names: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, Ballots: true, Certificate: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), Lacks: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
+	b.Fake.MeetingList.Maintenance = agenda.MaintenanceAlerts{BackupKey: "upkeep.backup_full", LastBackup: time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC),
+		Damaged: 2, DamagedTitles: []string{"Phụ lục 1 Thu ngân sách", "Tờ trình 12/TTr-STC"}, BallotsLost: true, CertificateDeadline: time.Date(2027, 1, 30, 3, 0, 0, 0, time.UTC), LostTitles: []string{"Đề án chuyển đổi số", "Phiên họp đột xuất"}}
 	b.Host.Refresh()
 }
 
 func showRecoverySheetAlert(b harness) {
-	b.Fake.MeetingList.Upkeep = agenda.MaintenanceAlerts{Recovery: "https://192.168.1.10:8443/recovery"}
+	b.Fake.MeetingList.Maintenance = agenda.MaintenanceAlerts{RecoveryURL: "https://192.168.1.10:8443/recovery"}
 	b.Host.Refresh()
 }
 

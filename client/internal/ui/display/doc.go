@@ -37,9 +37,9 @@ type FloorControls interface {
 	Banner() fyne.CanvasObject
 }
 
-// DocumentLoader returns the pages of a document version. The result is nil while loading, or nil with a refusal code
-// on failure.
-type DocumentLoader func(id string, item meeting.ItemID, hash string) (d Document, code string)
+// DocumentLoader returns the pages of a document version. The result is nil while loading, or nil with an error on
+// failure.
+type DocumentLoader func(id string, item meeting.ItemID, hash string) (d Document, err error)
 
 // SearchDebounce is how long typing must pause before a search runs.
 const SearchDebounce = 450 * time.Millisecond

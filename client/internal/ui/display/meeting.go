@@ -37,7 +37,7 @@ func ItemTitle(i agenda.ItemRow) string {
 
 // ConnectionChip returns a chip with the connection state, or nil while connected.
 func ConnectionChip(st agenda.Status) fyne.CanvasObject {
-	switch st.Link {
+	switch st.ConnState {
 	case session.Offline, session.Ended:
 		return widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)
 	case session.Connecting:

@@ -18,10 +18,10 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// Service is the part of reader.ReaderService that this package uses.
+// Service is the part of reader.Service that this package uses.
 type Service interface {
 	// Search starts a search in the documents of a meeting. SearchResults returns the results so far.
-	Search(id string, in reader.SearchScope, typed string) (code string)
+	Search(id string, in reader.SearchScope, typed string) error
 	SearchResults(id string) reader.SearchView
 }
 
@@ -103,7 +103,7 @@ func (f *Finder) Search() {
 		return
 	}
 	f.Limit, f.Current = hitsPageSize, -1
-	if f.service.Search(f.id, in, f.Field.Text()) != "" {
+	if f.service.Search(f.id, in, f.Field.Text()) != nil {
 		f.Field.SetError(i18n.T("search.invalid"))
 	}
 	f.shell.Update()
@@ -114,7 +114,7 @@ func (f *Finder) Reset() {
 	f.Field.SetText("")
 	f.Close()
 	f.Current = -1
-	f.service.Search(f.id, reader.SearchScope{}, "")
+	_ = f.service.Search(f.id, reader.SearchScope{}, "") // ending a search cannot fail
 	f.shell.Update()
 }
 

@@ -71,9 +71,9 @@ func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, then fun
 				out = append(out, f)
 				continue
 			}
-			inside, code := admin.ListZip(f)
-			if code != "" {
-				problem = f.Name + ": " + i18n.Refusal(code)
+			inside, err := admin.ListZip(f)
+			if err != nil {
+				problem = f.Name + ": " + i18n.ErrorMessage(err)
 			}
 			for _, one := range inside {
 				if IsSupported(one.Name) && !admin.IsZip(one.Name) {

@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pageview"
@@ -19,16 +20,16 @@ type fileViewer struct {
 	shell.BaseView
 	shell    *shell.Shell
 	fileName string
-	load     func() (d display.Document, code string)
+	load     func() (d display.Document, err error)
 	scroll   *widget.Scroll
 	page     *pageview.PageView
 	doc      display.Document
-	code     string
+	err      error
 }
 
 // Open shows a file under the given name. load is called on every update until it returns a document or a refusal
 // code.
-func Open(s *shell.Shell, name string, load func() (display.Document, string)) {
+func Open(s *shell.Shell, name string, load func() (display.Document, error)) {
 	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), page: pageview.NewPageView()}
 	v.page.SetColorMode(s.Preferences().Paper)
 	v.page.OnTurn = v.turnTo
@@ -36,12 +37,12 @@ func Open(s *shell.Shell, name string, load func() (display.Document, string)) {
 }
 
 func (v *fileViewer) Model() any {
-	if v.doc == nil && v.code == "" {
-		if v.doc, v.code = v.load(); v.doc != nil {
+	if v.doc == nil && v.err == nil {
+		if v.doc, v.err = v.load(); v.doc != nil {
 			v.page.SetSource(v.doc, 1)
 		}
 	}
-	return []any{v.doc != nil, v.code, v.page.Page(), i18n.Current()}
+	return []any{v.doc != nil, device.ErrorCode(v.err), v.page.Page(), i18n.Current()}
 }
 
 func (v *fileViewer) Title() string { return v.fileName }
@@ -49,9 +50,9 @@ func (v *fileViewer) Title() string { return v.fileName }
 func (v *fileViewer) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.shell.Pop, v.Title())
 	switch {
-	case v.code != "":
-		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.code = ""; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(v.code), again)), nil)
+	case v.err != nil:
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.err = nil; v.shell.Redraw() }).WithIcon(icons.RefreshCw)
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(v.err), again)), nil)
 	case v.doc == nil:
 		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case v.doc.Pages() < 2:

@@ -3,6 +3,7 @@ package fileviewer
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 )
@@ -25,7 +26,7 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 		t.Error("the viewer turned past the last page")
 	}
 	s.Pop()
-	f.Doc, f.DocCode = nil, "not_found"
+	f.Doc, f.DocErr = nil, device.NewError("not_found")
 	s.TapIcon(i18n.T("handin.read"))
 	if !s.Shows(i18n.Refusal("not_found")) {
 		t.Error("the load error is not shown")

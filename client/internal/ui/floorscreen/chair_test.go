@@ -21,56 +21,56 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// fakeActions is a fake controller. It returns fixed views, records commands and answers with a preset code.
+// fakeActions is a fake controller. It returns fixed views, records commands and answers with a preset error.
 type fakeActions struct {
 	view      speakers.FloorView
 	questions speakers.QuestionsView
 	commands  []string
-	code      string
+	err       error
 }
 
-var _ Actions = (*speakers.SpeakerService)(nil)
+var _ Actions = (*speakers.Service)(nil)
 
-func (r *fakeActions) record(format string, args ...any) string {
+func (r *fakeActions) record(format string, args ...any) error {
 	r.commands = append(r.commands, fmt.Sprintf(format, args...))
-	return r.code
+	return r.err
 }
 
 func (r *fakeActions) Floor(string) speakers.FloorView { return r.view }
 func (r *fakeActions) FloorPeople(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
-func (r *fakeActions) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
+func (r *fakeActions) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) error {
 	return r.record("ask %s %s", who, kind)
 }
-func (r *fakeActions) WithdrawFloorRequest(_ string, who meeting.PersonID) string {
+func (r *fakeActions) WithdrawFloorRequest(_ string, who meeting.PersonID) error {
 	return r.record("drop %s", who)
 }
-func (r *fakeActions) GiveFloor(_ string, who meeting.PersonID, present bool) string {
+func (r *fakeActions) GiveFloor(_ string, who meeting.PersonID, present bool) error {
 	return r.record("give %s %t", who, present)
 }
-func (r *fakeActions) ExtendFloor(_ string, by time.Duration) string {
+func (r *fakeActions) ExtendFloor(_ string, by time.Duration) error {
 	return r.record("extend %s", by)
 }
-func (r *fakeActions) EndFloor(_ string, who meeting.PersonID) string { return r.record("end %s", who) }
-func (r *fakeActions) MoveInQueue(_ string, who, before meeting.PersonID) string {
+func (r *fakeActions) EndFloor(_ string, who meeting.PersonID) error { return r.record("end %s", who) }
+func (r *fakeActions) MoveInQueue(_ string, who, before meeting.PersonID) error {
 	return r.record("move %s before %s", who, before)
 }
-func (r *fakeActions) SortQueue(_ string, by floor.Sorting) string     { return r.record("sort %s", by) }
-func (r *fakeActions) CloseFloor(_ string, on bool) string             { return r.record("close %t", on) }
+func (r *fakeActions) SortQueue(_ string, by floor.Sorting) error      { return r.record("sort %s", by) }
+func (r *fakeActions) CloseFloor(_ string, on bool) error              { return r.record("close %t", on) }
 func (r *fakeActions) SetSpeechTimeLimit(_ string, each time.Duration) { r.record("each %s", each) }
 
 func (r *fakeActions) Questions(string) speakers.QuestionsView { return r.questions }
-func (r *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) string {
+func (r *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
 	return r.record("withdraw %s", q)
 }
-func (r *fakeActions) CallQuestion(_ string, q floor.QuestionID) string {
+func (r *fakeActions) CallQuestion(_ string, q floor.QuestionID) error {
 	return r.record("call %s", q)
 }
-func (r *fakeActions) MarkQuestionAnswered(_ string, q floor.QuestionID) string {
+func (r *fakeActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
 	return r.record("settle %s", q)
 }
-func (r *fakeActions) SetQuestionsEnabled(_ string, on bool) string {
+func (r *fakeActions) SetQuestionsEnabled(_ string, on bool) error {
 	return r.record("questions %t", on)
 }
 

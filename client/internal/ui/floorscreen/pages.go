@@ -88,7 +88,7 @@ func (c *Section) openOptions() {
 			func(i int) { c.handleResult(c.actions.CloseFloor(c.id, i == 1)) })
 		return pane.FormLayout(i18n.T("floor.title"), c.back, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
-			input.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult("") }),
+			input.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.id, timeLimits[i]); c.handleResult(nil) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
 			input.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.id, queueOrders[i])) }),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,

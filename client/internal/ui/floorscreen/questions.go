@@ -17,10 +17,10 @@ import (
 // QuestionActions is the part of the speaker service that the list of questions uses.
 type QuestionActions interface {
 	Questions(meeting string) speakers.QuestionsView
-	WithdrawQuestion(meeting string, q floor.QuestionID) string
-	CallQuestion(meeting string, q floor.QuestionID) string
-	MarkQuestionAnswered(meeting string, q floor.QuestionID) string
-	SetQuestionsEnabled(meeting string, on bool) string
+	WithdrawQuestion(meeting string, q floor.QuestionID) error
+	CallQuestion(meeting string, q floor.QuestionID) error
+	MarkQuestionAnswered(meeting string, q floor.QuestionID) error
+	SetQuestionsEnabled(meeting string, on bool) error
 }
 
 // maxQuestionPreviewRunes limits the question text in the list. The question's page shows the full text.

@@ -18,19 +18,18 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Actions is the part of the speaker service that the speaker queue uses. Each returned string is a refusal code; "" means
-// that the command was accepted.
+// Actions is the part of the speaker service that the speaker queue uses.
 type Actions interface {
 	Floor(meeting string) speakers.FloorView
 	FloorPeople(meeting string) []device.PersonRow
-	RequestFloor(meeting string, who meeting.PersonID, kind floor.Kind) string
-	WithdrawFloorRequest(meeting string, who meeting.PersonID) string
-	GiveFloor(meeting string, who meeting.PersonID, present bool) string
-	ExtendFloor(meeting string, by time.Duration) string
-	EndFloor(meeting string, who meeting.PersonID) string
-	MoveInQueue(meeting string, who, before meeting.PersonID) string
-	SortQueue(meeting string, by floor.Sorting) string
-	CloseFloor(meeting string, on bool) string
+	RequestFloor(meeting string, who meeting.PersonID, kind floor.Kind) error
+	WithdrawFloorRequest(meeting string, who meeting.PersonID) error
+	GiveFloor(meeting string, who meeting.PersonID, present bool) error
+	ExtendFloor(meeting string, by time.Duration) error
+	EndFloor(meeting string, who meeting.PersonID) error
+	MoveInQueue(meeting string, who, before meeting.PersonID) error
+	SortQueue(meeting string, by floor.Sorting) error
+	CloseFloor(meeting string, on bool) error
 	SetSpeechTimeLimit(meeting string, each time.Duration)
 	QuestionActions
 }
@@ -49,7 +48,7 @@ type Section struct {
 	part          *pane.Component
 	view          speakers.FloorView
 	questionsView speakers.QuestionsView
-	lastRefusal   string
+	lastErr       error
 	expanded      bool // list the whole queue
 	// clock is updated in place, because rebuilding the section every second would cancel a tap in progress.
 	clock *widget.Chip
@@ -73,7 +72,7 @@ func (c *Section) Close() {}
 func (c *Section) Refresh() bool {
 	c.view, c.questionsView = c.actions.Floor(c.id), c.actions.Questions(c.id)
 	c.clock.Set(speakerClock(c.view.Speaker))
-	return c.part.Show([]any{withoutTimes(c.view), c.questionsView, c.lastRefusal, c.expanded}, c.build)
+	return c.part.Show([]any{withoutTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.expanded}, c.build)
 }
 
 // withoutTimes returns v without the speaker's elapsed and remaining time.
@@ -95,16 +94,16 @@ func speakerClock(s speakers.Speaker) (string, widget.ChipKind) {
 	return i18n.T("floor.left", i18n.Duration(s.Remaining)), widget.ChipNeutral
 }
 
-func (c *Section) handleResult(code string) {
-	c.lastRefusal = code
+func (c *Section) handleResult(err error) {
+	c.lastErr = err
 	c.Refresh()
 	c.stack.Refresh()
 }
 
 // closePagesWithResult closes all pages and shows the result of a command in the section.
-func (c *Section) closePagesWithResult(code string) {
+func (c *Section) closePagesWithResult(err error) {
 	c.stack.Clear()
-	c.handleResult(code)
+	c.handleResult(err)
 }
 
 func (c *Section) build() fyne.CanvasObject {
@@ -113,8 +112,8 @@ func (c *Section) build() fyne.CanvasObject {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.Waiting), widget.StyleStrong.Colored(theme.Secondary))}
-	if c.lastRefusal != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(c.lastRefusal), i18n.T("common.close"), func() { c.handleResult("") }))
+	if c.lastErr != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.handleResult(nil) }))
 	}
 	objects = append(objects, c.buildSpeaker()...)
 	objects = append(objects, c.buildQueue()...)

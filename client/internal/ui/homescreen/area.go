@@ -50,31 +50,31 @@ type Services struct {
 
 // DeviceService is the part of device.Device that this package uses.
 type DeviceService interface {
-	SwitchRoom(to protocol.OtherRoom, meeting string, done func(code string))
+	SwitchRoom(to protocol.OtherRoom, meeting string, done func(error))
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(id string) agenda.MeetingView
 	ToRead() agenda.ToReadView
 }
 
-// SearchService is the part of reader.ReaderService that searches text.
+// SearchService is the part of reader.Service that searches text.
 type SearchService interface {
 	Units() []string
-	FindMeetings(in reader.MeetingFilter, typed string) (code string)
+	FindMeetings(in reader.MeetingFilter, typed string) error
 	FindMoreMeetings()
 	MeetingSearchResults() reader.MeetingSearchView
 }
 
-// AdminService is the part of admin.MeetingAdminService that this package uses.
+// AdminService is the part of admin.MeetingService that this package uses.
 type AdminService interface {
 	SubmissionsDue() []admin.SubmissionDueRow
 	SubmitDocument(id string, item meeting.ItemID, f admin.File)
-	WithdrawSubmission(id, item, paper string, done func(code string))
+	WithdrawSubmission(id, item, paper string, done func(error))
 	TakeoverCandidates() []admin.TakeoverCandidate
-	TakeOverMeeting(id string, done func(code string))
+	TakeOverMeeting(id string, done func(error))
 	CancelUpload(upload string)
 	RetryUpload(upload string)
 }

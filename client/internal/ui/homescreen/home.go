@@ -147,7 +147,7 @@ func (v *Page) emptyState() fyne.CanvasObject {
 			help = "meetings.none_prepare"
 		}
 		return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T(help), nil)
-	case v.data.Status.Link == session.Offline:
+	case v.data.Status.ConnState == session.Offline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}
 	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
@@ -164,7 +164,7 @@ func (v *Page) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
 	for _, chip := range slices.Concat(v.openingChips(m), pendingOpinionChips(m), takenOverChips(m)) {
 		chips = append(chips, chip)
 	}
-	for _, f := range m.Functions {
+	for _, f := range m.Roles {
 		chips = append(chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
@@ -231,7 +231,7 @@ func (v *Page) cards(rows []agenda.MeetingRow, answers bool) (out []fyne.CanvasO
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 		}
 		data.Chips = slices.Concat(data.Chips, v.openingChips(m), takenOverChips(m), pendingOpinionChips(m), answerChips(m.Invitation))
-		for _, f := range m.Functions {
+		for _, f := range m.Roles {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
 		}
 		out = append(out, widget.NewCard(data, func() { v.open(m) }))
@@ -275,7 +275,7 @@ func roleKey(f meeting.Role) string {
 
 // pendingOpinionChips returns a chip if the user still has to give an opinion in the meeting.
 func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
-	if m.Asked == 0 {
+	if m.PendingOpinions == 0 {
 		return nil
 	}
 	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice).WithIcon(icons.Vote)}

@@ -14,13 +14,13 @@ func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 	before := a.Shell.Options.Arrival
 	a.switchingTo, a.Shell.Options.Arrival = m.ID, shell.Arrival{Meeting: m.ID, Chosen: true}
 	a.Shell.Redraw()
-	a.Device.SwitchRoom(m.Elsewhere, m.ID, func(code string) {
+	a.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
 		mainthread.Do(func() {
 			a.switchingTo = ""
-			if code != "" {
+			if err != nil {
 				a.Shell.Options.Arrival = before
 				a.Shell.Redraw()
-				a.Shell.ShowResult(code)
+				a.Shell.ShowResult(err)
 				return
 			}
 			a.Shell.Reset() // the stack belongs to the previous room

@@ -24,7 +24,7 @@ func fakeWithTwoRooms() *screentest.Fake {
 	f.MeetingsView.Coming = []agenda.MeetingRow{
 		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.Monday.Add(time.Hour), Ends: screentest.Monday.Add(3 * time.Hour), Today: true},
 		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.Monday.Add(5 * time.Hour), Ends: screentest.Monday.Add(7 * time.Hour), Today: true,
-			Functions: []meeting.Role{meeting.Guest}, Elsewhere: wardRoom},
+			Roles: []meeting.Role{meeting.Guest}, OtherRoom: wardRoom},
 		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.Monday.Add(15 * 24 * time.Hour)},
 	}
 	return f
@@ -49,7 +49,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	s.ExpectCommands()
 
 	// The other room is unreachable.
-	f.SwitchDone(session.CodeNetwork)
+	f.SwitchDone(device.NewError(session.CodeNetwork))
 	s.Drain()
 	if !s.Shows(i18n.Refusal(session.CodeNetwork)) || s.Shows(i18n.T("join.connecting")) {
 		t.Error("the unreachable room is not reported")
@@ -57,8 +57,8 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 
 	// Now it responds: its meeting opens, and the first room's meetings stay in the list.
 	s.Tap("Họp giao ban tuần 48")
-	f.MeetingsView.Coming[0].Elsewhere, f.MeetingsView.Coming[1].Elsewhere = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
-	f.SwitchDone("")
+	f.MeetingsView.Coming[0].OtherRoom, f.MeetingsView.Coming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
+	f.SwitchDone(nil)
 	s.Drain()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
 		t.Fatalf("top view = %+v", s.Top())

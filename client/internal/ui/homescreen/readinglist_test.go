@@ -15,7 +15,7 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ToReadView = screentest.SampleToRead()
 	f.ToReadView.Priority = nil
-	f.MeetingsView.Running, f.MeetingsView.Direct = nil, ""
+	f.MeetingsView.Running, f.MeetingsView.AutoOpen = nil, ""
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	s.Tap(f.ToReadView.Updates[0].Document.Title)
 	if _, ok := s.Top().(*readerscreen.Page); !ok {

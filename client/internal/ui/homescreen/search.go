@@ -89,7 +89,7 @@ func (f *meetingSearch) search() {
 	if f.snapshot(); f.field.Text() == f.data.Phrase && f.filter == f.data.Filter && f.data.Code == "" {
 		return
 	}
-	if f.Search.FindMeetings(f.filter, f.field.Text()) != "" {
+	if f.Search.FindMeetings(f.filter, f.field.Text()) != nil {
 		f.field.SetError(i18n.T("search.invalid"))
 	}
 	f.Shell.Update()
@@ -101,7 +101,7 @@ func (f *meetingSearch) reset() {
 	f.stopTimer()
 	f.filter, f.limit = reader.MeetingFilter{}, pastMeetingsPageSize
 	f.Shell.Window.Canvas().Unfocus()
-	f.Search.FindMeetings(f.filter, "")
+	_ = f.Search.FindMeetings(f.filter, "") // ending a search cannot fail
 	f.Shell.Redraw()
 }
 

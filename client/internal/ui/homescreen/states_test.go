@@ -21,11 +21,11 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 func screenCases() []screentest.Case {
 	setBack := func() *screentest.Fake {
 		f := screentest.SignedInFake()
-		f.MeetingsView.Status.Restored, f.MeetingsView.Status.Lacks = 12, "Đề án chuyển đổi số; Phụ lục 1 Thu ngân sách"
-		f.MeetingsView.Status.More = 4
+		f.MeetingsView.Status.ResentNotes, f.MeetingsView.Status.LostTitles = 12, "Đề án chuyển đổi số; Phụ lục 1 Thu ngân sách"
+		f.MeetingsView.Status.MoreLost = 4
 		return f
 	}
-	unsaid := agenda.Invitation{Asks: true, Reminded: true}
+	unsaid := agenda.Invitation{CanAnswer: true, Reminded: true}
 	return []screentest.Case{
 		{"meetings-vi", screentest.SignedInFake, screentest.ViOptions(1), screentest.Tablet, nil},
 		{"meetings-en-phone", screentest.SignedInFake, screentest.EnOptions(theme.Light), screentest.Phone, nil},

@@ -80,7 +80,7 @@ func (a *Area) submittedFileRow(x admin.SubmissionDueRow, p protocol.Submission)
 		icon, color, caption = icons.Undo2, theme.No, i18n.T("handin.returned", p.Text)
 	}
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("handin.read"), func() {
-		fileviewer.Open(a.Shell, p.Name, func() (display.Document, string) { return a.LoadDocument(x.Meeting, meeting.ItemID(x.Item), p.Hash) })
+		fileviewer.Open(a.Shell, p.Name, func() (display.Document, error) { return a.LoadDocument(x.Meeting, meeting.ItemID(x.Item), p.Hash) })
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
 		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("handin.take_back"), func() {

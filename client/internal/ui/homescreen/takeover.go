@@ -66,17 +66,17 @@ func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
 	}
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), Help: i18n.T("takeover.ask_help"), Yes: i18n.T("takeover.yes"), No: i18n.T("common.cancel")}, func() {
 		v.pending = true
-		v.Admin.TakeOverMeeting(m.ID, func(code string) {
-			mainthread.Do(func() { v.handleResult(m.ID, code) })
+		v.Admin.TakeOverMeeting(m.ID, func(err error) {
+			mainthread.Do(func() { v.handleResult(m.ID, err) })
 		})
 	})
 }
 
 // handleResult opens the secretary's console after a successful takeover, or shows the refusal.
-func (v *takeoverPage) handleResult(id, code string) {
+func (v *takeoverPage) handleResult(id string, err error) {
 	v.pending = false
-	if code != "" || v.Shell.Top() != shell.View(v) {
-		v.Shell.ShowResult(code)
+	if err != nil || v.Shell.Top() != shell.View(v) {
+		v.Shell.ShowResult(err)
 		return
 	}
 	v.Shell.Pop()

@@ -29,28 +29,28 @@ type Services struct {
 	Requests    RequestService
 }
 
-// MinutesService is the part of minutes.MinutesService that this package uses.
+// MinutesService is the part of minutes.Service that this package uses.
 type MinutesService interface {
 	// NotesTaken returns the newest notes. Here and in the other methods, of is the selected item; "" means the
 	// running item for writing and all notes for reading.
 	NotesTaken(id string, of meeting.ItemID, limit int) minutes.View
 	NoteTargets(id string) []minutes.NoteTarget
 	UpdateNoteDraft(id string, of meeting.ItemID, text string)
-	TakeNote(id string, of meeting.ItemID, text string) (code string)
-	EditNote(id string, r minutes.Row, text string) (code string)
-	RemoveNote(id string, r minutes.Row) (code string)
-	RestoreNote(id string, r minutes.Row) (code string)
+	TakeNote(id string, of meeting.ItemID, text string) error
+	EditNote(id string, r minutes.Row, text string) error
+	RemoveNote(id string, r minutes.Row) error
+	RestoreNote(id string, r minutes.Row) error
 }
 
-// ConclusionService is the part of conclusions.ConclusionService that this package uses.
+// ConclusionService is the part of conclusions.Service that this package uses.
 type ConclusionService interface {
 	Conclusion(id string, item meeting.ItemID) conclusions.View
-	RecordConclusion(id string, item meeting.ItemID, text string) (code string)
-	ApproveConclusion(id string, item meeting.ItemID, number int) (code string)
-	ShowConclusion(id string, on bool) (code string)
+	RecordConclusion(id string, item meeting.ItemID, text string) error
+	ApproveConclusion(id string, item meeting.ItemID, number int) error
+	ShowConclusion(id string, on bool) error
 }
 
-// RequestService is the part of requests.RequestService that this package uses.
+// RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
 	AssistanceRequests(id string) requests.View
 }

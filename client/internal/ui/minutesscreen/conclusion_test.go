@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -47,12 +48,12 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	if got := page.Field.Text(); got != want {
 		t.Fatalf("text after a restart = %q", got)
 	}
-	f.Code = "storage_full"
+	f.Err = device.NewError("storage_full")
 	s.Tap(i18n.T("conclusion.record"))
 	if s.Top() != shell.View(page) || len(f.Texts) == 0 {
 		t.Error("the text is lost after a refusal")
 	}
-	f.Code, f.Commands = "", nil
+	f.Err, f.Commands = nil, nil
 	s.Tap(i18n.T("conclusion.record"))
 	s.ExpectCommands("conclude i2: " + want)
 	if len(f.Texts) != 0 || !s.Shows(i18n.T("conclusion.open")) {

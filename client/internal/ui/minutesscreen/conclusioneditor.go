@@ -138,7 +138,7 @@ func (v *conclusionEditor) insert(sentence string) {
 }
 
 func (v *conclusionEditor) save() {
-	if !v.SubmitText(meeting.MaxConclusion, func(text string) string { return v.Conclusions.RecordConclusion(v.page.id, v.page.item, text) }) {
+	if !v.SubmitText(meeting.MaxConclusion, func(text string) error { return v.Conclusions.RecordConclusion(v.page.id, v.page.item, text) }) {
 		v.scroll.Refresh()
 		return
 	}

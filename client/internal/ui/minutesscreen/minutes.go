@@ -60,9 +60,9 @@ func (v *minutesPage) Model() any {
 
 func (v *minutesPage) refreshParts() {
 	on := v.data
-	on.Rows, on.Total, on.On.Notes = nil, 0, 0
+	on.Rows, on.Total, on.Target.Notes = nil, 0, 0
 	changed := v.head.Show(on, v.buildHeader)
-	if v.notes.Show([]any{v.data.On.ID, v.data.Rows, v.data.Total, v.removed, v.Requests.AssistanceRequests(v.id).Waiting}, v.buildList) || changed {
+	if v.notes.Show([]any{v.data.Target.ID, v.data.Rows, v.data.Total, v.removed, v.Requests.AssistanceRequests(v.id).Waiting}, v.buildList) || changed {
 		v.scroll.Refresh()
 	}
 }
@@ -101,10 +101,10 @@ func (v *minutesPage) buildHeader() fyne.CanvasObject {
 	if v.data.Speaker != "" {
 		speaker = i18n.T("noting.speaks", v.data.Speaker)
 	}
-	if !v.data.Begun.IsZero() {
-		speaker = display.JoinWithDots(i18n.Clock(v.data.Begun.Local()), v.data.Speaker)
+	if !v.data.TypingSince.IsZero() {
+		speaker = display.JoinWithDots(i18n.Clock(v.data.TypingSince.Local()), v.data.Speaker)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.data.On), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
+	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.data.Target), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
 	return widget.Column(6, append(objects, v.Shell.StatusBanners(v.data.Status)...)...)
 }
 
@@ -123,8 +123,8 @@ func (v *minutesPage) addNote() {
 	case len([]rune(text)) > secretariat.MaxNoteText:
 		v.field.SetError(i18n.Refusal("too_long"))
 	default:
-		if code := v.Minutes.TakeNote(v.id, v.selectedItem, text); code != "" {
-			v.field.SetError(i18n.Refusal(code))
+		if err := v.Minutes.TakeNote(v.id, v.selectedItem, text); err != nil {
+			v.field.SetError(i18n.ErrorMessage(err))
 			break
 		}
 		v.field.SetText("")
@@ -138,10 +138,10 @@ func (v *minutesPage) addNote() {
 func (v *minutesPage) buildList() fyne.CanvasObject {
 	which := i18n.T("noting.all")
 	if v.selectedItem != "" {
-		which = i18n.T("noting.only", v.data.On.Number)
+		which = i18n.T("noting.only", v.data.Target.Number)
 	}
 	actions := []fyne.CanvasObject{widget.NewButton(which, widget.Outlined, v.openItemPicker).WithIcon(icons.List)}
-	if on := v.data.On; on.ID != "" {
+	if on := v.data.Target; on.ID != "" {
 		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.id, on.ID) }).WithIcon(icons.FileText))
 	}
 	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
@@ -178,7 +178,7 @@ func (v *minutesPage) row(r minutes.Row) fyne.CanvasObject {
 	if r.By != "" {
 		by = i18n.T("noting.by", r.By)
 	}
-	if r.Mended {
+	if r.Edited {
 		edited = i18n.T("noting.mended")
 	}
 	mark := widget.Badge{Text: display.Initials(r.Speaker)}
@@ -258,7 +258,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 }
 
 func (v *noteEditor) save() {
-	if !v.SubmitText(secretariat.MaxNoteText, func(text string) string { return v.Minutes.EditNote(v.page.id, v.row, text) }) {
+	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error { return v.Minutes.EditNote(v.page.id, v.row, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -266,8 +266,8 @@ func (v *noteEditor) save() {
 }
 
 func (v *noteEditor) remove() {
-	if code := v.Minutes.RemoveNote(v.page.id, v.row); code != "" {
-		v.Shell.ShowResult(code)
+	if err := v.Minutes.RemoveNote(v.page.id, v.row); err != nil {
+		v.Shell.ShowResult(err)
 		return
 	}
 	v.page.removed = &v.row

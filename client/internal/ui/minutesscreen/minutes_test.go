@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/screentest"
@@ -34,12 +35,12 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 		t.Errorf("text while typing = %q", page.field.Text())
 	}
 	f.Commands = nil
-	f.Code = "storage_full"
+	f.Err = device.NewError("storage_full")
 	page.field.OnSubmitted("")
 	if page.field.Text() != "Đồng ý" {
 		t.Error("the text is lost after a refusal")
 	}
-	f.Code = ""
+	f.Err = nil
 	page.field.OnSubmitted("")
 	if !slices.Contains(f.Commands, `take "" Đồng ý`) || page.field.Text() != "" || !s.Shows("Đồng ý") {
 		t.Errorf("%v, in the field %q", f.Commands, page.field.Text())
@@ -95,7 +96,7 @@ func TestMinutesScreenshots(t *testing.T) {
 			s := screentest.New(t, f, c.look, c.size)
 			area(s).OpenMinutes("m")
 			if c.write != "" {
-				f.MinutesView.Begun = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
+				f.MinutesView.TypingSince = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
 				s.Top().(*minutesPage).field.SetTextAndMoveToEnd(c.write)
 				s.Update()
 			}

@@ -20,7 +20,7 @@ type Services struct {
 	LoadDocument display.DocumentLoader
 }
 
-// ChairService is the part of chair.ChairService that this package uses.
+// ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
 	Projector() chair.ProjectorView
 	ProjectorInk() annotations.InkView

@@ -105,7 +105,7 @@ func (p *Page) Model() any {
 	m.Item.Used, m.Item.Overtime, m.Item.Documents = 0, false, nil
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
-	m.Status = agenda.Status{Link: m.Status.Link}
+	m.Status = agenda.Status{ConnState: m.Status.ConnState}
 	return projectorModel{m, p.hash, scale, p.slideIndex()}
 }
 
@@ -121,10 +121,10 @@ func (p *Page) loadDocument() {
 	if want == p.hash || p.data.Now.Sub(p.lastFailure) < again && p.data.Now.After(p.lastFailure) {
 		return
 	}
-	doc, code := p.LoadDocument(p.data.Meeting, p.data.Position.Item, want)
+	doc, err := p.LoadDocument(p.data.Meeting, p.data.Position.Item, want)
 	if doc != nil {
 		p.doc, p.hash = doc, want
-	} else if code != "" {
+	} else if err != nil {
 		p.lastFailure = p.data.Now
 	}
 }

@@ -276,7 +276,7 @@ func TestProjectorHidesRestrictedItem(t *testing.T) {
 
 func TestProjectorAccountOpensProjectorView(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", Screen: true}
+	f.MeetingsView.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", IsProjector: true}
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.ProjectorSize)
 	if _, ok := s.Top().(*Page); !ok {
 		t.Errorf("a projector account sees %T", s.Top())

@@ -19,7 +19,7 @@ func screenCases() []screentest.Case {
 		{"projector-long-en", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ProjectorView.Item = f.MeetingView.Items[2]
-			f.ProjectorView.Status.Link = session.Offline
+			f.ProjectorView.Status.ConnState = session.Offline
 			return f
 		}, shell.Options{Preferences: screentest.EnOptions(theme.Dark).Preferences, Projector: true}, screentest.ProjectorSize, nil},
 	}

@@ -12,7 +12,6 @@ import (
 	"fyne.io/fyne/v2/dialog"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/annotations"
@@ -76,7 +75,7 @@ func (p *annotator) close() {
 }
 
 // handleResult updates the screen after a command and shows a refusal, if any.
-func (p *annotator) handleResult(code string) { p.reader.Shell.ShowResult(code) }
+func (p *annotator) handleResult(err error) { p.reader.Shell.ShowResult(err) }
 
 // annotatorState is the visible annotation state, apart from the strokes themselves.
 type annotatorState struct {
@@ -130,7 +129,7 @@ func (p *annotator) setEnabled(on bool) {
 		r.panel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
 	} else if p.data.Target.Shared {
-		r.Ink.ShareInk(r.id, false)
+		_ = r.Ink.ShareInk(r.id, false) // only turning it on can fail
 	}
 	r.Shell.Redraw()
 }
@@ -241,16 +240,16 @@ func (p *annotator) exportPDF(which session.DownloadVariant) {
 	}
 	save := dialog.NewFileSave(func(to fyne.URIWriteCloser, err error) {
 		if err != nil {
-			r.Shell.ShowResult(device.ErrorCode(err))
+			r.Shell.ShowResult(err)
 			return
 		}
 		if to == nil {
 			return // cancelled
 		}
-		r.Ink.Download(r.id, which, to, func(code string) {
+		r.Ink.Download(r.id, which, to, func(err error) {
 			mainthread.Do(func() {
-				if code != "" {
-					r.Shell.ShowResult(code)
+				if err != nil {
+					r.Shell.ShowResult(err)
 					return
 				}
 				r.Shell.Toast(i18n.T("ink.taken_home"))

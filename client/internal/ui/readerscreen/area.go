@@ -62,65 +62,65 @@ type Services struct {
 	LoadDocument display.DocumentLoader
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meeting(id string) agenda.MeetingView
 }
 
-// ReaderService is the part of reader.ReaderService that this package uses.
+// ReaderService is the part of reader.Service that this package uses.
 type ReaderService interface {
-	Reader(id string) reader.ReaderView
-	TurnPage(id string, delta int) (code string)
-	ShowPage(id string, page int) (code string)
-	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) (code string)
+	View(id string) reader.View
+	TurnPage(id string, delta int) error
+	ShowPage(id string, page int) error
+	OpenDocument(id string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
 	BackToPresenter(id string)
-	PresentThis(id string) (code string)
-	PresentNewest(id string) (code string)
+	PresentThis(id string) error
+	PresentNewest(id string) error
 	ShareViewport(id string, top, height float64)
 	Versions(id string, item meeting.ItemID, doc meeting.DocumentID) (title string, all []reader.VersionRow)
 	DocumentRotation(hash string) int
 	RotateDocument(hash string)
 	LeaveReader(id string)
 	LastPage(id string, item meeting.ItemID, doc meeting.DocumentID) int
-	OpenNewest(id string) (code string)
-	GoBack(id string) (code string)
-	GoForward(id string) (code string)
-	ToggleBookmark(id string) (code string)
+	OpenNewest(id string) error
+	GoBack(id string) error
+	GoForward(id string) error
+	ToggleBookmark(id string) error
 	Bookmarks(id string) []reader.Bookmark
 }
 
-// ChairService is the part of chair.ChairService that this package uses.
+// ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	RequestPresenter(id string) (code string)
-	WithdrawPresenterRequest(id string) (code string)
-	TakePresenter(id string) (code string)
-	Recall(id string) (code string)
-	HoldFollowers(id string, on bool) (code string)
+	RequestPresenter(id string) error
+	WithdrawPresenterRequest(id string) error
+	TakePresenter(id string) error
+	Recall(id string) error
+	HoldFollowers(id string, on bool) error
 }
 
-// InkService is the part of annotations.AnnotationService that this package uses.
+// InkService is the part of annotations.Service that this package uses.
 type InkService interface {
 	Ink(id string) annotations.InkView
 	SetPenSettings(h annotations.PenSettings)
-	ShareInk(id string, on bool) (code string)
+	ShareInk(id string, on bool) error
 	SendLiveStroke(id string, to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point)
 	MoveLaser(id string, x, y float64, off bool)
-	SetInkOpenToAll(id string, on bool) (code string)
-	LockInk(id string, on bool) (code string)
-	HideInk(id string, on bool) (code string)
-	ClearInk(id string) (code string)
+	SetInkOpenToAll(id string, on bool) error
+	LockInk(id string, on bool) error
+	HideInk(id string, on bool) error
+	ClearInk(id string) error
 	MyNotes(id string) []annotations.NoteRow
 	DownloadAll(id string, to annotations.Folder, told func(annotations.DownloadProgress))
-	AddStroke(id string, to annotations.InkTarget, s ink.Stroke) (code string)
-	EraseStrokes(id string, to annotations.InkTarget, all []annotations.EraseResult) (code string)
-	UndoInk(id string) (code string)
-	RedoInk(id string) (code string)
-	CopyInk(id string, toShared bool) (code string)
-	Download(id string, which session.DownloadVariant, to io.WriteCloser, done func(code string))
+	AddStroke(id string, to annotations.InkTarget, s ink.Stroke) error
+	EraseStrokes(id string, to annotations.InkTarget, all []annotations.EraseResult) error
+	UndoInk(id string) error
+	RedoInk(id string) error
+	CopyInk(id string, toShared bool) error
+	Download(id string, which session.DownloadVariant, to io.WriteCloser, done func(error))
 	DownloadURL(id string, which session.DownloadVariant) string
 }
 
-// RequestService is the part of requests.RequestService that this package uses.
+// RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
 	AssistanceRequests(id string) requests.View
 	Announcements(id string) []requests.Announcement

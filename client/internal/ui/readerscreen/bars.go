@@ -208,7 +208,7 @@ func presentedTitle(at agenda.PresentingView) string {
 }
 
 // presenterStatusText tells the presenter what the audience currently sees.
-func presenterStatusText(v reader.ReaderView) string {
+func presenterStatusText(v reader.View) string {
 	at := v.Presenting
 	switch {
 	case at.Position.IsZero():
@@ -405,22 +405,22 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		live bool
 		key  string
 		icon icons.Name
-		do   func(string) string
+		do   func(string) error
 	}{
 		{v.CanPresentThis && !v.CanTurnForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentThis},
 		{v.CanTakePresenter && !v.Presenting.IsMe, take, icons.UserCheck, a.Chair.TakePresenter},
 		{v.CanRecall, "presenter.bring_back", icons.CornerUpLeft, a.Chair.Recall},
-		{v.CanHoldFollowers && !v.FollowersHeld, "presenter.hold", icons.Users, func(id string) string { return a.Chair.HoldFollowers(id, true) }},
-		{v.CanHoldFollowers && v.FollowersHeld, "presenter.let_go", icons.Users, func(id string) string { return a.Chair.HoldFollowers(id, false) }},
+		{v.CanHoldFollowers && !v.FollowersHeld, "presenter.hold", icons.Users, func(id string) error { return a.Chair.HoldFollowers(id, true) }},
+		{v.CanHoldFollowers && v.FollowersHeld, "presenter.let_go", icons.Users, func(id string) error { return a.Chair.HoldFollowers(id, false) }},
 		{v.CanRequestPresenter, "presenter.ask", icons.Hand, a.Chair.RequestPresenter},
 		{v.CanWithdrawRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
 	} {
 		if w.live {
 			out = append(out, widget.NewButton(i18n.T(w.key), widget.Outlined, func() {
 				r.panel = noPanel
-				code := w.do(id)
-				r.Shell.ShowResult(code)
-				if code == "" && w.key == "presenter.ask" {
+				err := w.do(id)
+				r.Shell.ShowResult(err)
+				if err == nil && w.key == "presenter.ask" {
 					r.Shell.Toast(i18n.T(v.Status.ConfirmationKey("presenter.asked")))
 				}
 				r.Shell.Redraw()

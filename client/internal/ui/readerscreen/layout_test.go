@@ -35,11 +35,11 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 	asked := following
 	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
 	for name, c := range map[string]struct {
-		view  reader.ReaderView
+		view  reader.View
 		panel panel
 	}{
 		"following": {following, noPanel}, "alone": {alone, noPanel}, "presenting": {presenter, noPanel},
-		"asked": {asked, noPanel}, "ended": {reader.ReaderView{Phase: meeting.Closed}, noPanel},
+		"asked": {asked, noPanel}, "ended": {reader.View{Phase: meeting.Closed}, noPanel},
 		"pages": {alone, pagesPanel}, "present": {presenter, presentPanel}, "more": {alone, morePanel},
 		"find": {alone, searchPanel}, "ink": {alone, inkPanel}, "notes": {alone, notesPanel},
 	} {
@@ -50,7 +50,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 	}
 }
 
-func presenterView() reader.ReaderView {
+func presenterView() reader.View {
 	v := screentest.FollowingView()
 	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecall = true, true, false, true
 	v.KnowsFollowers, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}

@@ -211,7 +211,7 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 		out = append(out, widget.Divider())
 	}
 	a, id, v := p.reader.Area, p.reader.id, p.data
-	add := func(enabled bool, key string, icon icons.Name, do func() string) {
+	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
 			out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() {
 				p.reader.panel = noPanel
@@ -221,14 +221,14 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 		}
 	}
 	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
-	add(v.MayShare && v.PrivateCount() > 0, "ink.copy_to_shared", icons.Copy, func() string { return a.Ink.CopyInk(id, true) })
-	add(v.SharedCount() > 0, "ink.copy_to_private", icons.Copy, func() string { return a.Ink.CopyInk(id, false) })
-	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() string { return a.Ink.SetInkOpenToAll(id, true) })
-	add(v.CanOpenToAll && v.OpenToAll, "ink.close_common", icons.Users, func() string { return a.Ink.SetInkOpenToAll(id, false) })
-	add(v.CanLock && !v.Locked, "ink.lock", icons.Lock, func() string { return a.Ink.LockInk(id, true) })
-	add(v.CanLock && v.Locked, "ink.unlock", icons.Lock, func() string { return a.Ink.LockInk(id, false) })
-	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() string { return a.Ink.HideInk(id, true) })
-	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() string { return a.Ink.HideInk(id, false) })
+	add(v.MayShare && v.PrivateCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return a.Ink.CopyInk(id, true) })
+	add(v.SharedCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return a.Ink.CopyInk(id, false) })
+	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
+	add(v.CanOpenToAll && v.OpenToAll, "ink.close_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, false) })
+	add(v.CanLock && !v.Locked, "ink.lock", icons.Lock, func() error { return a.Ink.LockInk(id, true) })
+	add(v.CanLock && v.Locked, "ink.unlock", icons.Lock, func() error { return a.Ink.LockInk(id, false) })
+	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() error { return a.Ink.HideInk(id, true) })
+	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() error { return a.Ink.HideInk(id, false) })
 	if v.CanClear {
 		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.Outlined, p.confirmClear).WithIcon(icons.Trash2))
 	}

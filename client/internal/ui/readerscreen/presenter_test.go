@@ -84,7 +84,7 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 	if !s.Shows(i18n.T("projector.closed")) {
 		t.Error("the end of the meeting is not shown over a page")
 	}
-	f.ReaderView = reader.ReaderView{Phase: meeting.Closed}
+	f.ReaderView = reader.View{Phase: meeting.Closed}
 	s.Update()
 	if !s.Shows(i18n.T("projector.closed")) || s.Shows(i18n.T("projector.no_page")) || s.Shows("0/0") {
 		t.Error("the end of the meeting is not shown without a page")
@@ -100,14 +100,14 @@ func TestPresenterStatusText(t *testing.T) {
 	at := agenda.PresentingView{IsMe: true, Document: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
 		name string
-		view reader.ReaderView
+		view reader.View
 		want string
 	}{
-		{"with them", reader.ReaderView{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
-		{"apart", reader.ReaderView{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reader.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
-		{"without the server", reader.ReaderView{Presenting: modified(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
-		{"nothing yet", reader.ReaderView{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
+		{"with them", reader.View{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
+		{"apart", reader.View{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
+		{"in the new version", reader.View{Presenting: modified(at, func(p *agenda.PresentingView) { p.Outdated = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
+		{"without the server", reader.View{Presenting: modified(at, func(p *agenda.PresentingView) { p.Unsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
+		{"nothing yet", reader.View{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
 	} {
 		if got := presenterStatusText(c.view); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
@@ -24,8 +25,8 @@ import (
 func (a *Area) OpenDocument(id string, d agenda.DocumentRow) {
 	if d.PresentedPage > 0 {
 		a.Reader.BackToPresenter(id)
-	} else if code := a.Reader.OpenDocument(id, d.Item, d.ID, 0, a.Reader.LastPage(id, d.Item, d.ID)); code != "" {
-		a.Shell.ShowResult(code)
+	} else if err := a.Reader.OpenDocument(id, d.Item, d.ID, 0, a.Reader.LastPage(id, d.Item, d.ID)); err != nil {
+		a.Shell.ShowResult(err)
 		return
 	}
 	a.Shell.Push(newPage(a, id))
@@ -61,20 +62,20 @@ const lowHeightThreshold = 480
 type Page struct {
 	*Area
 	id        string
-	data      reader.ReaderView
+	data      reader.View
 	page      *pageview.PageView
 	annotator *annotator
 	reflow    *reflowView
 	textLayer *textLayer
 	tabs      *tabStrip
 
-	doc         display.Document
-	hash        string // hash of doc
-	failureCode string // refusal code if the document failed to load
-	failedHash  string // hash of the document that failed to load
-	viewport    session.Viewport
-	sharedSpot  agenda.Position // the presented position for which the viewport was last sent
-	tracker     meetingTracker
+	doc        display.Document
+	hash       string // hash of doc
+	loadErr    error  // set if the document failed to load
+	failedHash string // hash of the document that failed to load
+	viewport   session.Viewport
+	sharedSpot agenda.Position // the presented position for which the viewport was last sent
+	tracker    meetingTracker
 
 	barsHidden  bool
 	low         bool // the window is short, so the bars are compact
@@ -117,7 +118,7 @@ func newPage(a *Area, id string) *Page {
 
 // readerModel is the visible state of the reader.
 type readerModel struct {
-	View            reader.ReaderView
+	View            reader.View
 	Documents       int
 	FailureCode     string
 	Hash            string
@@ -147,12 +148,12 @@ func (r *Page) Model() any {
 	if r.Shell.IsFullRedraw() {
 		r.bars = barCache{} // the language, scale or theme may have changed
 	}
-	r.data = r.Reader.Reader(r.id)
+	r.data = r.Reader.View(r.id)
 	r.low, r.tiny = r.Shell.Window.Canvas().Size().Height < theme.Scaled(lowHeightThreshold), r.Shell.IsTinyWidth()
 	r.tracker.observe(r)
 	r.loadDocument()
 	m := r.data
-	m.Status = agenda.Status{Link: m.Status.Link, Pending: m.Status.Pending}
+	m.Status = agenda.Status{ConnState: m.Status.ConnState, Pending: m.Status.Pending}
 	m.ItemRow.Used, m.ItemRow.Overtime = 0, false
 	m.Viewport = nil
 	if r.panel != pagesPanel {
@@ -161,7 +162,7 @@ func (r *Page) Model() any {
 	m.ItemRow.Documents = display.QuantizeProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
 	r.followViewport()
-	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), r.failureCode, r.hash, r.barsHidden, r.panel, r.page.Fit(), r.viewportOffered, r.bookmarks(), r.low, r.tiny, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.Current, r.finder.Limit, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.id), false, r.showsSignatureLine()}
+	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), device.ErrorCode(r.loadErr), r.hash, r.barsHidden, r.panel, r.page.Fit(), r.viewportOffered, r.bookmarks(), r.low, r.tiny, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.Current, r.finder.Limit, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.id), false, r.showsSignatureLine()}
 	r.lastModel.ToolsOverflow = r.panel == morePanel && r.hasToolOverflow()
 	return r.lastModel
 }
@@ -171,25 +172,25 @@ func (r *Page) loadDocument() {
 	want := r.data.Hash
 	switch {
 	case want == "":
-		r.doc, r.hash, r.failureCode, r.failedHash = nil, "", "", ""
+		r.doc, r.hash, r.loadErr, r.failedHash = nil, "", nil, ""
 		return
-	case want == r.hash, want == r.failedHash && r.failureCode != "":
+	case want == r.hash, want == r.failedHash && r.loadErr != nil:
 		return
 	}
-	r.doc, r.failureCode = nil, ""
-	doc, code := r.LoadDocument(r.id, r.data.Position.Item, want)
+	r.doc, r.loadErr = nil, nil
+	doc, err := r.LoadDocument(r.id, r.data.Position.Item, want)
 	switch {
 	case doc != nil:
 		r.doc, r.hash, r.failedHash = doc, want, ""
-	case code != "":
-		r.hash, r.failureCode, r.failedHash = "", code, want
+	case err != nil:
+		r.hash, r.loadErr, r.failedHash = "", err, want
 	default:
 		r.hash = ""
 	}
 }
 
 func (r *Page) retry() {
-	r.failureCode, r.failedHash = "", ""
+	r.loadErr, r.failedHash = nil, ""
 	r.Shell.Redraw()
 }
 
@@ -294,9 +295,9 @@ func (r *Page) Draw() fyne.CanvasObject {
 	switch {
 	case r.data.Position.IsZero():
 		middle = r.emptyState()
-	case r.failureCode != "":
+	case r.loadErr != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
-		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.Refusal(r.failureCode), again))
+		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.loadErr), again))
 	case r.doc == nil:
 		middle = pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
 	case r.reflow.on:

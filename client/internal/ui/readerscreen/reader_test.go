@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/reader"
@@ -38,7 +39,7 @@ func TestReaderCommands(t *testing.T) {
 		s.Tap(i18n.T(key))
 		s.ExpectCommands(did)
 	}
-	f.Code = "not_allowed"
+	f.Err = device.NewError("not_allowed")
 	r.turn(1)
 	if !s.Shows(i18n.Refusal("not_allowed")) {
 		t.Error("a refusal is not shown")
@@ -67,7 +68,7 @@ func TestTapTogglesBars(t *testing.T) {
 
 func TestUnavailableDocument(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.Doc, f.DocCode = nil, "network"
+	f.Doc, f.DocErr = nil, device.NewError("network")
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	s.OpenReader("m")
 	if !s.Shows(i18n.Refusal("network")) {

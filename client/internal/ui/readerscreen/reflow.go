@@ -44,7 +44,7 @@ type reflowView struct {
 type reflowedPage struct {
 	blocks []reflow.Block
 	clips  []*pageview.CroppedImage // one per block; nil for text blocks
-	code   string                   // refusal code if loading failed
+	err    error                    // set if loading failed
 }
 
 // isBlank reports whether the page has no text to reflow.
@@ -78,7 +78,7 @@ func (v *reflowView) snapshot() reflowState {
 	l := reflowState{On: true, Size: v.size}
 	v.load()
 	if v.page != nil {
-		l.Loaded, l.Code = true, v.page.code
+		l.Loaded, l.Code = true, device.ErrorCode(v.page.err)
 	}
 	return l
 }
@@ -91,7 +91,7 @@ func (v *reflowView) reset() {
 
 // isShowing reports whether the reflowed text is shown instead of the page.
 func (v *reflowView) isShowing() bool {
-	return v.on && v.reader.doc != nil && v.reader.failureCode == "" && (v.page == nil || v.page.code == "" && !v.page.isBlank())
+	return v.on && v.reader.doc != nil && v.reader.loadErr == nil && (v.page == nil || v.page.err == nil && !v.page.isBlank())
 }
 
 // toggle switches between the page and its reflowed text. Reflow mode ends annotation mode.
@@ -156,7 +156,7 @@ func loadReflowedPage(ctx context.Context, doc display.Document, page int, color
 	case ctx.Err() != nil:
 		return nil
 	case err != nil:
-		return &reflowedPage{code: device.ErrorCode(err)}
+		return &reflowedPage{err: err}
 	case img == nil:
 		return &reflowedPage{}
 	}
@@ -185,7 +185,7 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	switch {
 	case v.page == nil:
 		return pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
-	case v.page.code != "":
+	case v.page.err != nil:
 		return widget.Frame(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
 	case v.page.isBlank():
 		return widget.Frame(v.header(i18n.T("reader.text_none")), page, nil)

@@ -195,7 +195,7 @@ func TestReflowLoadFailure(t *testing.T) {
 	paper.err = &session.Error{Code: session.CodeNetwork}
 	s, r := newReflowHarness(t, paper, screentest.ViOptions(1), screentest.Phone)
 	enableReflow(s, r)
-	if r.reflow.page.code == "" || r.reflow.isShowing() {
+	if r.reflow.page.err == nil || r.reflow.isShowing() {
 		t.Fatalf("%+v", r.reflow.page)
 	}
 	paper.err = nil
@@ -204,7 +204,7 @@ func TestReflowLoadFailure(t *testing.T) {
 	for i := 0; i < 100 && r.reflow.page == nil; i++ {
 		s.RunPending(50 * time.Millisecond)
 	}
-	if r.reflow.page == nil || r.reflow.page.code != "" {
+	if r.reflow.page == nil || r.reflow.page.err != nil {
 		t.Error("the retry did not load the text")
 	}
 	r.Close()

@@ -25,8 +25,8 @@ func newSearchScreen(a *Area, id string) *searchScreen {
 	v := &searchScreen{Area: a, scroll: pane.NewScroll()}
 	v.finder = docsearch.New(a.Shell, a.Search, id, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
-		if code := a.Reader.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); code != "" {
-			a.Shell.ShowResult(code)
+		if err := a.Reader.OpenDocument(id, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
+			a.Shell.ShowResult(err)
 			return
 		}
 		r := newPage(a, id)
@@ -76,14 +76,14 @@ func (r *Page) openHit(_ int, h reader.SearchHit) {
 	}
 	r.reflow.on = false // hits are highlighted only on the page image
 	at := h.Position.Place
-	var code string
+	var err error
 	switch {
 	case h.Hash != r.data.Hash:
-		code = a.Reader.OpenDocument(r.id, h.Position.Item, at.Document, at.Version, at.Page)
+		err = a.Reader.OpenDocument(r.id, h.Position.Item, at.Document, at.Version, at.Page)
 	case at.Page != r.data.Page:
-		code = a.Reader.ShowPage(r.id, at.Page)
+		err = a.Reader.ShowPage(r.id, at.Page)
 	}
-	a.Shell.ShowResult(code)
+	a.Shell.ShowResult(err)
 	a.Shell.Redraw()
 	r.scrollToHit(h)
 }

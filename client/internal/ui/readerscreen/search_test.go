@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/widget"
@@ -115,7 +116,7 @@ func TestSearchOfTheMeeting(t *testing.T) {
 	if !ok || !s.HasCommand("document i2 d1 1 11") || r.finder.Current != 2 {
 		t.Errorf("top view = %T, commands: %v", s.Top(), s.Fake.Commands)
 	}
-	f.Code = "not_found"
+	f.Err = device.NewError("not_found")
 	s.Pop()
 	rows[0].Tapped(nil)
 	if s.Top() != shell.View(v) {
@@ -125,13 +126,13 @@ func TestSearchOfTheMeeting(t *testing.T) {
 
 func TestSearchShowsErrors(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.Code = "invalid"
+	f.Err = device.NewError("invalid")
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	v := newSearchScreen(area(s), "m")
 	s.Push(v)
 	v.finder.Field.SetText("…")
 	v.finder.Search()
-	f.Code = ""
+	f.Err = nil
 	f.SearchView = reader.SearchView{Phrase: "x", Code: session.CodeNetwork}
 	s.Update()
 	if n := len(v.finder.Results()); n == 0 {

@@ -24,7 +24,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 
 // screenCases returns the states that have golden files.
 func screenCases(t *testing.T) []screentest.Case {
-	with := func(v reader.ReaderView) func() *screentest.Fake {
+	with := func(v reader.View) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = v
@@ -66,7 +66,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		o.Preferences.Layout = l
 		return o
 	}
-	wandered := func() reader.ReaderView {
+	wandered := func() reader.View {
 		v := screentest.FollowingView()
 		v.CanGoBack = true
 		return v
@@ -104,7 +104,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		}},
 		{"reader-phone-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Phone, toReader},
 		{"pages-phone-vi-200", with(screentest.ReadingAloneView()), screentest.ViOptions(2), screentest.Phone, withPanel(pagesPanel)},
-		{"reader-ended-vi", with(reader.ReaderView{Phase: meeting.Closed}), screentest.ViOptions(1), screentest.Tablet, toReader},
+		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.ViOptions(1), screentest.Tablet, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView.PresenterRequests, f.ReaderView.CanWithdrawRequest = 2, true

@@ -172,8 +172,8 @@ func (t *tabStrip) selectTab(l tabState) {
 	case l.Presented:
 		r.Reader.BackToPresenter(r.id)
 	default:
-		if code := r.Reader.OpenDocument(r.id, l.Spot.Item, at.Document, at.Version, at.Page); code != "" {
-			r.Shell.ShowResult(code)
+		if err := r.Reader.OpenDocument(r.id, l.Spot.Item, at.Document, at.Version, at.Page); err != nil {
+			r.Shell.ShowResult(err)
 		}
 	}
 	r.Shell.Redraw()

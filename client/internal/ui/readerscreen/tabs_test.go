@@ -18,7 +18,7 @@ import (
 )
 
 // secondDocumentView returns the view of a user who reads the item's second document alone.
-func secondDocumentView() reader.ReaderView {
+func secondDocumentView() reader.View {
 	v := screentest.FollowingView()
 	v.Position.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
 	v.Following, v.OffPresentedPage, v.SameDocument = false, true, false

@@ -193,8 +193,8 @@ func (w *textLayer) followLink(page int) {
 	if page == from {
 		return
 	}
-	if code := r.Reader.ShowPage(r.id, page); code != "" {
-		r.Shell.ShowResult(code)
+	if err := r.Reader.ShowPage(r.id, page); err != nil {
+		r.Shell.ShowResult(err)
 		return
 	}
 	w.from, w.to = from, page

@@ -90,12 +90,12 @@ func (p *annotator) editNote(n noteDraft) {
 			field.SetError(i18n.T("ink.note_long"))
 			return
 		}
-		if code := r.Ink.AddStroke(r.id, n.To, s); code != "" {
-			field.SetError(i18n.Refusal(code))
+		if err := r.Ink.AddStroke(r.id, n.To, s); err != nil {
+			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
 		drop()
-		p.handleResult("")
+		p.handleResult(nil)
 	}
 	field.OnSubmitted = func(string) { done() }
 	field.OnCancelled = func() {

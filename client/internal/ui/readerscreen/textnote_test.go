@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/screentest"
@@ -35,12 +36,12 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	}
 	s.AssertScreenshot("note-again-phone")
 	s.TypeText("ồn")
-	f.Code = "unavailable"
+	f.Err = device.NewError("unavailable")
 	top.Tapped(&fyne.PointEvent{})
 	if len(f.Texts) == 0 || s.Window.Canvas().Overlays().Top() == nil {
 		t.Error("the note is lost after a refusal")
 	}
-	f.Code = ""
+	f.Err = nil
 	top.Tapped(&fyne.PointEvent{})
 	page := f.InkView.Private.Page(6)
 	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {

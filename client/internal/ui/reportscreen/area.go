@@ -31,18 +31,18 @@ type Services struct {
 	Reports ReportService
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	Meeting(id string) agenda.MeetingView
 }
 
-// ReportService is the part of rollcall.RollCallService that generates documents and stores their templates.
+// ReportService is the part of rollcall.Service that generates documents and stores their templates.
 type ReportService interface {
-	GeneratedDocument(id, paper, form string, item meeting.ItemID, done func(data []byte, code string))
-	GeneratedText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, code string))
-	EditGeneratedText(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, code string))
-	Templates(id string, done func(forms []protocol.ReportTemplate, code string))
-	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(code string))
-	DeleteTemplate(paper string, done func(code string))
+	GeneratedDocument(id, paper, form string, item meeting.ItemID, done func(data []byte, err error))
+	GeneratedText(id, paper string, item meeting.ItemID, done func(t protocol.ReportText, err error))
+	EditGeneratedText(id, paper string, item meeting.ItemID, c protocol.PassageChange, done func(t protocol.ReportText, err error))
+	Templates(id string, done func(forms []protocol.ReportTemplate, err error))
+	SaveTemplate(paper, name string, open func() (io.ReadCloser, error), done func(error))
+	DeleteTemplate(paper string, done func(error))
 }

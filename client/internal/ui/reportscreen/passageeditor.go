@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -109,9 +110,9 @@ func (v *passageEditor) findPassage(id string) (protocol.Passage, bool) {
 }
 
 func (v *passageEditor) save() {
-	v.SubmitText(protocol.MaxPassage, func(text string) string {
+	v.SubmitText(protocol.MaxPassage, func(text string) error {
 		v.send(protocol.PassageChange{Text: text})
-		return ""
+		return nil
 	})
 }
 
@@ -122,9 +123,9 @@ func (v *passageEditor) send(c protocol.PassageChange) {
 	}
 	v.busy = true
 	c.ID, c.ETag = v.passage.ID, v.passage.ETag
-	v.preview.change(c, func(code string) {
+	v.preview.change(c, func(err error) {
 		v.busy = false
-		switch code {
+		switch device.ErrorCode(err) {
 		case "":
 			v.Draft.Discard()
 			if v.preview.Shell.Top() == shell.View(v) {
@@ -136,11 +137,11 @@ func (v *passageEditor) send(c protocol.PassageChange) {
 				if p, exists := v.findPassage(v.passage.ID); exists {
 					v.passage = p
 				}
-				v.preview.Shell.ShowResult(code)
+				v.preview.Shell.ShowResult(err)
 			})
 			return
 		}
-		v.preview.Shell.ShowResult(code)
+		v.preview.Shell.ShowResult(err)
 	})
 	v.preview.Shell.Update()
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
@@ -65,14 +66,14 @@ func TestEditPassageInPlace(t *testing.T) {
 		t.Fatalf("field text = %q", field().Text())
 	}
 	field().SetTextAndMoveToEnd("Địa điểm: Hội trường.")
-	f.Code = "changed" // a concurrent edit must not lose the typed text
+	f.Err = device.NewError("changed") // a concurrent edit must not lose the typed text
 	f.ReportText.Passages[5].Text, f.ReportText.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
 	s.Tap(i18n.T("common.save"))
 	settle()
 	if field().Text() != "Địa điểm: Hội trường." || !s.Shows("Địa điểm: Tầng 2.") {
 		t.Error("the user's text or the concurrent edit is missing")
 	}
-	f.Code = ""
+	f.Err = nil
 	s.Tap(i18n.T("common.save"))
 	settle()
 	s.ExpectCommands(`minutes of m: place m-place "Địa điểm: Hội trường." false`, `minutes of m: place m-2 "Địa điểm: Hội trường." false`)

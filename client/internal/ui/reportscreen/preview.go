@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -30,7 +31,7 @@ type reportPreview struct {
 	scroll     *widget.Scroll
 	text       protocol.ReportText
 	revision   int // number of responses received; 0 while loading
-	code       string
+	err        error
 	firstShown int // index of the first passage shown
 }
 
@@ -47,18 +48,18 @@ func (v *reportPreview) load() { v.reload(func() {}) }
 
 // reload fetches the text again and calls then after success or failure.
 func (v *reportPreview) reload(then func()) {
-	v.code = ""
-	v.Reports.GeneratedText(v.list.id, v.kind, v.item, func(t protocol.ReportText, code string) {
+	v.err = nil
+	v.Reports.GeneratedText(v.list.id, v.kind, v.item, func(t protocol.ReportText, err error) {
 		mainthread.Do(func() {
-			v.handleText(t, code)
+			v.handleText(t, err)
 			then()
 		})
 	})
 }
 
 // handleText shows the fetched text or the error.
-func (v *reportPreview) handleText(t protocol.ReportText, code string) {
-	if v.code = code; code == "" {
+func (v *reportPreview) handleText(t protocol.ReportText, err error) {
+	if v.err = err; err == nil {
 		v.text = t
 		v.revision++
 	}
@@ -66,7 +67,7 @@ func (v *reportPreview) handleText(t protocol.ReportText, code string) {
 }
 
 func (v *reportPreview) Model() any {
-	return []any{v.revision, v.code, v.firstShown, v.list.templates, i18n.Current()}
+	return []any{v.revision, device.ErrorCode(v.err), v.firstShown, v.list.templates, i18n.Current()}
 }
 
 func (v *reportPreview) Title() string { return v.title }
@@ -74,9 +75,9 @@ func (v *reportPreview) Title() string { return v.title }
 func (v *reportPreview) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	switch {
-	case v.code != "":
+	case v.err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() { v.load(); v.Shell.Redraw() }).WithIcon(icons.RefreshCw)
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.Refusal(v.code), again)), nil)
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("papers.text_failed"), i18n.ErrorMessage(v.err), again)), nil)
 	case v.revision == 0:
 		return widget.Frame(top, widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil), nil)
 	}
@@ -177,13 +178,13 @@ func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 }
 
 // change sends an edit. done receives the result on the main goroutine, after the text has been updated.
-func (v *reportPreview) change(c protocol.PassageChange, done func(code string)) {
-	v.Reports.EditGeneratedText(v.list.id, v.kind, v.item, c, func(t protocol.ReportText, code string) {
+func (v *reportPreview) change(c protocol.PassageChange, done func(error)) {
+	v.Reports.EditGeneratedText(v.list.id, v.kind, v.item, c, func(t protocol.ReportText, err error) {
 		mainthread.Do(func() {
-			if code == "" {
-				v.handleText(t, "")
+			if err == nil {
+				v.handleText(t, nil)
 			}
-			done(code)
+			done(err)
 		})
 	})
 }

@@ -71,7 +71,7 @@ func (v *reportsPage) Draw() fyne.CanvasObject {
 
 // loadTemplates fetches the custom templates. If the request fails, only the default templates are offered.
 func (v *reportsPage) loadTemplates() {
-	v.Reports.Templates(v.id, func(templates []protocol.ReportTemplate, _ string) {
+	v.Reports.Templates(v.id, func(templates []protocol.ReportTemplate, _ error) {
 		mainthread.Do(func() {
 			v.templates = templates
 			v.Shell.Update()
@@ -109,5 +109,5 @@ func (v *reportsPage) export(report, format string, item meeting.ItemID) {
 	if format == session.FormatCustomTemplate {
 		kind = "docx"
 	}
-	v.Shell.SaveGeneratedFile(reportFileNames[report]+"."+kind, func(done func([]byte, string)) { v.Reports.GeneratedDocument(v.id, report, format, item, done) })
+	v.Shell.SaveGeneratedFile(reportFileNames[report]+"."+kind, func(done func([]byte, error)) { v.Reports.GeneratedDocument(v.id, report, format, item, done) })
 }

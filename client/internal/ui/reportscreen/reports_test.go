@@ -28,7 +28,7 @@ func fakeClosedMeeting() *screentest.Fake {
 }
 
 func openReports(s *screentest.Harness) {
-	s.Options.SaveFile = func(fyne.Window, string, []byte, func(string)) {}
+	s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	s.Options.PickFiles = func(fyne.Window, func([]admin.File)) {}
 	area(s).Open("m")
 	s.Drain()
@@ -45,9 +45,9 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	f := fakeClosedMeeting()
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	var saved []string
-	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(string)) {
+	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
-		done("")
+		done(nil)
 	}
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("papers.title"))

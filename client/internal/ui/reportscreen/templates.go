@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -59,15 +60,15 @@ func (v *templatesPage) choose(report string) {
 }
 
 // handleResult shows the result of a template change. It is safe to call from any goroutine.
-func (v *templatesPage) handleResult(code string) {
+func (v *templatesPage) handleResult(err error) {
 	mainthread.Do(func() {
-		switch code {
+		switch device.ErrorCode(err) {
 		case "":
 			v.reports.loadTemplates()
 		case protocol.CodeInvalid:
 			v.Shell.Toast(i18n.T("papers.own_none"))
 		default:
-			v.Shell.ShowResult(code)
+			v.Shell.ShowResult(err)
 		}
 		v.Shell.Update()
 	})

@@ -26,18 +26,18 @@ type Services struct {
 	Requests RequestService
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meeting(id string) agenda.MeetingView
 }
 
-// RequestService is the part of requests.RequestService that this package uses.
+// RequestService is the part of requests.Service that this package uses.
 type RequestService interface {
 	AssistanceRequests(id string) requests.View
 	AnnouncementRecipients(id string) []device.PersonRow
-	RequestAssistance(id string, kind secretariat.ServiceKind, text string) (code string)
-	SetRequestState(id string, call secretariat.ServiceRequestID, to secretariat.ServiceState) (code string)
-	SendAnnouncement(id string, item meeting.ItemID, to meeting.PersonID, text string) (code string)
+	RequestAssistance(id string, kind secretariat.ServiceKind, text string) error
+	SetRequestState(id string, call secretariat.ServiceRequestID, to secretariat.ServiceState) error
+	SendAnnouncement(id string, item meeting.ItemID, to meeting.PersonID, text string) error
 	Announcements(id string) []requests.Announcement
 	DismissAnnouncement(id string, n secretariat.AnnouncementID)
 }

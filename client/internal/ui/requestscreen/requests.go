@@ -155,7 +155,7 @@ func (v *callPage) sendQuestion() {
 	if v.Field.Text() == "" {
 		return // an empty question is an accidental tap
 	}
-	if !v.SubmitText(secretariat.MaxServiceText, func(text string) string { return v.Requests.RequestAssistance(v.id, secretariat.Question, text) }) {
+	if !v.SubmitText(secretariat.MaxServiceText, func(text string) error { return v.Requests.RequestAssistance(v.id, secretariat.Question, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -201,12 +201,12 @@ func (v *announcementForm) send() {
 	if v.onItem {
 		item = v.item
 	}
-	if !v.SubmitText(secretariat.MaxAnnouncementText, func(text string) string { return v.Requests.SendAnnouncement(v.id, item, v.to.ID, text) }) {
+	if !v.SubmitText(secretariat.MaxAnnouncementText, func(text string) error { return v.Requests.SendAnnouncement(v.id, item, v.to.ID, text) }) {
 		v.scroll.Refresh()
 		return
 	}
 	if v.replyTo != "" {
-		v.Requests.SetRequestState(v.id, v.replyTo, secretariat.Served) // fails only if someone else has already served the call
+		_ = v.Requests.SetRequestState(v.id, v.replyTo, secretariat.Served) // fails only if someone else has already served the call
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()

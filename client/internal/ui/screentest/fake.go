@@ -39,8 +39,8 @@ type Fake struct {
 	ExportProgress    func(annotations.DownloadProgress)
 	Folder            annotations.Folder
 	PINChanges        []string // requested PIN changes: person, old PIN, new PIN
-	PINDone           func(string)
-	SwitchDone        func(code string) // completes a switch to another room
+	PINDone           func(error)
+	SwitchDone        func(err error) // completes a switch to another room
 	CurrentStage      device.Stage
 	RoomsView         device.RoomsView
 	SignInView        device.SignInView
@@ -49,14 +49,14 @@ type Fake struct {
 	AttendanceView    rollcall.AttendanceView
 	SeatsView         rollcall.SeatsView
 	ProjectorView     chair.ProjectorView
-	ReaderView        reader.ReaderView
+	ReaderView        reader.View
 	SearchView        reader.SearchView
 	MeetingSearchView reader.MeetingSearchView
 	BookmarkRows      []reader.Bookmark
 	LastPageRead      int
 	Doc               *FakeDocument
-	DocCode           string
-	Code              string // refusal code returned by commands
+	DocErr            error
+	Err               error // returned by commands
 	InkView           annotations.InkView
 	NoteRows          []annotations.NoteRow
 	VersionRows       []reader.VersionRow
@@ -68,7 +68,7 @@ type Fake struct {
 	TemplateRows      []protocol.ReportTemplate
 	ReportText        protocol.ReportText
 	UnitNames         []string
-	Absence           chair.ChairAbsence
+	Absence           chair.Absence
 	GuestCall         rollcall.GuestCall
 	FloorView         speakers.FloorView
 	QuestionsView     speakers.QuestionsView
@@ -79,17 +79,17 @@ type Fake struct {
 	FakeTasks
 }
 
-func (f *Fake) ChairAbsence() chair.ChairAbsence { return f.Absence }
+func (f *Fake) ChairAbsence() chair.Absence { return f.Absence }
 
-func (f *Fake) ContinueWithoutChair(a chair.ChairAbsence) string {
+func (f *Fake) ContinueWithoutChair(a chair.Absence) error {
 	f.Commands = append(f.Commands, "go on "+a.Meeting)
-	f.Absence = chair.ChairAbsence{}
-	return f.Code
+	f.Absence = chair.Absence{}
+	return f.Err
 }
 
 func (f *Fake) PendingGuestCall() rollcall.GuestCall { return f.GuestCall }
 
-func (f *Fake) AcceptGuestCall(to rollcall.GuestCall) string {
+func (f *Fake) AcceptGuestCall(to rollcall.GuestCall) error {
 	f.GuestCall = rollcall.GuestCall{}
 	return f.recordCommand("come in to %s of %s", to.Item, to.Meeting)
 }
@@ -98,9 +98,9 @@ func (f *Fake) record(format string, args ...any) {
 	f.Commands = append(f.Commands, fmt.Sprintf(format, args...))
 }
 
-func (f *Fake) recordCommand(format string, args ...any) string {
+func (f *Fake) recordCommand(format string, args ...any) error {
 	f.record(format, args...)
-	return f.Code
+	return f.Err
 }
 
 func (f *Fake) Stage() device.Stage { return f.CurrentStage }
@@ -109,7 +109,7 @@ func (f *Fake) Rooms() device.RoomsView { return f.RoomsView }
 
 func (f *Fake) ChooseRoom(key string) { f.record("choose %s", key) }
 
-func (f *Fake) EnterAddress(text string) string { return f.recordCommand("address %s", text) }
+func (f *Fake) EnterAddress(text string) error { return f.recordCommand("address %s", text) }
 
 func (f *Fake) ForgetRoom(key string) { f.record("forget %s", key) }
 
@@ -129,11 +129,11 @@ func (f *Fake) DismissRestoreReport() { f.record("understood") }
 
 func (f *Fake) Meetings() agenda.MeetingsView { return f.MeetingsView }
 
-func (f *Fake) SetPIN(person meeting.PersonID, old, pin string, done func(string)) {
+func (f *Fake) SetPIN(person meeting.PersonID, old, pin string, done func(error)) {
 	f.PINChanges, f.PINDone = append(f.PINChanges, string(person)+" "+old+" "+pin), done
 }
 
-func (f *Fake) SwitchRoom(to protocol.OtherRoom, id string, done func(string)) {
+func (f *Fake) SwitchRoom(to protocol.OtherRoom, id string, done func(error)) {
 	f.record("go to %s in %s", id, to.Name)
 	f.SwitchDone = done
 }
@@ -154,7 +154,7 @@ func (f *Fake) SubmitDocument(id string, item meeting.ItemID, x admin.File) {
 	f.record("hand in %s for %s of %s", x.Name, item, id)
 }
 
-func (f *Fake) WithdrawSubmission(id, item, paper string, done func(string)) {
+func (f *Fake) WithdrawSubmission(id, item, paper string, done func(error)) {
 	done(f.recordCommand("take back %s of %s of %s", paper, item, id))
 }
 
@@ -162,7 +162,7 @@ func (f *Fake) TakeoverCandidates() []admin.TakeoverCandidate {
 	return slices.Clone(f.TakeoverRows)
 }
 
-func (f *Fake) TakeOverMeeting(id string, done func(string)) {
+func (f *Fake) TakeOverMeeting(id string, done func(error)) {
 	done(f.recordCommand("take over %s", id))
 }
 
@@ -172,88 +172,88 @@ func (f *Fake) RetryUpload(id string) { f.record("retry %s", id) }
 
 func (f *Fake) MarkMeetingSeen(id string) { f.record("saw %s", id) }
 
-func (f *Fake) AnswerInvitation(id string, a meeting.GiveRSVP) string {
+func (f *Fake) AnswerInvitation(id string, a meeting.GiveRSVP) error {
 	return f.recordCommand("answer %s %s|%s|%s|%s", id, a.Reply, a.Reason, a.Name, a.Position)
 }
 
-func (f *Fake) AttendanceReport(id, form string, done func([]byte, string)) {
+func (f *Fake) AttendanceReport(id, form string, done func([]byte, error)) {
 	done([]byte(form), f.recordCommand("attendance of %s as %s", id, form))
 }
 
-func (f *Fake) GeneratedDocument(id, paper, form string, item meeting.ItemID, done func([]byte, string)) {
+func (f *Fake) GeneratedDocument(id, paper, form string, item meeting.ItemID, done func([]byte, error)) {
 	done([]byte(form), f.recordCommand("%s of %s%s as %s", paper, id, item, form))
 }
 
-func (f *Fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, string)) {
-	done(f.ReportText, "")
+func (f *Fake) GeneratedText(_, _ string, _ meeting.ItemID, done func(protocol.ReportText, error)) {
+	done(f.ReportText, nil)
 }
 
-func (f *Fake) EditGeneratedText(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, string)) {
-	code := f.recordCommand("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
-	done(f.ReportText, code)
+func (f *Fake) EditGeneratedText(id, paper string, _ meeting.ItemID, c protocol.PassageChange, done func(protocol.ReportText, error)) {
+	err := f.recordCommand("%s of %s: %s %s %q %t", paper, id, c.ID, c.ETag, c.Text, c.Undo)
+	done(f.ReportText, err)
 }
 
-func (f *Fake) Templates(_ string, done func([]protocol.ReportTemplate, string)) {
-	done(f.TemplateRows, "")
+func (f *Fake) Templates(_ string, done func([]protocol.ReportTemplate, error)) {
+	done(f.TemplateRows, nil)
 }
 
-func (f *Fake) SaveTemplate(paper, name string, _ func() (io.ReadCloser, error), done func(string)) {
+func (f *Fake) SaveTemplate(paper, name string, _ func() (io.ReadCloser, error), done func(error)) {
 	done(f.recordCommand("keep %s for %s", name, paper))
 }
 
-func (f *Fake) DeleteTemplate(paper string, done func(string)) {
+func (f *Fake) DeleteTemplate(paper string, done func(error)) {
 	done(f.recordCommand("drop the form of %s", paper))
 }
 
-func (f *Fake) SeatCards(id string, done func([]byte, string)) {
+func (f *Fake) SeatCards(id string, done func([]byte, error)) {
 	done([]byte("cards"), f.recordCommand("seat cards of %s", id))
 }
 
 func (f *Fake) Seats(string) rollcall.SeatsView { return f.SeatsView }
 
-func (f *Fake) ArrangeSeats(id string, a meeting.ArrangeSeats) string {
+func (f *Fake) ArrangeSeats(id string, a meeting.ArrangeSeats) error {
 	return f.recordCommand("seats of %s %s %d %t", id, a.Shape, a.Seats, a.ByPrecedence)
 }
 
-func (f *Fake) AssignSeat(id string, g meeting.AssignSeat) string {
+func (f *Fake) AssignSeat(id string, g meeting.AssignSeat) error {
 	return f.recordCommand("seat %d of %s to %s for %s", g.Seat, id, g.Person, g.ExpectedOccupant)
 }
 
 func (f *Fake) Attendance(string) rollcall.AttendanceView { return f.AttendanceView }
 
-func (f *Fake) CheckIn(id string) string { return f.recordCommand("here %s", id) }
+func (f *Fake) CheckIn(id string) error { return f.recordCommand("here %s", id) }
 
-func (f *Fake) MarkAllPresent(id string) string { return f.recordCommand("all present %s", id) }
+func (f *Fake) MarkAllPresent(id string) error { return f.recordCommand("all present %s", id) }
 
-func (f *Fake) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) string {
+func (f *Fake) RecordPresence(id string, who meeting.PersonID, as attendance.Presence) error {
 	return f.recordCommand("note %s %s %s", id, who, as)
 }
 
 func (f *Fake) Projector() chair.ProjectorView { return f.ProjectorView }
 
-func (f *Fake) Reader(string) reader.ReaderView { return f.ReaderView }
+func (f *Fake) View(string) reader.View { return f.ReaderView }
 
-func (f *Fake) TurnPage(_ string, delta int) string { return f.recordCommand("turn %+d", delta) }
+func (f *Fake) TurnPage(_ string, delta int) error { return f.recordCommand("turn %+d", delta) }
 
-func (f *Fake) ShowPage(_ string, page int) string { return f.recordCommand("page %d", page) }
+func (f *Fake) ShowPage(_ string, page int) error { return f.recordCommand("page %d", page) }
 
 func (f *Fake) BackToPresenter(string) { f.record("back to presenter") }
 
-func (f *Fake) PresentThis(string) string { return f.recordCommand("present this") }
+func (f *Fake) PresentThis(string) error { return f.recordCommand("present this") }
 
-func (f *Fake) PresentNewest(string) string { return f.recordCommand("present newest") }
+func (f *Fake) PresentNewest(string) error { return f.recordCommand("present newest") }
 
-func (f *Fake) RequestPresenter(string) string { return f.recordCommand("ask") }
+func (f *Fake) RequestPresenter(string) error { return f.recordCommand("ask") }
 
-func (f *Fake) WithdrawPresenterRequest(string) string { return f.recordCommand("drop ask") }
+func (f *Fake) WithdrawPresenterRequest(string) error { return f.recordCommand("drop ask") }
 
-func (f *Fake) TakePresenter(string) string { return f.recordCommand("take") }
+func (f *Fake) TakePresenter(string) error { return f.recordCommand("take") }
 
-func (f *Fake) HoldFollowers(_ string, on bool) string {
+func (f *Fake) HoldFollowers(_ string, on bool) error {
 	return f.recordCommand("together %t", on)
 }
 
-func (f *Fake) Recall(string) string { return f.recordCommand("recall") }
+func (f *Fake) Recall(string) error { return f.recordCommand("recall") }
 
 func (f *Fake) ShareViewport(_ string, top, height float64) {
 	f.record("part %.2f %.2f", top, height)
@@ -272,17 +272,17 @@ func (f *Fake) LastPage(string, meeting.ItemID, meeting.DocumentID) int {
 	return max(f.LastPageRead, 1)
 }
 
-func (f *Fake) GoBack(string) string { return f.recordCommand("go back") }
+func (f *Fake) GoBack(string) error { return f.recordCommand("go back") }
 
-func (f *Fake) GoForward(string) string { return f.recordCommand("go forward") }
+func (f *Fake) GoForward(string) error { return f.recordCommand("go forward") }
 
 func (f *Fake) DocumentRotation(string) int { return f.Rotation }
 
 func (f *Fake) RotateDocument(string) { f.Rotation++ }
 
-func (f *Fake) LeaveReader(string) { f.recordCommand("left") }
+func (f *Fake) LeaveReader(string) { f.record("left") }
 
-func (f *Fake) ToggleBookmark(string) string { return f.recordCommand("bookmark") }
+func (f *Fake) ToggleBookmark(string) error { return f.recordCommand("bookmark") }
 
 func (f *Fake) Bookmarks(string) []reader.Bookmark { return f.BookmarkRows }
 
@@ -297,31 +297,31 @@ func (f *Fake) Units() []string { return f.UnitNames }
 
 func (f *Fake) FindMoreMeetings() { f.record("find more") }
 
-func (f *Fake) FindMeetings(in reader.MeetingFilter, typed string) string {
+func (f *Fake) FindMeetings(in reader.MeetingFilter, typed string) error {
 	f.MeetingSearchView.Phrase, f.MeetingSearchView.Filter = typed, in
 	return f.recordCommand("find %q in %d %q", typed, in.Year, in.Kind+in.Unit)
 }
 
-func (f *Fake) Search(_ string, in reader.SearchScope, typed string) string {
+func (f *Fake) Search(_ string, in reader.SearchScope, typed string) error {
 	return f.recordCommand("search %q in %q", typed, in.Hash)
 }
 
-func (f *Fake) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentID, version, page int) string {
+func (f *Fake) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error {
 	return f.recordCommand("document %s %s %d %d", item, doc, version, page)
 }
 
-func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Document, string) {
+func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Document, error) {
 	if f.Documents != nil {
-		return f.Documents(hash), ""
+		return f.Documents(hash), nil
 	}
 	if f.Doc == nil {
-		return nil, f.DocCode
+		return nil, f.DocErr
 	}
 	f.Doc.ContentHash = hash
-	return f.Doc, ""
+	return f.Doc, nil
 }
 
-func (f *Fake) OpenNewest(string) string { return f.recordCommand("newest") }
+func (f *Fake) OpenNewest(string) error { return f.recordCommand("newest") }
 
 func (f *Fake) Ink(string) annotations.InkView { return f.InkView }
 
@@ -341,21 +341,21 @@ func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
 
 func (f *Fake) SetPenSettings(h annotations.PenSettings) { f.InkView.Pen = h }
 
-func (f *Fake) UndoInk(string) string { return f.recordCommand("undo") }
+func (f *Fake) UndoInk(string) error { return f.recordCommand("undo") }
 
-func (f *Fake) RedoInk(string) string { return f.recordCommand("redo") }
+func (f *Fake) RedoInk(string) error { return f.recordCommand("redo") }
 
-func (f *Fake) SetInkOpenToAll(_ string, on bool) string {
+func (f *Fake) SetInkOpenToAll(_ string, on bool) error {
 	return f.recordCommand("common %t", on)
 }
 
-func (f *Fake) LockInk(_ string, on bool) string { return f.recordCommand("lock %t", on) }
+func (f *Fake) LockInk(_ string, on bool) error { return f.recordCommand("lock %t", on) }
 
-func (f *Fake) HideInk(_ string, on bool) string { return f.recordCommand("hide %t", on) }
+func (f *Fake) HideInk(_ string, on bool) error { return f.recordCommand("hide %t", on) }
 
-func (f *Fake) ClearInk(string) string { return f.recordCommand("clear") }
+func (f *Fake) ClearInk(string) error { return f.recordCommand("clear") }
 
-func (f *Fake) CopyInk(_ string, shared bool) string {
+func (f *Fake) CopyInk(_ string, shared bool) error {
 	return f.recordCommand("copy %t", shared)
 }
 
@@ -365,7 +365,7 @@ func (f *Fake) MoveLaser(_ string, x, y float64, off bool) {
 	f.record("point %.0f %.0f %t", x, y, off)
 }
 
-func (f *Fake) Download(_ string, which session.DownloadVariant, to io.WriteCloser, done func(string)) {
+func (f *Fake) Download(_ string, which session.DownloadVariant, to io.WriteCloser, done func(error)) {
 	_ = to.Close()
 	done(f.recordCommand("take home %s", which))
 }
@@ -377,18 +377,18 @@ func (f *Fake) DownloadAll(_ string, to annotations.Folder, reported func(annota
 
 func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
 
-func (f *Fake) ShareInk(_ string, on bool) string {
+func (f *Fake) ShareInk(_ string, on bool) error {
 	f.InkView.Target.Shared = on
 	return f.recordCommand("share %t", on)
 }
 
-func (f *Fake) AddStroke(_ string, to annotations.InkTarget, s ink.Stroke) string {
+func (f *Fake) AddStroke(_ string, to annotations.InkTarget, s ink.Stroke) error {
 	s.Page, s.Version = to.Page, to.Version
 	layer := &f.InkView.Private
 	if to.Shared {
 		layer = &f.InkView.Shared
 	}
-	if f.Code == "" {
+	if f.Err == nil {
 		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.InkView.Me), Monday)
 	}
 	return f.recordCommand("write %s", s.Tool)
@@ -398,7 +398,7 @@ func (f *Fake) SendLiveStroke(_ string, _ annotations.InkTarget, s ink.Stroke, f
 	f.record("live %s %d+%d", s.Tool, from, len(points))
 }
 
-func (f *Fake) EraseStrokes(_ string, to annotations.InkTarget, all []annotations.EraseResult) string {
+func (f *Fake) EraseStrokes(_ string, to annotations.InkTarget, all []annotations.EraseResult) error {
 	for _, r := range all {
 		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.Remainder}, "", Monday)
 	}

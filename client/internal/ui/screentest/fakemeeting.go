@@ -17,19 +17,19 @@ import (
 
 func (f *Fake) Conclusion(string, meeting.ItemID) conclusions.View { return f.ConclusionView }
 
-func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) string {
-	if f.Code == "" {
+func (f *Fake) RecordConclusion(_ string, item meeting.ItemID, text string) error {
+	if f.Err == nil {
 		is := &f.ConclusionView.Item.Conclusion
 		*is = agenda.Conclusion{Number: is.Number + 1, Text: text, By: "Đỗ Thị Lan", At: Monday}
 	}
 	return f.recordCommand("conclude %s: %s", item, text)
 }
 
-func (f *Fake) ApproveConclusion(_ string, item meeting.ItemID, number int) string {
+func (f *Fake) ApproveConclusion(_ string, item meeting.ItemID, number int) error {
 	return f.recordCommand("approve %d of %s", number, item)
 }
 
-func (f *Fake) ShowConclusion(_ string, on bool) string {
+func (f *Fake) ShowConclusion(_ string, on bool) error {
 	return f.recordCommand("show conclusion %t", on)
 }
 
@@ -37,25 +37,25 @@ func (f *Fake) Floor(string) speakers.FloorView { return f.FloorView }
 
 func (f *Fake) FloorPeople(string) []device.PersonRow { return SamplePeople()[:4] }
 
-func (f *Fake) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) string {
+func (f *Fake) RequestFloor(_ string, who meeting.PersonID, kind floor.Kind) error {
 	return f.recordCommand("speak %s%s", who, kind)
 }
 
-func (f *Fake) WithdrawFloorRequest(string, meeting.PersonID) string {
+func (f *Fake) WithdrawFloorRequest(string, meeting.PersonID) error {
 	return f.recordCommand("drop speak")
 }
 
-func (f *Fake) EndFloor(string, meeting.PersonID) string { return f.recordCommand("end speech") }
+func (f *Fake) EndFloor(string, meeting.PersonID) error { return f.recordCommand("end speech") }
 
 func (f *Fake) Questions(string) speakers.QuestionsView { return f.QuestionsView }
 
 func (f *Fake) QuestionPeople(string) []device.PersonRow { return SamplePeople()[:4] }
 
-func (f *Fake) AskQuestion(_ string, to meeting.PersonID, text string) string {
+func (f *Fake) AskQuestion(_ string, to meeting.PersonID, text string) error {
 	return f.recordCommand("question to %s: %s", to, text)
 }
 
-func (f *Fake) WithdrawQuestion(_ string, q floor.QuestionID) string {
+func (f *Fake) WithdrawQuestion(_ string, q floor.QuestionID) error {
 	return f.recordCommand("withdraw question %s", q)
 }
 
@@ -64,7 +64,7 @@ func (f *Fake) NotesTaken(_ string, of meeting.ItemID, limit int) minutes.View {
 	out.Total = len(out.Rows)
 	out.Rows = slices.Clone(out.Rows[:min(limit, len(out.Rows))])
 	if of != "" {
-		out.On = f.NoteTargets("")[0]
+		out.Target = f.NoteTargets("")[0]
 	}
 	return out
 }
@@ -77,36 +77,36 @@ func (f *Fake) UpdateNoteDraft(_ string, of meeting.ItemID, text string) {
 	f.record("writing %q %s", of, text)
 }
 
-func (f *Fake) TakeNote(_ string, of meeting.ItemID, text string) string {
-	if f.Code == "" {
+func (f *Fake) TakeNote(_ string, of meeting.ItemID, text string) error {
+	if f.Err == nil {
 		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.Row{ID: "new", Item: "i2", Number: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
 	return f.recordCommand("take %q %s", of, text)
 }
 
-func (f *Fake) EditNote(_ string, r minutes.Row, text string) string {
+func (f *Fake) EditNote(_ string, r minutes.Row, text string) error {
 	return f.recordCommand("mend %s %s", r.ID, text)
 }
 
-func (f *Fake) RemoveNote(_ string, r minutes.Row) string {
+func (f *Fake) RemoveNote(_ string, r minutes.Row) error {
 	return f.recordCommand("remove %s", r.ID)
 }
 
-func (f *Fake) RestoreNote(_ string, r minutes.Row) string {
+func (f *Fake) RestoreNote(_ string, r minutes.Row) error {
 	return f.recordCommand("restore %s", r.ID)
 }
 
 func (f *Fake) AssistanceRequests(string) requests.View { return f.RequestsView }
 
-func (f *Fake) RequestAssistance(_ string, kind secretariat.ServiceKind, text string) string {
+func (f *Fake) RequestAssistance(_ string, kind secretariat.ServiceKind, text string) error {
 	return f.recordCommand("call %s %s", kind, text)
 }
 
-func (f *Fake) SetRequestState(_ string, call secretariat.ServiceRequestID, to secretariat.ServiceState) string {
+func (f *Fake) SetRequestState(_ string, call secretariat.ServiceRequestID, to secretariat.ServiceState) error {
 	return f.recordCommand("mark %s %s", call, to)
 }
 
-func (f *Fake) SendAnnouncement(_ string, item meeting.ItemID, to meeting.PersonID, text string) string {
+func (f *Fake) SendAnnouncement(_ string, item meeting.ItemID, to meeting.PersonID, text string) error {
 	return f.recordCommand("tell %q %q %s", item, to, text)
 }
 

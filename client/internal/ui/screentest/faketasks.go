@@ -16,12 +16,12 @@ import (
 )
 
 func (f *Fake) Subtasks(id task.ID) []tasks.Row {
-	return slices.DeleteFunc(slices.Concat(f.Board.Mine, f.Board.Assigned), func(r tasks.Row) bool { return r.Parent != id })
+	return slices.DeleteFunc(slices.Concat(f.TaskBoard.Mine, f.TaskBoard.Assigned), func(r tasks.Row) bool { return r.Parent != id })
 }
 
 // SubtaskAssignOptions excludes the assigner and the user.
 func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
-	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == Hoa.ID || p.Screen }
+	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == Hoa.ID || p.IsProjector }
 	return tasks.AssignOptions{CanAssign: true, InOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), Recent: SamplePeople()[2:3]}
 }
 
@@ -30,51 +30,51 @@ func (f *Fake) NewSubtask(whole task.ID) tasks.Draft {
 	return tasks.Draft{Parent: whole, Due: r.Due}
 }
 
-func (f *Fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) string {
+func (f *Fake) AmendTask(id task.ID, what string, helpers []meeting.PersonID) error {
 	return f.recordCommand("amend %s: %s, %s", id, what, helpers)
 }
 
-func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) string {
-	code := f.recordCommand("remind of %s", id)
-	for i := range f.Board.Assigned {
-		if f.Board.Assigned[i].ID == id && code == "" {
-			f.Board.Assigned[i].Rules = rules
+func (f *Fake) SetTaskReminders(id task.ID, rules *task.ReminderRules) error {
+	err := f.recordCommand("remind of %s", id)
+	for i := range f.TaskBoard.Assigned {
+		if f.TaskBoard.Assigned[i].ID == id && err == nil {
+			f.TaskBoard.Assigned[i].Rules = rules
 		}
 	}
-	return code
+	return err
 }
 
-func (f *Fake) TaskReport(form string, look session.TaskFilter, done func([]byte, string)) {
+func (f *Fake) TaskReport(form string, look session.TaskFilter, done func([]byte, error)) {
 	f.record("tasks as %s, over: %t", form, look.IncludeFinished)
-	done([]byte(form), f.Code)
+	done([]byte(form), f.Err)
 }
 
-func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, string)) {
-	if f.Code != "" {
-		done(nil, f.Code)
+func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, error)) {
+	if f.Err != nil {
+		done(nil, f.Err)
 		return
 	}
-	done(SampleTaskStats, "")
+	done(SampleTaskStats, nil)
 }
 
-func (f *Fake) TaskCalendar(renew bool, done func(address, code string)) {
-	if renew && f.Code == "" {
+func (f *Fake) TaskCalendar(renew bool, done func(address string, err error)) {
+	if renew && f.Err == nil {
 		f.renewed++
 		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.renewed)
 	}
-	done(f.CalendarURL, f.Code)
+	done(f.CalendarURL, f.Err)
 }
 
-func (f *Fake) RevokeTaskCalendar(done func(string)) {
-	if f.Code == "" {
+func (f *Fake) RevokeTaskCalendar(done func(error)) {
+	if f.Err == nil {
 		f.CalendarURL = ""
 	}
-	done(f.Code)
+	done(f.Err)
 }
 
 // FakeTasks holds the task data of a fake.
 type FakeTasks struct {
-	Board          tasks.Board
+	TaskBoard      tasks.Board
 	MayAssign      bool
 	Suggested      []tasks.Draft // parsed from the conclusion
 	AssignedDrafts []tasks.Draft
@@ -82,14 +82,14 @@ type FakeTasks struct {
 	Attachments    tasks.Attachments
 	Alerts         tasks.Alerts
 	Query          tasks.Query
-	QueuedSend     func([]task.File) string // the step that waits for its uploads
+	QueuedSend     func([]task.File) error // the step that waits for its uploads
 	Origin         tasks.Origin
 	// calendar is the feed URL; renewed counts how often it was replaced.
 	CalendarURL string
 	renewed     int
 }
 
-func (f *Fake) Tasks() tasks.Board { return f.Board }
+func (f *Fake) Board() tasks.Board { return f.TaskBoard }
 
 func (f *Fake) TakeTaskAlerts() tasks.Alerts {
 	w := f.Alerts
@@ -100,9 +100,9 @@ func (f *Fake) TakeTaskAlerts() tasks.Alerts {
 func (f *Fake) AssignedTasks(in tasks.Query) []tasks.Group {
 	f.Query = in
 	if in.GroupBy == tasks.ByUnit {
-		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.Board.Assigned, Late: 1}}
+		return []tasks.Group{{Name: "Sở Tài chính", Rows: f.TaskBoard.Assigned, Late: 1}}
 	}
-	return []tasks.Group{{Rows: f.Board.Assigned}}
+	return []tasks.Group{{Rows: f.TaskBoard.Assigned}}
 }
 
 func (f *Fake) CanAssignTasks() bool { return f.MayAssign }
@@ -111,14 +111,14 @@ func (f *Fake) TaskHistory(task.ID) []tasks.HistoryEntry { return f.History }
 
 func (f *Fake) TaskOrigin(task.ID) tasks.Origin { return f.Origin }
 
-func (f *Fake) AcceptTask(id task.ID) string { return f.recordCommand("accept %s", id) }
+func (f *Fake) AcceptTask(id task.ID) error { return f.recordCommand("accept %s", id) }
 
-func (f *Fake) AskOnTask(id task.ID, text string) string {
+func (f *Fake) AskOnTask(id task.ID, text string) error {
 	return f.recordCommand("ask on %s: %s", id, text)
 }
 
 func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
-	all := slices.Concat(f.Board.Mine, f.Board.Assigned)
+	all := slices.Concat(f.TaskBoard.Mine, f.TaskBoard.Assigned)
 	at := slices.IndexFunc(all, func(r tasks.Row) bool { return r.ID == id })
 	if at < 0 {
 		return tasks.Row{}, false
@@ -128,8 +128,8 @@ func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
 
 func (f *Fake) MarkTaskSeen(id task.ID) {
 	f.record("saw task %s", id)
-	for i := range f.Board.Mine {
-		f.Board.Mine[i].New = f.Board.Mine[i].New && f.Board.Mine[i].ID != id
+	for i := range f.TaskBoard.Mine {
+		f.TaskBoard.Mine[i].New = f.TaskBoard.Mine[i].New && f.TaskBoard.Mine[i].ID != id
 	}
 }
 
@@ -140,14 +140,14 @@ func (f *Fake) TaskAssignOptions() tasks.AssignOptions {
 func (f *Fake) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
 	d := tasks.MonthCalendar{Today: Monday.Format(time.DateOnly)}
 	for day := month; !month.IsZero() && day.Month() == month.Month(); day = day.AddDate(0, 0, 1) {
-		d.Off = append(d.Off, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
+		d.DaysOff = append(d.DaysOff, day.Weekday() == time.Saturday || day.Weekday() == time.Sunday)
 	}
 	return d
 }
 
-func (f *Fake) AssignTask(w tasks.Draft) (task.ID, string) {
+func (f *Fake) AssignTask(w tasks.Draft) (task.ID, error) {
 	f.AssignedDrafts = append(f.AssignedDrafts, w)
-	return "t", f.Code
+	return "t", f.Err
 }
 
 // ParseTaskSentence recognizes one name and one date.
@@ -178,57 +178,57 @@ func (f *Fake) DetachFromStep(_, upload string) {
 }
 
 func (f *Fake) StepAttachments(string) tasks.Attachments {
-	return tasks.Attachments{Files: slices.Clone(f.Attachments.Files), Waits: f.Attachments.Waits}
+	return tasks.Attachments{Files: slices.Clone(f.Attachments.Files), SendPending: f.Attachments.SendPending}
 }
 
-func (f *Fake) CancelSendStep(string) { f.Attachments.Waits, f.QueuedSend = false, nil }
+func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.QueuedSend = false, nil }
 
-func (f *Fake) SendStep(_ string, send func([]task.File) string) (bool, string) {
+func (f *Fake) SendStep(_ string, send func([]task.File) error) (bool, error) {
 	if slices.ContainsFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }) {
-		f.Attachments.Waits, f.QueuedSend = true, send
-		return true, ""
+		f.Attachments.SendPending, f.QueuedSend = true, send
+		return true, nil
 	}
 	return false, send(make([]task.File, len(f.Attachments.Files)))
 }
 
-func (f *Fake) TaskDocument(_ task.ID, hash string) (display.Document, string) {
+func (f *Fake) TaskDocument(_ task.ID, hash string) (display.Document, error) {
 	return f.Document("", "", hash)
 }
 
-func (f *Fake) ReportOnTask(id task.ID, text string, files ...task.File) string {
+func (f *Fake) ReportOnTask(id task.ID, text string, files ...task.File) error {
 	return f.recordCommand("report on %s: %s, %d files", id, text, len(files))
 }
 
-func (f *Fake) AnswerOnTask(id task.ID, text string) string {
+func (f *Fake) AnswerOnTask(id task.ID, text string) error {
 	return f.recordCommand("answer on %s: %s", id, text)
 }
 
-func (f *Fake) SetTaskDue(id task.ID, due, text string) string {
+func (f *Fake) SetTaskDue(id task.ID, due, text string) error {
 	return f.recordCommand("due of %s: %s, %s", id, due, text)
 }
 
-func (f *Fake) ReassignTask(id task.ID, to meeting.PersonID, text string) string {
+func (f *Fake) ReassignTask(id task.ID, to meeting.PersonID, text string) error {
 	return f.recordCommand("pass %s on to %s: %s", id, to, text)
 }
 
-func (f *Fake) DeclineTaskRequest(id task.ID, wish task.StepID, text string) string {
+func (f *Fake) DeclineTaskRequest(id task.ID, wish task.StepID, text string) error {
 	return f.recordCommand("decline %s of %s: %s", wish, id, text)
 }
 
-func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) string {
+func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) error {
 	return f.recordCommand("hand in %s: %s, %d files", id, text, len(files))
 }
 
-func (f *Fake) ConfirmTask(r tasks.Row) string {
+func (f *Fake) ConfirmTask(r tasks.Row) error {
 	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
 
-func (f *Fake) ReturnTask(r tasks.Row, text string) string {
+func (f *Fake) ReturnTask(r tasks.Row, text string) error {
 	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
 }
 
-func (f *Fake) WithdrawTask(id task.ID, text string) string {
+func (f *Fake) WithdrawTask(id task.ID, text string) error {
 	return f.recordCommand("withdraw %s: %s", id, text)
 }
 
-func (f *Fake) TakeOverTask(id task.ID) string { return f.recordCommand("take over %s", id) }
+func (f *Fake) TakeOverTask(id task.ID) error { return f.recordCommand("take over %s", id) }

@@ -24,8 +24,8 @@ func SamplePeople() []device.PersonRow {
 	return []device.PersonRow{
 		{ID: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}, Hoa,
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính", Unit: "Sở Tài chính"},
-		{ID: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng", Unit: "Văn phòng UBND tỉnh", Desk: true},
-		{ID: "big", Name: "Màn hình chung", Screen: true},
+		{ID: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng", Unit: "Văn phòng UBND tỉnh", IsAdmin: true},
+		{ID: "big", Name: "Màn hình chung", IsProjector: true},
 	}
 }
 
@@ -42,12 +42,12 @@ func SampleSignIn() device.SignInView {
 }
 
 func SampleMeetings() agenda.MeetingsView {
-	return agenda.MeetingsView{Status: agenda.Status{Link: session.Live}, Me: Hoa, Loaded: true, CanCreate: true,
+	return agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: Hoa, Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
-			Starts: Monday.Add(-30 * time.Minute), Ends: Monday.Add(3 * time.Hour), Functions: []meeting.Role{meeting.Chair}}},
+			Starts: Monday.Add(-30 * time.Minute), Ends: Monday.Add(3 * time.Hour), Roles: []meeting.Role{meeting.Chair}}},
 		Coming: []agenda.MeetingRow{
 			{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số và cải cách thủ tục hành chính", Phase: meeting.Published, PhaseKey: "meetings.published", Starts: Monday.Add(48 * time.Hour), Ends: Monday.Add(51 * time.Hour)},
-			{ID: "d", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Draft, PhaseKey: "meetings.draft", Functions: []meeting.Role{meeting.Secretary}}},
+			{ID: "d", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Draft, PhaseKey: "meetings.draft", Roles: []meeting.Role{meeting.Secretary}}},
 		Past: []agenda.MeetingRow{{ID: "o", Title: "Phiên họp thường kỳ tháng 10 năm 2026", Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: Monday.Add(-28 * 24 * time.Hour)}},
 	}
 }
@@ -66,7 +66,7 @@ func SamplePresenting() agenda.PresentingView {
 
 func SampleMeeting() agenda.MeetingView {
 	readable := func(r agenda.ItemRow) agenda.ItemRow { r.Readable = true; return r }
-	return agenda.MeetingView{Status: agenda.Status{Link: session.Live, Documents: 5, Ready: 3}, ID: "m", Exists: true,
+	return agenda.MeetingView{Status: agenda.Status{ConnState: session.Live, Documents: 5, Ready: 3}, ID: "m", Exists: true,
 		Title: "Phiên họp thường kỳ tháng 11 năm 2026", Place: "Phòng họp A", Phase: meeting.Open, PhaseKey: "meetings.open",
 		Starts: Monday.Add(-30 * time.Minute), Ends: Monday.Add(3 * time.Hour), Presiding: "Trần Minh Khôi", Current: "i2", Now: Monday, IsChair: true, IsSecretary: true,
 		Me: meeting.Participant{Person: "hoa", Name: Hoa.Name, Roles: []meeting.Role{meeting.Chair}},
@@ -80,13 +80,13 @@ func SampleMeeting() agenda.MeetingView {
 		Presenting: SamplePresenting()}
 }
 
-func FollowingView() reader.ReaderView {
+func FollowingView() reader.View {
 	item := SampleMeeting().Items[1]
-	return reader.ReaderView{Status: agenda.Status{Link: session.Live}, Position: SamplePresenting().Position, ItemRow: item, Document: item.Documents[0],
+	return reader.View{Status: agenda.Status{ConnState: session.Live}, Position: SamplePresenting().Position, ItemRow: item, Document: item.Documents[0],
 		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: SamplePresenting(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
 }
 
-func ReadingAloneView() reader.ReaderView {
+func ReadingAloneView() reader.View {
 	v := FollowingView()
 	v.Following, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
 	return v
@@ -94,7 +94,7 @@ func ReadingAloneView() reader.ReaderView {
 
 func SampleProjector() chair.ProjectorView {
 	item := SampleMeeting().Items[1]
-	return chair.ProjectorView{Status: agenda.Status{Link: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
+	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, Room: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
 		Item: item, Position: SamplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: Monday}
 }

@@ -105,11 +105,11 @@ func FakeWithExtremeData() *Fake {
 	}
 	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.Presiding = items, LongWords, LongWord, LongName
 	f.MeetingView.Presenting.Document, f.MeetingView.Presenting.Presenter = LongWords, LongName
-	f.MeetingView.Status.Link = session.Offline
+	f.MeetingView.Status.ConnState = session.Offline
 	f.ReaderView = ReadingAloneView()
 	f.ReaderView.SameDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages, f.ReaderView.HasNewerVersion, f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = 4999, 4999, 5000, true, true, 5000
-	f.ReaderView.CanWithdrawRequest, f.ReaderView.PresenterRequests, f.ReaderView.Status.Link, f.ReaderView.CanTakePresenter = true, 99, session.Offline, true
+	f.ReaderView.CanWithdrawRequest, f.ReaderView.PresenterRequests, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenter = true, 99, session.Offline, true
 	f.Doc.PageCount = 5000
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {
@@ -160,9 +160,9 @@ func FakeTakingMinutes() *Fake {
 	f := SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.MinutesView = minutes.View{CanTake: true, On: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.Row{
+	f.MinutesView = minutes.View{CanTake: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.Row{
 		{ID: "d", Item: "i2", Number: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
-		{ID: "c", Item: "i2", Number: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Mended: true},
+		{ID: "c", Item: "i2", Number: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Edited: true},
 		{ID: "b", Item: "i2", Number: "2", At: at(33), Speaker: "Lê Quốc Bình", By: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},
 		{ID: "a", Item: "i1", Number: "1", At: at(12), Text: "Phát tài liệu bổ sung tại phòng họp"},
 	}}
@@ -218,7 +218,7 @@ func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 
 // FakeWithNews returns a fake with new items and documents in a meeting that is today.
 func FakeWithNews() *Fake {
-	f := FakeBeforeMeeting(agenda.Invitation{Asks: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
+	f := FakeBeforeMeeting(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
 	f.ToReadView = SampleToRead()
 	f.MeetingsView.Coming[0].Today = true
 	f.MeetingView.Items[0].Documents[0].ReadPage, f.MeetingView.Items[0].Documents[0].ReadVersion = 12, 0

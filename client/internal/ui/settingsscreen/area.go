@@ -38,17 +38,17 @@ type DeviceService interface {
 	SignOut()
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 }
 
-// AccountService is the part of admin.RoomAdminService that this package uses.
+// AccountService is the part of admin.RoomService that this package uses.
 type AccountService interface {
-	SetPIN(person meeting.PersonID, old, pin string, done func(code string))
+	SetPIN(person meeting.PersonID, old, pin string, done func(error))
 }
 
-// VoteService is the part of votes.VoteService that this package uses.
+// VoteService is the part of votes.Service that this package uses.
 type VoteService interface {
 	Unsent() votes.UnsentCounts
 }

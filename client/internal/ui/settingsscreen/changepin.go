@@ -25,7 +25,7 @@ type changePINPage struct {
 	old, pin, confirm *input.TextField
 	language          i18n.Language // language in which the fields were built
 	busy              bool
-	code              string // refusal code, or ""
+	err               error // of the last attempt
 }
 
 func newChangePINPage(a *Area) *changePINPage {
@@ -38,7 +38,9 @@ type changePINModel struct {
 	Language i18n.Language
 }
 
-func (v *changePINPage) Model() any { return changePINModel{v.busy, v.code, i18n.Current()} }
+func (v *changePINPage) Model() any {
+	return changePINModel{v.busy, device.ErrorCode(v.err), i18n.Current()}
+}
 
 func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }
 
@@ -66,8 +68,8 @@ func (v *changePINPage) Draw() fyne.CanvasObject {
 	v.ensureFields()
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	objects := []fyne.CanvasObject{widget.NewText(v.me.Name, widget.StyleHeading)}
-	if v.code != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(v.code), "", nil))
+	if v.err != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(v.err), "", nil))
 	}
 	save := widget.NewButton(i18n.T("common.save"), widget.Filled, v.submit)
 	save.SetEnabled(!v.busy)
@@ -92,24 +94,24 @@ func (v *changePINPage) submit() {
 	case v.confirm.Text() != v.pin.Text():
 		v.confirm.SetError(i18n.T("signin.pins_differ"))
 	default:
-		v.busy, v.code = true, ""
-		v.Accounts.SetPIN(v.me.ID, v.old.Text(), v.pin.Text(), func(code string) {
-			mainthread.Do(func() { v.handleResult(code) })
+		v.busy, v.err = true, nil
+		v.Accounts.SetPIN(v.me.ID, v.old.Text(), v.pin.Text(), func(err error) {
+			mainthread.Do(func() { v.handleResult(err) })
 		})
 	}
 	v.Shell.Update()
 	v.scroll.Refresh() // the error text under a field changes the layout
 }
 
-func (v *changePINPage) handleResult(code string) {
+func (v *changePINPage) handleResult(err error) {
 	if v.Shell.IsClosed() {
 		return
 	}
-	v.busy, v.code = false, code
+	v.busy, v.err = false, err
 	if v.Shell.Top() != shell.View(v) {
 		return // the user has left the screen
 	}
-	if code != "" {
+	if err != nil {
 		v.Shell.Update()
 		return
 	}
@@ -120,7 +122,7 @@ func (v *changePINPage) handleResult(code string) {
 // ShowPINResets reports after a sign-in who has reset the person's PIN, and when.
 func (a *Area) ShowPINResets() {
 	resets := a.Device.TakePINResets()
-	if len(resets) == 0 || a.Shell.Options.Projector || a.Agenda.Meetings().Me.Screen { // nobody could dismiss it there
+	if len(resets) == 0 || a.Shell.Options.Projector || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
 		return
 	}
 	var lines []string

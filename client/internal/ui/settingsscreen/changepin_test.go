@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
@@ -32,11 +33,11 @@ func TestChangeOwnPIN(t *testing.T) {
 	if len(s.Fake.PINChanges) != 1 || s.Fake.PINChanges[0] != me+" 111222 482913" {
 		t.Fatalf("PIN changes = %q", s.Fake.PINChanges)
 	}
-	s.Fake.PINDone("wrong_pin")
+	s.Fake.PINDone(device.NewError("wrong_pin"))
 	for s.RunPending(50 * time.Millisecond) {
 	}
-	if v.code != "wrong_pin" || v.busy || v.pin.Text() != "482913" || s.Top() != shell.View(v) {
-		t.Fatalf("after a refusal: %q, busy %t, %q", v.code, v.busy, v.pin.Text())
+	if device.ErrorCode(v.err) != "wrong_pin" || v.busy || v.pin.Text() != "482913" || s.Top() != shell.View(v) {
+		t.Fatalf("after a refusal: %q, busy %t, %q", v.err, v.busy, v.pin.Text())
 	}
 	i18n.SetLanguage(i18n.English)
 	s.Update()
@@ -44,7 +45,7 @@ func TestChangeOwnPIN(t *testing.T) {
 		t.Error("the typed text is lost after a language change")
 	}
 	v.submit()
-	s.Fake.PINDone("")
+	s.Fake.PINDone(nil)
 	for s.RunPending(50 * time.Millisecond) {
 	}
 	if _, ok := s.Top().(*settingsPage); !ok || !s.Shows(i18n.T("signin.pin_changed")) {

@@ -65,12 +65,12 @@ func (v *helpPage) roles() []string {
 	}
 	m := v.Agenda.Meetings()
 	has := func(f meeting.Role) bool {
-		return slices.ContainsFunc(slices.Concat(m.Running, m.Coming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Functions, f) })
+		return slices.ContainsFunc(slices.Concat(m.Running, m.Coming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Roles, f) })
 	}
 	if has(meeting.Chair) {
 		out = append(out, "role.chair")
 	}
-	if m.Me.Desk || has(meeting.Secretary) {
+	if m.Me.IsAdmin || has(meeting.Secretary) {
 		out = append(out, "role.secretary", "role.projector")
 	}
 	return out

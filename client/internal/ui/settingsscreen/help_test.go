@@ -32,7 +32,7 @@ func TestHelp(t *testing.T) {
 	if _, twice := s.Top().(*helpPage); twice {
 		t.Error("the help opened twice")
 	}
-	f.MeetingsView.Me.Desk = false
+	f.MeetingsView.Me.IsAdmin = false
 	f.MeetingsView.Running, f.MeetingsView.Coming = nil, nil
 	if got := (&helpPage{Area: area(s)}).roles(); len(got) != 2 {
 		t.Errorf("a delegate's roles: %v", got)
@@ -42,7 +42,7 @@ func TestHelp(t *testing.T) {
 func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
 	for role, want := range map[meeting.Role]string{meeting.Chair: guide.Chair, meeting.Secretary: guide.Secretary, "": guide.Delegate} {
 		f := screentest.SignedInFake()
-		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Functions: []meeting.Role{role}}}}
+		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Roles: []meeting.Role{role}}}}
 		s := screentest.New(t, f, screentest.ViOptions(1), screentest.Phone)
 		area(s).OpenHelp()
 		if got := screentest.LaidOut[*widget.Card](s)[0].Data().Title; got != guide.Find(want).Title {

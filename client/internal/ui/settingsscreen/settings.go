@@ -51,7 +51,7 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	if v.me.ID != "" {
 		objects = append(objects, widget.NewText(v.me.Name, widget.StyleHeading),
 			widget.NewText(display.JoinWithDots(v.me.Position, v.me.Unit, v.room), widget.StyleSecondary.Colored(theme.Secondary)))
-		if v.me.Desk && v.OpenServerConsole != nil {
+		if v.me.IsAdmin && v.OpenServerConsole != nil {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("machine.title"), widget.Outlined, v.OpenServerConsole).WithIcon(icons.Monitor)))
 		}
 	}

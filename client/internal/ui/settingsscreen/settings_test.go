@@ -16,7 +16,7 @@ import (
 func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
 	for _, desk := range []bool{false, true} {
 		f, o := screentest.SignedInFake(), screentest.ViOptions(1)
-		f.MeetingsView.Me.Desk = desk
+		f.MeetingsView.Me.IsAdmin = desk
 		o.Consoles.Machine = func(fyne.Window, shell.Navigation) shell.Console { return nil }
 		s := screentest.New(t, f, o, screentest.Tablet)
 		s.OpenSettings()

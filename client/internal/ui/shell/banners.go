@@ -33,7 +33,7 @@ func (s *Shell) translateInsecureBanner() {
 // all is well.
 func (s *Shell) StatusBanners(st agenda.Status) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	switch st.Link {
+	switch st.ConnState {
 	case session.Offline:
 		if s.IsPhoneWidth() {
 			out = append(out, offlineLine(st.Pending))
@@ -45,22 +45,22 @@ func (s *Shell) StatusBanners(st agenda.Status) []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.Ended:
-		out = append(out, s.endedBanner(st.WhyCode))
+		out = append(out, s.endedBanner(st.EndCode))
 	}
-	if st.Restored > 0 || st.Lacks != "" {
+	if st.ResentNotes > 0 || st.LostTitles != "" {
 		text := []string{i18n.T("restored.server")}
-		if st.Restored > 0 {
-			text = append(text, i18n.N("restored.notes", st.Restored))
+		if st.ResentNotes > 0 {
+			text = append(text, i18n.N("restored.notes", st.ResentNotes))
 		}
-		if st.Lacks != "" {
-			text = append(text, i18n.T("restored.lacks", st.Lacks))
+		if st.LostTitles != "" {
+			text = append(text, i18n.T("restored.lacks", st.LostTitles))
 		}
-		if st.More > 0 {
-			text = append(text, i18n.N("restored.more", st.More))
+		if st.MoreLost > 0 {
+			text = append(text, i18n.N("restored.more", st.MoreLost))
 		}
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), i18n.T("restored.understood"), s.services.Agenda.DismissRestoreReport))
 	}
-	if st.Unkept {
+	if st.CacheFailing {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("state.unkept"), "", nil))
 	}
 	return out

@@ -26,14 +26,14 @@ func (c *DraftField) EnsureField(s *Shell, name string, build func() *input.Text
 
 // SubmitText validates the text against a length limit in runes, passes it to do, and reports whether it was accepted.
 // Errors appear under the field.
-func (c *DraftField) SubmitText(limit int, do func(text string) (code string)) bool {
+func (c *DraftField) SubmitText(limit int, do func(text string) error) bool {
 	text, why := c.Field.Text(), ""
 	if text == "" {
 		why = i18n.T("desk.needed")
 	} else if len([]rune(text)) > limit {
 		why = i18n.Refusal("too_long")
-	} else if code := do(text); code != "" {
-		why = i18n.Refusal(code)
+	} else if err := do(text); err != nil {
+		why = i18n.ErrorMessage(err)
 	}
 	if why != "" {
 		c.Field.SetError(why)

@@ -28,9 +28,9 @@ type Options struct {
 	ToggleFullScreen func()
 	// SystemNotify shows a system notification. It is nil where that is not supported.
 	SystemNotify func(title, text string)
-	// SaveFile lets the user save a file. done receives a refusal code, or "" on success. It is nil where that is not
+	// SaveFile lets the user save a file. done receives the error, or nil on success. It is nil where that is not
 	// supported.
-	SaveFile func(on fyne.Window, name string, data []byte, done func(code string))
+	SaveFile func(on fyne.Window, name string, data []byte, done func(error))
 	// PickFiles lets the user choose local files; the list is empty if none was chosen. It is nil where there is no
 	// file picker.
 	PickFiles func(on fyne.Window, chosen func([]admin.File))

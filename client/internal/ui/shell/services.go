@@ -23,13 +23,13 @@ type DeviceService interface {
 	Wake()
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 	DismissRestoreReport()
 }
 
-// ChairService is the part of chair.ChairService that this package uses.
+// ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
 	Projector() chair.ProjectorView
 }

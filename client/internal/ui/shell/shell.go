@@ -105,11 +105,11 @@ func (s *Shell) Close() {
 // IsClosed reports whether Close has been called. It is safe to call from any goroutine.
 func (s *Shell) IsClosed() bool { return s.ctx.Err() != nil }
 
-// Notify shows the message for a refusal code as a toast. It is safe to call from any goroutine.
-func (s *Shell) Notify(code string) {
+// Notify shows the message for an error as a toast, unless it is nil. It is safe to call from any goroutine.
+func (s *Shell) Notify(err error) {
 	mainthread.Do(func() {
 		if !s.IsClosed() {
-			s.ShowResult(code)
+			s.ShowResult(err)
 		}
 	})
 }
@@ -151,16 +151,16 @@ func (s *Shell) Toast(text string) { s.toast.show(text) }
 
 // SaveGeneratedFile fetches a generated document, lets the user save it and shows the outcome. Options.SaveFile must
 // not be nil.
-func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte, code string))) {
-	fetch(func(data []byte, code string) {
+func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte, err error))) {
+	fetch(func(data []byte, err error) {
 		mainthread.Do(func() {
-			if code != "" {
-				s.ShowResult(code)
+			if err != nil {
+				s.ShowResult(err)
 				return
 			}
-			s.Options.SaveFile(s.Window, name, data, func(code string) {
+			s.Options.SaveFile(s.Window, name, data, func(err error) {
 				mainthread.Do(func() {
-					if s.ShowResult(code); code == "" {
+					if s.ShowResult(err); err == nil {
 						s.Toast(i18n.T("vote.chair.saved"))
 					}
 				})
@@ -199,10 +199,10 @@ func (s *Shell) Tick() {
 	}
 }
 
-// ShowResult shows a toast for a refusal code, unless it is "", and updates the screen.
-func (s *Shell) ShowResult(code string) {
-	if code != "" {
-		s.toast.show(i18n.Refusal(code))
+// ShowResult shows a toast for an error, unless it is nil, and updates the screen.
+func (s *Shell) ShowResult(err error) {
+	if err != nil {
+		s.toast.show(i18n.ErrorMessage(err))
 	}
 	s.Update()
 }

@@ -15,7 +15,7 @@ import (
 // The QR code on a seat preselects its occupant and opens their meeting, even if another meeting is running.
 func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.Last = "ha"
+	f.SignInView.LastPerson = "ha"
 	o := screentest.ViOptions(1)
 	o.Arrival = shell.Arrival{Meeting: "n", Person: "hoa"}
 	s := screentest.New(t, f, o, screentest.Phone)
@@ -24,7 +24,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	}
 	exists := screentest.FakeWithAttendance(false)
 	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, exists.MeetingsView, exists.MeetingView
-	f.MeetingsView.Direct = "m"
+	f.MeetingsView.AutoOpen = "m"
 	s.Update()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "n" {
 		t.Fatalf("top view = %+v", s.Top())
@@ -48,7 +48,7 @@ func TestStaleQRCodeIsIgnored(t *testing.T) {
 	if in, ok := s.Top().(*signInPage); !ok || in.chosen != "" {
 		t.Errorf("wrong person preselected: %+v", s.Top())
 	}
-	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{Direct: "m"}, screentest.FakeWithAttendance(false).MeetingView
+	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{AutoOpen: "m"}, screentest.FakeWithAttendance(false).MeetingView
 	s.Update()
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "m" {
 		t.Errorf("top view = %+v", s.Top())

@@ -143,7 +143,7 @@ func (j *joinPage) roomCard(r device.RoomRow, twin bool) fyne.CanvasObject {
 
 func (j *joinPage) submitAddress(text string) {
 	j.dismissed = false
-	if code := j.Device.EnterAddress(text); code != "" {
+	if err := j.Device.EnterAddress(text); err != nil {
 		j.address.SetError(i18n.T("join.address_bad"))
 		j.Shell.Redraw() // the error text under the field changes the layout
 		return

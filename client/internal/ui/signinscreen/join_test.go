@@ -22,7 +22,7 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 }
 
 func TestManualAddressEntry(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRooms, Code: "address"}
+	f := &screentest.Fake{CurrentStage: device.StageRooms, Err: device.NewError("address")}
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	j := s.Top().(*joinPage)
 	j.address.SetText("khong phai")
@@ -30,7 +30,7 @@ func TestManualAddressEntry(t *testing.T) {
 	if !s.Shows(i18n.T("join.address_bad")) {
 		t.Error("an invalid address shows no error")
 	}
-	f.Code = ""
+	f.Err = nil
 	j.address.SetText("192.168.1.10")
 	s.Tap(i18n.T("join.enter"))
 	s.ExpectCommands("address khong phai", "address 192.168.1.10")

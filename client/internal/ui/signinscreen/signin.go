@@ -53,8 +53,8 @@ func (v *signInPage) Model() any {
 	v.data = v.Device.SignIn()
 	if !v.preselected && len(v.data.People) > 0 {
 		v.preselected = true
-		if v.data.Last != "" {
-			v.chosen, v.shared = v.data.Last, false
+		if v.data.LastPerson != "" {
+			v.chosen, v.shared = v.data.LastPerson, false
 		}
 		if who := v.Shell.Options.Arrival.Person; who != "" && who != v.chosen {
 			v.chosen, v.shared = who, true
@@ -107,7 +107,7 @@ func (v *signInPage) Back() bool {
 func (v *signInPage) choose(who meeting.PersonID) {
 	v.chosen, v.pad = who, nil
 	if p, ok := v.selectedPerson(); ok {
-		v.shared = !p.Screen && who != v.data.Last
+		v.shared = !p.IsProjector && who != v.data.LastPerson
 	}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
@@ -202,11 +202,11 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 			continue
 		}
 		mark := widget.Badge{Text: display.Initials(p.Name)}
-		if p.Screen {
+		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
 		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Chevron: true}, func() { v.choose(p.ID) })
-		if p.Screen {
+		if p.IsProjector {
 			screens = append(screens, card)
 		} else {
 			people = append(people, card)

@@ -29,7 +29,7 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.Last, f.SignInView.Code, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
+	f.SignInView.LastPerson, f.SignInView.Code, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	if !s.Shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.Shows(i18n.Refusal("slow_down")) {
 		t.Error("the lockout is not explained")

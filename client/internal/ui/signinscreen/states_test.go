@@ -46,12 +46,12 @@ func screenCases() []screentest.Case {
 		{"pin-en", names, screentest.EnOptions(theme.Light), screentest.Tablet, func(s *screentest.Harness) { s.Top().(*signInPage).choose("hoa") }},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.Code, f.SignInView.Last = "blocked", "hoa"
+			f.SignInView.Code, f.SignInView.LastPerson = "blocked", "hoa"
 			return f
 		}, screentest.ViOptions(1), screentest.Phone, nil},
 		{"pin-wrong-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.Code, f.SignInView.Last = "wrong_pin", "hoa"
+			f.SignInView.Code, f.SignInView.LastPerson = "wrong_pin", "hoa"
 			return f
 		}, screentest.ViOptions(1), screentest.Phone, nil},
 		{"join-other-key-vi", func() *screentest.Fake {

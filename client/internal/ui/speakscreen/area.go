@@ -35,20 +35,20 @@ type Services struct {
 	Speakers SpeakerService
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meeting(id string) agenda.MeetingView
 }
 
-// SpeakerService is the part of speakers.SpeakerService that this package uses.
+// SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
 	Floor(id string) speakers.FloorView
 	FloorPeople(id string) []device.PersonRow
-	RequestFloor(id string, who meeting.PersonID, kind floor.Kind) (code string)
-	WithdrawFloorRequest(id string, who meeting.PersonID) (code string)
-	EndFloor(id string, who meeting.PersonID) (code string)
+	RequestFloor(id string, who meeting.PersonID, kind floor.Kind) error
+	WithdrawFloorRequest(id string, who meeting.PersonID) error
+	EndFloor(id string, who meeting.PersonID) error
 	Questions(id string) speakers.QuestionsView
 	QuestionPeople(id string) []device.PersonRow
-	AskQuestion(id string, to meeting.PersonID, text string) (code string)
-	WithdrawQuestion(id string, q floor.QuestionID) (code string)
+	AskQuestion(id string, to meeting.PersonID, text string) error
+	WithdrawQuestion(id string, q floor.QuestionID) error
 }

@@ -110,9 +110,9 @@ func (s *floorControls) onTapped() {
 }
 
 func (s *floorControls) request(kind floor.Kind) {
-	code := s.Speakers.RequestFloor(s.id, "", kind)
-	s.Shell.ShowResult(code)
-	if code == "" {
+	err := s.Speakers.RequestFloor(s.id, "", kind)
+	s.Shell.ShowResult(err)
+	if err == nil {
 		s.Shell.Toast(i18n.T(s.Agenda.Meeting(s.id).Status.ConfirmationKey("floor.asked")))
 	}
 }

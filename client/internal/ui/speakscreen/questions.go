@@ -99,7 +99,7 @@ func (v *questionForm) Draw() fyne.CanvasObject {
 }
 
 func (v *questionForm) send() {
-	if !v.SubmitText(floor.MaxQuestionText, func(text string) string { return v.Speakers.AskQuestion(v.id, v.to.ID, text) }) {
+	if !v.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.id, v.to.ID, text) }) {
 		v.scroll.Refresh() // the error text under the field changes the layout
 		return
 	}

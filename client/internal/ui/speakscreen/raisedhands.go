@@ -50,9 +50,9 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 }
 
 func (v *raisedHandsPage) requestFloorFor(p device.PersonRow) {
-	code := v.Speakers.RequestFloor(v.id, p.ID, floor.NewPoint)
-	v.Shell.ShowResult(code)
-	if code == "" {
+	err := v.Speakers.RequestFloor(v.id, p.ID, floor.NewPoint)
+	v.Shell.ShowResult(err)
+	if err == nil {
 		v.Shell.Toast(i18n.T("floor.entered", p.Name))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/speakers"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -125,12 +126,12 @@ func TestAQuestionIsSentToSomebody(t *testing.T) {
 	form := s.Top().(*questionForm)
 	form.send()
 	form.Field.SetText("Vì sao chậm?")
-	f.Code = "bad_state"
+	f.Err = device.NewError("bad_state")
 	form.send()
 	if s.Top() != form || form.Field.Text() == "" {
 		t.Fatal("the input is lost after a refusal")
 	}
-	f.Code, f.Commands = "", nil
+	f.Err, f.Commands = nil, nil
 	form.send()
 	if !s.HasCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.Top() == form {
 		t.Errorf("commands after sending: %q", f.Commands)

@@ -79,7 +79,7 @@ func (v *taskEditor) helperName(id meeting.PersonID) string {
 }
 
 func (v *taskEditor) save() {
-	if !v.SubmitText(task.MaxText, func(text string) string { return v.Steps.AmendTask(v.task.ID, text, v.helpers) }) {
+	if !v.SubmitText(task.MaxText, func(text string) error { return v.Steps.AmendTask(v.task.ID, text, v.helpers) }) {
 		v.scroll.Refresh()
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/screentest"
 	"phonghop/client/internal/ui/shell"
@@ -16,7 +17,7 @@ import (
 // fakeWithHelper returns a fake in which a task assigned by the user has a helper.
 func fakeWithHelper() *screentest.Fake {
 	f := fakeWithTasks()
-	f.Board.Assigned[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
+	f.TaskBoard.Assigned[2].Helpers = []task.Party{{Person: "nam", Name: "Nguyễn Hoài Nam"}}
 	return f
 }
 
@@ -65,12 +66,12 @@ func TestEditAssignedTask(t *testing.T) {
 	s.Tap("Lê Thu Hà") // the assignee cannot be a helper
 	s.Tap(i18n.T("task.add_helper"))
 	s.Tap("Trần Minh Khôi")
-	f.Code = "bad_state"
+	f.Err = device.NewError("bad_state")
 	s.Tap(i18n.T("common.save"))
 	if s.Top() != shell.View(v) || !s.Shows(i18n.Refusal("bad_state")) {
 		t.Error("the input is lost after a refusal")
 	}
-	f.Code, f.Commands = "", nil
+	f.Err, f.Commands = nil, nil
 	s.Tap(i18n.T("common.save"))
 	s.ExpectCommands("amend theirs: Lập danh mục dự án, [khoi]")
 	if _, back := s.Top().(*taskPage); !back || len(f.Texts) != 0 {

@@ -47,22 +47,22 @@ type Services struct {
 	Steps  StepService
 	Export ExportService
 	// LoadDocument is like a display.DocumentLoader for a file attached to a task.
-	LoadDocument func(id task.ID, hash string) (d display.Document, code string)
+	LoadDocument func(id task.ID, hash string) (d display.Document, err error)
 }
 
-// AgendaService is the part of agenda.AgendaService that this package uses.
+// AgendaService is the part of agenda.Service that this package uses.
 type AgendaService interface {
 	Meetings() agenda.MeetingsView
 }
 
-// AdminService is the part of admin.MeetingAdminService that this package uses.
+// AdminService is the part of admin.MeetingService that this package uses.
 type AdminService interface {
 	RetryUpload(upload string)
 }
 
-// TaskService is the part of tasks.TaskService that lists tasks and their history.
+// TaskService is the part of tasks.Service that lists tasks and their history.
 type TaskService interface {
-	Tasks() tasks.Board
+	Board() tasks.Board
 	Task(id task.ID) (r tasks.Row, ok bool)
 	MarkTaskSeen(id task.ID)
 	// TakeTaskAlerts returns the pending task notifications. Each is returned only once.
@@ -74,7 +74,7 @@ type TaskService interface {
 	TaskMonthCalendar(month time.Time) tasks.MonthCalendar
 }
 
-// AssignService is the part of tasks.TaskService that creates tasks.
+// AssignService is the part of tasks.Service that creates tasks.
 type AssignService interface {
 	CanAssignTasks() bool
 	TaskAssignOptions() tasks.AssignOptions
@@ -83,41 +83,41 @@ type AssignService interface {
 	ParseTaskSentence(sentence string, of task.Source) (lead meeting.PersonID, helpers []meeting.PersonID, due string)
 	NewConclusionTask(id string, item meeting.ItemID) tasks.Draft
 	SuggestConclusionTasks(id string, item meeting.ItemID) []tasks.Draft
-	AssignTask(w tasks.Draft) (id task.ID, code string)
+	AssignTask(w tasks.Draft) (id task.ID, err error)
 	SubtaskAssignOptions(whole task.ID) tasks.AssignOptions
 	NewSubtask(whole task.ID) tasks.Draft
 }
 
-// StepService is the part of tasks.TaskService that changes a task and uploads the files of a step.
+// StepService is the part of tasks.Service that changes a task and uploads the files of a step.
 type StepService interface {
 	AttachToStep(step string, f admin.File)
 	StepAttachments(step string) tasks.Attachments
 	DetachFromStep(step, upload string)
-	SendStep(step string, send func(files []task.File) (code string)) (waits bool, code string)
+	SendStep(step string, send func(files []task.File) error) (waits bool, err error)
 	CancelSendStep(step string)
-	AcceptTask(id task.ID) (code string)
-	ReportOnTask(id task.ID, text string, files ...task.File) (code string)
-	AskOnTask(id task.ID, text string) (code string)
-	AnswerOnTask(id task.ID, text string) (code string)
-	SetTaskDue(id task.ID, due, text string) (code string)
-	ReassignTask(id task.ID, to meeting.PersonID, text string) (code string)
-	DeclineTaskRequest(id task.ID, wish task.StepID, text string) (code string)
-	SubmitTaskResult(id task.ID, text string, files ...task.File) (code string)
-	ConfirmTask(r tasks.Row) (code string)
-	ReturnTask(r tasks.Row, text string) (code string)
-	WithdrawTask(id task.ID, text string) (code string)
-	AmendTask(id task.ID, what string, helpers []meeting.PersonID) (code string)
+	AcceptTask(id task.ID) error
+	ReportOnTask(id task.ID, text string, files ...task.File) error
+	AskOnTask(id task.ID, text string) error
+	AnswerOnTask(id task.ID, text string) error
+	SetTaskDue(id task.ID, due, text string) error
+	ReassignTask(id task.ID, to meeting.PersonID, text string) error
+	DeclineTaskRequest(id task.ID, wish task.StepID, text string) error
+	SubmitTaskResult(id task.ID, text string, files ...task.File) error
+	ConfirmTask(r tasks.Row) error
+	ReturnTask(r tasks.Row, text string) error
+	WithdrawTask(id task.ID, text string) error
+	AmendTask(id task.ID, what string, helpers []meeting.PersonID) error
 	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.
-	SetTaskReminders(id task.ID, rules *task.ReminderRules) (code string)
-	TakeOverTask(id task.ID) (code string)
+	SetTaskReminders(id task.ID, rules *task.ReminderRules) error
+	TakeOverTask(id task.ID) error
 }
 
-// ExportService is the part of tasks.TaskService that fetches statistics, files and the calendar feed.
+// ExportService is the part of tasks.Service that fetches statistics, files and the calendar feed.
 type ExportService interface {
-	TaskReport(form string, look session.TaskFilter, done func(data []byte, code string))
-	TaskStatistics(look session.TaskFilter, done func(all []task.Stats, code string))
+	TaskReport(form string, look session.TaskFilter, done func(data []byte, err error))
+	TaskStatistics(look session.TaskFilter, done func(all []task.Stats, err error))
 	// TaskCalendar fetches the URL of the user's calendar feed, or "" if there is none. If renew is true, the server
 	// creates a new URL.
-	TaskCalendar(renew bool, done func(address, code string))
-	RevokeTaskCalendar(done func(code string))
+	TaskCalendar(renew bool, done func(address string, err error))
+	RevokeTaskCalendar(done func(error))
 }

@@ -232,10 +232,10 @@ func (v *assignForm) submit() {
 		v.Shell.Toast(i18n.T("task.choose_lead"))
 		return
 	}
-	if !v.SubmitText(task.MaxText, func(text string) string {
+	if !v.SubmitText(task.MaxText, func(text string) error {
 		v.taskDraft.Description = text
-		_, code := v.Assign.AssignTask(v.taskDraft)
-		return code
+		_, err := v.Assign.AssignTask(v.taskDraft)
+		return err
 	}) {
 		v.scroll.Refresh()
 		return

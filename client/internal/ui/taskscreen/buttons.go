@@ -64,7 +64,7 @@ func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
 	}
 	no := func(w taskRequest) taskAction {
 		return taskAction{"task.decline", icons.X, func() {
-			v.openForm(taskStep{labelKey: "task.decline", optional: true, send: func(f *taskForm) string { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
+			v.openForm(taskStep{labelKey: "task.decline", optional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
 		}}
 	}
 	for _, w := range pendingRequests(r) {
@@ -159,9 +159,9 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 }
 
 // handleResult shows a confirmation or the refusal.
-func (v *taskPage) handleResult(code string) {
-	v.Shell.ShowResult(code)
-	if code == "" {
+func (v *taskPage) handleResult(err error) {
+	v.Shell.ShowResult(err)
+	if err == nil {
 		v.Shell.Toast(i18n.T(v.data.Status.ConfirmationKey("task.sent")))
 	}
 }

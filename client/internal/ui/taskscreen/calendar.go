@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -23,7 +24,7 @@ type taskCalendar struct {
 	address string // "" if there is no feed
 	loaded  bool
 	pending bool // a request is in flight
-	code    string
+	err     error
 }
 
 // calendarButton returns the button that opens the calendar feed screen.
@@ -39,27 +40,27 @@ func newTaskCalendar(a *Area) *taskCalendar {
 
 // fetchAddress fetches the feed URL. If renew is true, the server creates a new one.
 func (v *taskCalendar) fetchAddress(renew bool) {
-	v.pending, v.code = true, ""
-	v.Export.TaskCalendar(renew, func(address, code string) {
-		mainthread.Do(func() { v.handleResult(address, code) })
+	v.pending, v.err = true, nil
+	v.Export.TaskCalendar(renew, func(address string, err error) {
+		mainthread.Do(func() { v.handleResult(address, err) })
 	})
 }
 
 func (v *taskCalendar) revoke() {
-	v.pending, v.code = true, ""
-	v.Export.RevokeTaskCalendar(func(code string) {
-		mainthread.Do(func() { v.handleResult("", code) })
+	v.pending, v.err = true, nil
+	v.Export.RevokeTaskCalendar(func(err error) {
+		mainthread.Do(func() { v.handleResult("", err) })
 	})
 	v.Shell.Update()
 }
 
 // handleResult stores the new URL. After a refusal it keeps the old one.
-func (v *taskCalendar) handleResult(address, code string) {
-	v.pending, v.code = false, code
-	if code == "" {
+func (v *taskCalendar) handleResult(address string, err error) {
+	v.pending, v.err = false, err
+	if err == nil {
 		v.address, v.loaded = address, true
 	} else if v.loaded {
-		v.Shell.Toast(i18n.Refusal(code))
+		v.Shell.Toast(i18n.ErrorMessage(err))
 	}
 	v.Shell.Update()
 }
@@ -68,7 +69,7 @@ func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.address, v.loaded, v.pending, v.code, i18n.Current()}
+	return []any{v.status, v.address, v.loaded, v.pending, device.ErrorCode(v.err), i18n.Current()}
 }
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
@@ -87,8 +88,8 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		v.Shell.Update()
 	}
 	switch {
-	case !v.loaded && v.code != "":
-		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.Refusal(v.code), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
+	case !v.loaded && v.err != nil:
+		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
 			v.fetchAddress(false)
 			v.Shell.Update()
 		}))}

@@ -28,7 +28,7 @@ func (a *Area) loadConclusionTasks(id string, item meeting.ItemID, number int) (
 	if number == 0 {
 		return f
 	}
-	b := a.Tasks.Tasks()
+	b := a.Tasks.Board()
 	for _, r := range slices.Concat(b.Assigned, b.Mine) {
 		if r.Source.Meeting == id && r.Source.Item == item {
 			f.Assigned = append(f.Assigned, r)

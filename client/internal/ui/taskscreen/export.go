@@ -55,5 +55,5 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 
 func (v *taskExportPage) save(form string) {
 	filter := session.TaskFilter{IncludeFinished: v.includeClosed}
-	v.Shell.SaveGeneratedFile("danh-sach-viec."+form, func(done func([]byte, string)) { v.Export.TaskReport(form, filter, done) })
+	v.Shell.SaveGeneratedFile("danh-sach-viec."+form, func(done func([]byte, error)) { v.Export.TaskReport(form, filter, done) })
 }

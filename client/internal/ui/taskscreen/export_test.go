@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -30,7 +31,7 @@ func taskReportScreens() map[string]struct {
 	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(area(s))) }
 	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(area(s))) }
 	withAddress := func(s *screentest.Harness) {
-		s.Fake.TaskCalendar(true, func(string, string) {})
+		s.Fake.TaskCalendar(true, func(string, error) {})
 		calendar(s)
 	}
 	return map[string]struct {
@@ -58,7 +59,7 @@ func taskReportScreens() map[string]struct {
 }
 
 func withSaveDialog(o shell.Options) shell.Options {
-	o.SaveFile = func(fyne.Window, string, []byte, func(string)) {}
+	o.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	return o
 }
 
@@ -66,9 +67,9 @@ func withSaveDialog(o shell.Options) shell.Options {
 func TestExportTaskList(t *testing.T) {
 	f, o := fakeWithTasks(), screentest.ViOptions(1)
 	var saved []string
-	o.SaveFile = func(_ fyne.Window, name string, data []byte, done func(string)) {
+	o.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
-		done("")
+		done(nil)
 	}
 	s := screentest.New(t, f, o, screentest.Tablet)
 	s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()})
@@ -85,7 +86,7 @@ func TestExportTaskList(t *testing.T) {
 		t.Errorf("saved files: %q", saved)
 	}
 	s.Top().(*taskExportPage).includeClosed = true
-	f.Code = "network"
+	f.Err = device.NewError("network")
 	s.Tap(i18n.T("papers.pdf"))
 	s.Drain()
 	s.ExpectCommands("tasks as pdf, over: true")
@@ -97,7 +98,7 @@ func TestExportTaskList(t *testing.T) {
 // Statistics can be grouped by unit or month and filtered by year. A network failure can be retried.
 func TestTaskStatistics(t *testing.T) {
 	f := fakeWithTasks()
-	f.Code = "network"
+	f.Err = device.NewError("network")
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	s.Push(&taskBoard{Area: area(s), scroll: pane.NewScroll()})
 	s.TapIcon(i18n.T("task.figures"))
@@ -105,7 +106,7 @@ func TestTaskStatistics(t *testing.T) {
 	if !s.Shows(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
 	}
-	f.Code = ""
+	f.Err = nil
 	s.Tap(i18n.T("common.retry"))
 	s.Drain()
 	v := s.Top().(*taskStatsPage)
@@ -150,12 +151,12 @@ func testCalendarFeedURL(t *testing.T) {
 	if sure("task.calendar_renew"); f.CalendarURL == first || !s.Shows(f.CalendarURL) {
 		t.Errorf("the URL is still %q, or is not shown", f.CalendarURL)
 	}
-	f.Code = "network"
+	f.Err = device.NewError("network")
 	press("task.calendar_end")
 	if sure("task.calendar_end"); !s.Shows(f.CalendarURL) || !s.Shows(i18n.Refusal("network")) {
 		t.Error("a refused revocation is shown as done")
 	}
-	f.Code = ""
+	f.Err = nil
 	press("task.calendar_end")
 	if sure("task.calendar_end"); f.CalendarURL != "" || !s.Shows(i18n.T("task.calendar_what")) {
 		t.Errorf("the URL is still %q after revoking", f.CalendarURL)

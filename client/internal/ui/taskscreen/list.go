@@ -29,7 +29,7 @@ type taskSummary struct {
 }
 
 func (a *Area) taskSummary() taskSummary {
-	b := a.Tasks.Tasks()
+	b := a.Tasks.Board()
 	return taskSummary{len(b.Mine)+len(b.Assigned) > 0, a.Assign.CanAssignTasks(), b.Waiting, b.Late, b.New}
 }
 
@@ -77,7 +77,7 @@ type tasksModel struct {
 }
 
 func (v *tasksPage) Model() any {
-	v.data, v.status, v.canAssign = v.Tasks.Tasks(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
+	v.data, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
 	return tasksModel{v.data, v.status, v.canAssign, i18n.Current()}
 }
 
@@ -102,7 +102,7 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 	switch {
 	case v.data.Loaded:
 		return widget.EmptyState(icons.Check, i18n.T("task.none"), i18n.T("task.none_help"), nil)
-	case v.status.Link == session.Offline:
+	case v.status.ConnState == session.Offline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("task.offline_help"), nil)
 	}
 	return widget.EmptyState(icons.List, i18n.T("common.loading"), "", nil)

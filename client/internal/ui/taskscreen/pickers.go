@@ -187,9 +187,9 @@ func (v *datePicker) Model() any {
 }
 
 func (v *datePicker) Draw() fyne.CanvasObject {
-	days := make([]input.Day, len(v.data.Calendar.Off))
+	days := make([]input.Day, len(v.data.Calendar.DaysOff))
 	dayAt := func(n int) string { return v.month.AddDate(0, 0, n-1).Format(time.DateOnly) }
-	for i, off := range v.data.Calendar.Off {
+	for i, off := range v.data.Calendar.DaysOff {
 		at := dayAt(i + 1)
 		days[i] = input.Day{Off: off, Today: at == v.data.Calendar.Today, Selected: at == v.due, Disabled: at < v.data.Calendar.Today}
 	}

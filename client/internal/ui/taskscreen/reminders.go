@@ -75,11 +75,11 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 			data.Badge, data.Selected = widget.Badge{Done: true}, true
 		}
 		objects = append(objects, widget.NewCard(data, func() {
-			code := a.Steps.SetTaskReminders(v.page.id, r.rules)
-			if code == "" {
+			err := a.Steps.SetTaskReminders(v.page.id, r.rules)
+			if err == nil {
 				a.Shell.Pop()
 			}
-			v.page.handleResult(code)
+			v.page.handleResult(err)
 		}))
 	}
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/kit/chart"
@@ -30,7 +31,7 @@ type taskStatsPage struct {
 	list    *pane.Component
 	all     []task.Stats
 	loaded  bool
-	code    string // refusal code if loading failed
+	err     error  // set if loading failed
 	byMonth bool   // group by month instead of unit
 	year    string // "" for all years
 }
@@ -45,10 +46,10 @@ func newTaskStatsPage(a *Area) *taskStatsPage {
 }
 
 func (v *taskStatsPage) load() {
-	v.code = ""
-	v.Export.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, code string) {
+	v.err = nil
+	v.Export.TaskStatistics(session.TaskFilter{IncludeFinished: true}, func(all []task.Stats, err error) {
 		mainthread.Do(func() {
-			v.all, v.code, v.loaded = all, code, code == ""
+			v.all, v.err, v.loaded = all, err, err == nil
 			v.Shell.Update()
 		})
 	})
@@ -58,15 +59,15 @@ func (v *taskStatsPage) Title() string { return i18n.T("task.figures") }
 
 func (v *taskStatsPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.all, v.loaded, v.code, i18n.Current()}
+	return []any{v.status, v.all, v.loaded, device.ErrorCode(v.err), i18n.Current()}
 }
 
 func (v *taskStatsPage) Draw() fyne.CanvasObject {
 	v.list = pane.NewComponent()
 	var objects []fyne.CanvasObject
 	switch {
-	case v.code != "":
-		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.code), "", widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() {
+	case v.err != nil:
+		objects = append(objects, widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", widget.NewButton(i18n.T("common.retry"), widget.Outlined, func() {
 			v.load()
 			v.Shell.Update()
 		})))

@@ -26,26 +26,26 @@ type taskStep struct {
 	optional    bool // the comment may be empty
 	needsDate   bool
 	needsPerson bool
-	send        func(f *taskForm) (code string)
+	send        func(f *taskForm) error
 	// sendWithFiles is used instead of send for steps that accept attachments.
-	sendWithFiles func(text string, files []task.File) (code string)
+	sendWithFiles func(text string, files []task.File) error
 }
 
 // stepBuilder builds a step for the current user. The assigner, for example, need not give a reason.
 type stepBuilder func(v *taskPage) taskStep
 
 func reportStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) string { return v.Steps.ReportOnTask(v.id, text, files...) }}
+	return taskStep{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error { return v.Steps.ReportOnTask(v.id, text, files...) }}
 }
 
 func submitStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.hand_in", optional: true, sendWithFiles: func(text string, files []task.File) string {
+	return taskStep{labelKey: "task.do.hand_in", optional: true, sendWithFiles: func(text string, files []task.File) error {
 		return v.Steps.SubmitTaskResult(v.id, text, files...)
 	}}
 }
 
 func askStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) string { return v.Steps.AskOnTask(v.id, f.comment()) }}
+	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskOnTask(v.id, f.comment()) }}
 }
 
 func answerStep(v *taskPage) taskStep {
@@ -53,20 +53,20 @@ func answerStep(v *taskPage) taskStep {
 	if !v.data.Row.Question.IsZero() {
 		word = "task.answer"
 	}
-	return taskStep{labelKey: word, send: func(f *taskForm) string { return v.Steps.AnswerOnTask(v.id, f.comment()) }}
+	return taskStep{labelKey: word, send: func(f *taskForm) error { return v.Steps.AnswerOnTask(v.id, f.comment()) }}
 }
 
 func returnStep(v *taskPage) taskStep {
 	row := v.data.Row // the state that the user saw
-	return taskStep{labelKey: "task.return", send: func(f *taskForm) string { return v.Steps.ReturnTask(row, f.comment()) }}
+	return taskStep{labelKey: "task.return", send: func(f *taskForm) error { return v.Steps.ReturnTask(row, f.comment()) }}
 }
 
 func withdrawStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.withdraw", send: func(f *taskForm) string { return v.Steps.WithdrawTask(v.id, f.comment()) }}
+	return taskStep{labelKey: "task.do.withdraw", send: func(f *taskForm) error { return v.Steps.WithdrawTask(v.id, f.comment()) }}
 }
 
 func dueDateStep(v *taskPage) taskStep {
-	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) string { return v.Steps.SetTaskDue(v.id, f.due, f.comment()) }}
+	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDue(v.id, f.due, f.comment()) }}
 	if v.data.Row.IsApprover {
 		s.labelKey, s.optional = "task.do.set_due", true
 	}
@@ -74,7 +74,7 @@ func dueDateStep(v *taskPage) taskStep {
 }
 
 func reassignStep(v *taskPage) taskStep {
-	s := taskStep{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) string { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
+	s := taskStep{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
 	if v.data.Row.IsApprover {
 		s.labelKey, s.optional = "task.do.change_lead", true
 	}
@@ -187,7 +187,7 @@ func (f *taskForm) files(with tasks.Attachments) fyne.CanvasObject {
 		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.Yes, 24), widget.NewText(u.Name, widget.StyleStrong), remove))
 	}
-	if with.Waits {
+	if with.SendPending {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("task.waits_for_files"), "", nil))
 	}
 	if len(with.Files) < task.MaxFiles {
@@ -218,12 +218,12 @@ func (f *taskForm) send() {
 	case len([]rune(f.comment())) > task.MaxText:
 		why = i18n.Refusal("too_long")
 	case f.step.sendWithFiles != nil:
-		waits, code := f.sendWithFiles()
+		waits, err := f.sendWithFiles()
 		if f.waitingForUploads = waits; waits {
 			f.Shell.Update()
 			return
 		}
-		why = refusalText(code)
+		why = refusalText(err)
 	default:
 		why = refusalText(f.step.send(f))
 	}
@@ -234,12 +234,12 @@ func (f *taskForm) send() {
 	}
 	f.Draft.Discard()
 	f.Shell.Pop()
-	f.page.handleResult("")
+	f.page.handleResult(nil)
 }
 
 // onTextChanged cancels the automatic send of a step that waits for uploads, because the user is editing it again.
 func (f *taskForm) onTextChanged() {
-	if f.attachments != nil && f.Steps.StepAttachments(f.draftKey()).Waits {
+	if f.attachments != nil && f.Steps.StepAttachments(f.draftKey()).SendPending {
 		f.Steps.CancelSendStep(f.draftKey())
 		f.showFiles()
 	}
@@ -251,23 +251,23 @@ func (f *taskForm) cancel() {
 	f.Shell.Pop()
 }
 
-func refusalText(code string) string {
-	if code == "" {
+func refusalText(err error) string {
+	if err == nil {
 		return ""
 	}
-	return i18n.Refusal(code)
+	return i18n.ErrorMessage(err)
 }
 
 // sendWithFiles sends the step once its uploads have finished. The draft stays on the device until then.
-func (f *taskForm) sendWithFiles() (waits bool, code string) {
+func (f *taskForm) sendWithFiles() (waits bool, err error) {
 	a, text, name := f.Area, f.comment(), f.draftKey()
-	return a.Steps.SendStep(name, func(files []task.File) string {
-		code := f.step.sendWithFiles(text, files)
-		if code == "" {
+	return a.Steps.SendStep(name, func(files []task.File) error {
+		err := f.step.sendWithFiles(text, files)
+		if err == nil {
 			a.Shell.Drafts.SaveDraft(name, "")
 			mainthread.Do(f.onAutoSent)
 		}
-		return code
+		return err
 	})
 }
 
@@ -276,6 +276,6 @@ func (f *taskForm) onAutoSent() {
 	if !f.Shell.IsClosed() && f.Shell.Top() == shell.View(f) && f.waitingForUploads {
 		f.Draft.Discard()
 		f.Shell.Pop()
-		f.page.handleResult("")
+		f.page.handleResult(nil)
 	}
 }

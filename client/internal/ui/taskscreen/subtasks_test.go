@@ -15,7 +15,7 @@ import (
 // fakeWithSubtasks returns a fake in which the user has split one of their tasks into subtasks.
 func fakeWithSubtasks() *screentest.Fake {
 	f := fakeWithTasks()
-	going := &f.Board.Mine[3]
+	going := &f.TaskBoard.Mine[3]
 	going.CanDivide = true
 	part := func(id, what, due string, lead task.Party, state task.State) tasks.Row {
 		return tasks.Row{IsApprover: true, Days: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: me, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.Monday, UpdatedAt: screentest.Monday}}
@@ -23,7 +23,7 @@ func fakeWithSubtasks() *screentest.Fake {
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", ha, task.Accepted)
 	late.Late, late.Days = true, 2
-	f.Board.Assigned = append(f.Board.Assigned, late,
+	f.TaskBoard.Assigned = append(f.TaskBoard.Assigned, late,
 		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
 		part("p4", "Mời chuyên gia góp ý", "", ha, task.Confirmed))

@@ -197,7 +197,7 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 		size = i18n.N("task.pages", f.Pages)
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, Chevron: true}, func() {
-		fileviewer.Open(v.Shell, f.Name, func() (display.Document, string) { return v.LoadDocument(v.id, f.Hash) })
+		fileviewer.Open(v.Shell, f.Name, func() (display.Document, error) { return v.LoadDocument(v.id, f.Hash) })
 	})
 }
 

@@ -49,7 +49,7 @@ func fakeWithTasks() *screentest.Fake {
 	asks.Extension = task.Request{ID: "w1", By: "ha", At: screentest.Monday, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.Days = 19
-	f.Board = tasks.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
+	f.TaskBoard = tasks.Board{Loaded: true, Waiting: 3, Late: 1, New: 1,
 		Mine: []tasks.Row{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
@@ -92,7 +92,7 @@ func taskScreens() map[string]taskScreen {
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *screentest.Fake {
 		f := screentest.SignedInFake()
-		f.Board, f.MayAssign = tasks.Board{Loaded: true}, true
+		f.TaskBoard, f.MayAssign = tasks.Board{Loaded: true}, true
 		return f
 	}
 	gives := func() *screentest.Fake {
@@ -102,8 +102,8 @@ func taskScreens() map[string]taskScreen {
 	}
 	away := func() *screentest.Fake {
 		f := fakeWithTasks()
-		f.MeetingsView.Status.Link, f.MeetingsView.Status.Pending = session.Offline, 1
-		f.Board.Mine[0].State, f.Board.Mine[0].NeedsAction, f.Board.Mine[0].Unsent = task.Accepted, false, true
+		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.Pending = session.Offline, 1
+		f.TaskBoard.Mine[0].State, f.TaskBoard.Mine[0].NeedsAction, f.TaskBoard.Mine[0].Unsent = task.Accepted, false, true
 		return f
 	}
 	return map[string]taskScreen{
@@ -130,7 +130,7 @@ func taskScreens() map[string]taskScreen {
 		"task-write-phone": {screentest.Phone, screentest.ViOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
 		"task-files": {screentest.Phone, screentest.ViOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
-			f.Attachments = tasks.Attachments{Waits: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
+			f.Attachments = tasks.Attachments{SendPending: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
 				{ID: "b", Name: "Ảnh hiện trường.jpg", Sent: 2_000_000, Bytes: 4_000_000, Stage: admin.UploadSending}}}
 			return f
 		}, stepFormOpener("late", reportStep)},
@@ -168,7 +168,7 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	}
 	s.Tap(screentest.SamplePeople()[2].Name)
 	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
-	f.Code = "not_allowed"
+	f.Err = device.NewError("not_allowed")
 	s.Tap(i18n.T("task.give_now"))
 	if len(f.Texts) == 0 || len(s.Views()) != 2 {
 		t.Error("the input is lost after a refusal")
@@ -210,7 +210,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s := screentest.New(t, f, screentest.ViOptions(1), screentest.Tablet)
 	f.Commands = nil
 	s.Tap(i18n.T("task.mine"))
-	s.Tap(taskTitle(f.Board.Mine[0].Task))
+	s.Tap(taskTitle(f.TaskBoard.Mine[0].Task))
 	s.Tap(i18n.T("task.do.accept"))
 	s.ExpectCommands("saw task new", "accept new")
 	s.Tap(i18n.T("task.do.ask"))
@@ -245,7 +245,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("task.decline"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("decline w1 of asks: ")
-	f.Board.Assigned = nil
+	f.TaskBoard.Assigned = nil
 	s.Update()
 	if !s.Shows(i18n.T("task.gone")) {
 		t.Error("a task that is no longer visible is still shown")
@@ -285,10 +285,10 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f, o, reported := fakeWithTasks(), screentest.ViOptions(1), []string(nil)
 	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
 	s := screentest.New(t, f, o, screentest.Tablet)
-	f.Alerts.New = f.Board.Mine[:1]
+	f.Alerts.New = f.TaskBoard.Mine[:1]
 	s.Update()
 	s.Update()
-	if want := i18n.T("task.arrived", taskTitle(f.Board.Mine[0].Task)); len(reported) != 1 || reported[0] != want || !s.Shows(want) {
+	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.Mine[0].Task)); len(reported) != 1 || reported[0] != want || !s.Shows(want) {
 		t.Errorf("notifications: %q", reported)
 	}
 	f.Alerts.Due = make([]tasks.Reminder, 3)

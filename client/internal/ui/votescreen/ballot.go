@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -26,10 +27,10 @@ type BallotActions interface {
 	ActiveBallots() []votes.BallotView
 	// Ballot returns the view of one current or earlier vote.
 	Ballot(at agenda.VoteRef) (votes.BallotView, bool)
-	// CastBallot casts a ballot and returns a refusal code, or "" if it was accepted.
-	CastBallot(at agenda.VoteRef, b poll.Ballot) string
+	// CastBallot casts a ballot.
+	CastBallot(at agenda.VoteRef, b poll.Ballot) error
 	// OpinionForm downloads the form of a written opinion. An empty who means the current user.
-	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
+	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, err error))
 }
 
 // ballotStep is the user's progress in casting a ballot.
@@ -59,8 +60,8 @@ type Ballot struct {
 	step      ballotStep
 	marks     []int
 	// remark is reused across rebuilds, so that it keeps its text.
-	remark      *input.TextField
-	refusalCode string // of the last attempt
+	remark  *input.TextField
+	lastErr error // of the last attempt
 	// dismissed holds the votes that the user has closed, with their state at that time.
 	dismissed map[agenda.VoteRef]meeting.VoteState
 	updates   voteUpdates
@@ -104,7 +105,7 @@ func (b *Ballot) Back() bool {
 	case !b.IsModal():
 		return false
 	case b.step == stepConfirming:
-		b.step, b.refusalCode = stepChoosing, ""
+		b.step, b.lastErr = stepChoosing, nil
 		b.Refresh()
 	case b.canStillVote():
 		b.minimize()
@@ -135,7 +136,7 @@ func (b *Ballot) dismiss() {
 	b.dismissed[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
-	b.active, b.step, b.marks, b.remark, b.refusalCode, b.minimized, b.formSaved = false, stepChoosing, nil, nil, "", false, false
+	b.active, b.step, b.marks, b.remark, b.lastErr, b.minimized, b.formSaved = false, stepChoosing, nil, nil, nil, false, false
 	b.Refresh()
 }
 
@@ -208,11 +209,11 @@ func (b *Ballot) setView(v votes.BallotView) {
 func (b *Ballot) model() any {
 	v := b.view
 	v.Remaining, v.Turnout, v.Voters = 0, 0, 0
-	v.Status = agenda.Status{Link: v.Status.Link}
-	if v.Status.Link != session.Offline {
-		v.Status.Link = session.Live
+	v.Status = agenda.Status{ConnState: v.Status.ConnState}
+	if v.Status.ConnState != session.Offline {
+		v.Status.ConnState = session.Live
 	}
-	return []any{v, b.step, b.minimized, b.refusalCode, b.formSaved, b.isOpen(), i18n.Current(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isShort()}
+	return []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.formSaved, b.isOpen(), i18n.Current(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isShort()}
 }
 
 // updateCounters updates the remaining time and the turnout.
@@ -227,7 +228,7 @@ func (b *Ballot) updateCounters() {
 
 // choose records the selection and asks the user to confirm it.
 func (b *Ballot) choose(marks []int) {
-	b.marks, b.step, b.refusalCode = marks, stepConfirming, ""
+	b.marks, b.step, b.lastErr = marks, stepConfirming, nil
 	b.Refresh()
 }
 
@@ -252,8 +253,8 @@ func (b *Ballot) cast() {
 		b.overlay.Refresh()
 		return
 	}
-	b.refusalCode = b.actions.CastBallot(b.view.VoteRef, ballot)
-	if b.refusalCode == "" {
+	b.lastErr = b.actions.CastBallot(b.view.VoteRef, ballot)
+	if b.lastErr == nil {
 		b.step = stepSent
 		delete(b.drafts, b.view.VoteRef)
 		b.storeDraft()

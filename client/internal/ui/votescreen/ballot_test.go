@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
@@ -25,11 +26,11 @@ func TestOfflineBallotShowsWaiting(t *testing.T) {
 }
 
 func TestLocalRefusalKeepsChoice(t *testing.T) {
-	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}, code: "bad_state"}
+	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}, err: device.NewError("bad_state")}
 	b, canvas := showBallot(t, d, light, tablet)
 	b.choose([]int{0})
 	b.cast()
-	if !showsText(canvas, i18n.T("vote.your_choice")) || b.refusalCode == "" {
+	if !showsText(canvas, i18n.T("vote.your_choice")) || b.lastErr == nil {
 		t.Error("the choice is gone, or nothing says why")
 	}
 }

@@ -156,10 +156,10 @@ func (b *Ballot) choosePage() *overlayPage {
 }
 
 func (b *Ballot) refusalBanner() []fyne.CanvasObject {
-	if b.refusalCode == "" {
+	if b.lastErr == nil {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(b.refusalCode), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(b.lastErr), "", nil)}
 }
 
 // singleChoiceButtons returns one button per choice. Many or long choices are laid out as a list.

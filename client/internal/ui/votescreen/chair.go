@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/chart"
@@ -20,33 +21,32 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// ChairActions is the part of the vote service needed to run votes. A string result is a refusal code, "" if the
-// command was accepted.
+// ChairActions is the part of the vote service needed to run votes.
 type ChairActions interface {
-	Votes(meeting string) votes.VotesView
+	List(meeting string) votes.ListView
 	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
 	RefreshVoteStatus(at agenda.VoteRef)
 	MarkAbsent(at agenda.VoteRef, who meeting.PersonID, absent bool)
-	PoseVote(at agenda.VoteRef) string
-	OpenVote(at agenda.VoteRef) string
-	RemindVoters(at agenda.VoteRef) string
-	ExtendVote(at agenda.VoteRef, by time.Duration) string
-	CloseVote(at agenda.VoteRef) string
-	CancelVote(at agenda.VoteRef, reason string) string
+	PoseVote(at agenda.VoteRef) error
+	OpenVote(at agenda.VoteRef) error
+	RemindVoters(at agenda.VoteRef) error
+	ExtendVote(at agenda.VoteRef, by time.Duration) error
+	CloseVote(at agenda.VoteRef) error
+	CancelVote(at agenda.VoteRef, reason string) error
 	// RepeatVote prepares a copy of the vote and returns the new vote.
-	RepeatVote(at agenda.VoteRef, asOpenVote bool) (again agenda.VoteRef, code string)
-	AnnounceVote(at agenda.VoteRef) string
+	RepeatVote(at agenda.VoteRef, asOpenVote bool) (again agenda.VoteRef, err error)
+	AnnounceVote(at agenda.VoteRef) error
 	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(at agenda.VoteRef) (f votes.ManualTallyView, ok bool)
-	EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string
-	CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string
+	EnterManualTally(at agenda.VoteRef, f poll.ManualTally) error
+	CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) error
 	// CastBallotFor enters a ballot on behalf of someone who votes orally.
-	CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) string
-	VoteReport(at agenda.VoteRef, form string, done func(data []byte, code string))
+	CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error
+	VoteReport(at agenda.VoteRef, form string, done func(data []byte, err error))
 	// These download the documents of written opinions: the summary table, all forms and one person's form.
-	OpinionSummary(at agenda.VoteRef, done func(data []byte, code string))
-	OpinionForms(at agenda.VoteRef, done func(data []byte, code string))
-	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, code string))
+	OpinionSummary(at agenda.VoteRef, done func(data []byte, err error))
+	OpinionForms(at agenda.VoteRef, done func(data []byte, err error))
+	OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func(data []byte, err error))
 }
 
 // voteExtension is the time that one tap adds to a vote.
@@ -54,16 +54,16 @@ const voteExtension = 2 * time.Minute
 
 // Chair is the panel for running the votes of the current item. All methods must be called on the main goroutine.
 type Chair struct {
-	actions     ChairActions
-	draftStore  pane.DraftStore
-	meetingID   string
-	save        Saver // nil if saving is not supported
-	lifecycle   *pane.Lifecycle
-	stack       *pane.Stack
-	part        *pane.Component
-	view        votes.VotesView
-	refusalCode string
-	noticeKey   string // i18n key of the last success message
+	actions    ChairActions
+	draftStore pane.DraftStore
+	meetingID  string
+	save       Saver // nil if saving is not supported
+	lifecycle  *pane.Lifecycle
+	stack      *pane.Stack
+	part       *pane.Component
+	view       votes.ListView
+	lastErr    error
+	noticeKey  string // i18n key of the last success message
 	// The lists on the open vote page: ballots cast, eligible voters, and voters who have not voted yet.
 	voterList, electorList, waitingList *nameList
 	// nextButton and timeLeftChip are reused when the vote page is rebuilt.
@@ -95,7 +95,7 @@ func (c *Chair) currentVotes() []votes.VoteRow {
 
 // Refresh shows the controller's current state and reports whether anything was rebuilt.
 func (c *Chair) Refresh() bool {
-	c.view = c.actions.Votes(c.meetingID)
+	c.view = c.actions.List(c.meetingID)
 	rows := c.currentVotes()
 	for _, r := range rows {
 		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
@@ -106,7 +106,7 @@ func (c *Chair) Refresh() bool {
 	for i, r := range rows {
 		still[i] = truncateTimeLeft(r)
 	}
-	return c.part.Show([]any{still, len(c.view.Votes), c.refusalCode}, func() fyne.CanvasObject { return c.build(rows) })
+	return c.part.Show([]any{still, len(c.view.Votes), device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.build(rows) })
 }
 
 // truncateTimeLeft reduces the remaining time to the precision that a list row shows.
@@ -117,8 +117,8 @@ func truncateTimeLeft(r votes.VoteRow) votes.VoteRow {
 	return r
 }
 
-func (c *Chair) showResult(code string) {
-	c.refusalCode, c.noticeKey = code, ""
+func (c *Chair) showResult(err error) {
+	c.lastErr, c.noticeKey = err, ""
 	c.Refresh()
 	c.stack.Refresh()
 }
@@ -145,8 +145,8 @@ func (c *Chair) build(rows []votes.VoteRow) fyne.CanvasObject {
 
 // statusBanners returns the result of the last command. It is placed where it does not shift any button.
 func (c *Chair) statusBanners() (out []fyne.CanvasObject) {
-	if c.refusalCode != "" {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(c.refusalCode), i18n.T("common.close"), func() { c.showResult("") }))
+	if c.lastErr != nil {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showResult(nil) }))
 	}
 	if c.noticeKey != "" {
 		out = append(out, widget.Flow(8, widget.NewChip(i18n.T(c.noticeKey), widget.ChipLive).WithIcon(icons.Check)))
@@ -217,11 +217,11 @@ func (c *Chair) openVotePage(at agenda.VoteRef) {
 		if ok {
 			c.timeLeftChip.Set(timeLeftText(r.Remaining), widget.ChipNeutral)
 			r.Remaining = 0 // do not rebuild every second, which would cancel a press in progress
-			part.Show([]any{r, c.refusalCode, c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
+			part.Show([]any{r, device.ErrorCode(c.lastErr), c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
 		}
 		return ok
 	}
-	c.refusalCode, c.noticeKey = "", ""
+	c.lastErr, c.noticeKey = nil, ""
 	c.nextButton = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithPressGuard()
 	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
 	c.voterList, c.electorList, c.waitingList = newNameList(8), newNameList(4), newNameList(4)
@@ -262,7 +262,7 @@ func (c *Chair) buildStateSection(r votes.VoteRow) []fyne.CanvasObject {
 		return c.buildTurnout(r)
 	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleLead)}
-		if n := r.Turnout - r.InBox; r.Mode == poll.Secret && n > 0 {
+		if n := r.Turnout - r.BallotsReceived; r.Mode == poll.Secret && n > 0 {
 			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
 		return out
@@ -306,7 +306,7 @@ func (c *Chair) buildReadiness(r votes.VoteRow) []fyne.CanvasObject {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(c.electorCardData(e), func() {
 				c.actions.MarkAbsent(r.VoteRef, e.ID, !e.Absent)
-				c.showResult("")
+				c.showResult(nil)
 			})}
 		}}
 	}
@@ -339,7 +339,7 @@ func (c *Chair) buildTurnout(r votes.VoteRow) []fyne.CanvasObject {
 	bar := chart.NewResultBar(44, chart.Segment{Count: r.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(r.Voters-r.Turnout, 0), Empty: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", r.Turnout, r.Voters), widget.StyleTitle), bar}
 	if r.Mode == poll.Secret {
-		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", r.InBox), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", r.BallotsReceived), widget.StyleSecondary))
 	}
 	if len(r.Disconnected) > 0 {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(r.Disconnected, ", ")), i18n.T("vote.chair.extend"), func() { c.extend(r) }))
@@ -441,12 +441,12 @@ func (c *Chair) secondaryButtons(r votes.VoteRow) fyne.CanvasObject {
 
 // repeat prepares the vote again and replaces the old vote's page with the new one.
 func (c *Chair) repeat(at agenda.VoteRef, asOpenVote bool) {
-	again, code := c.actions.RepeatVote(at, asOpenVote)
-	if code != "" {
-		c.showResult(code)
+	again, err := c.actions.RepeatVote(at, asOpenVote)
+	if err != nil {
+		c.showResult(err)
 		return
 	}
-	c.view = c.actions.Votes(c.meetingID)
+	c.view = c.actions.List(c.meetingID)
 	c.stack.Back()
 	c.openVotePage(again)
 	c.Refresh()
@@ -463,13 +463,13 @@ func (c *Chair) openCancelForm(r votes.VoteRow) {
 			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
-		if code := c.actions.CancelVote(r.VoteRef, reason); code != "" {
-			field.SetError(i18n.Refusal(code))
+		if err := c.actions.CancelVote(r.VoteRef, reason); err != nil {
+			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
 		typed.Discard()
 		leave()
-		c.showResult("")
+		c.showResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave

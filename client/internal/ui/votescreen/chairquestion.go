@@ -25,7 +25,7 @@ func closeQuestion(r votes.VoteRow) widget.Confirmation {
 // Question returns the confirmation to show before a vote's next step, such as how many have not voted or the result
 // to be announced. ok is false if none is needed.
 func (c *Chair) Question(id meeting.VoteID) (q widget.Confirmation, ok bool) {
-	c.view = c.actions.Votes(c.meetingID)
+	c.view = c.actions.List(c.meetingID)
 	for _, r := range c.view.Votes {
 		switch {
 		case r.Vote != id:

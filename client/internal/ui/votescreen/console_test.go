@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -27,7 +28,7 @@ import (
 // fakeDeskActions is a fake controller for Chair and Desk.
 type fakeDeskActions struct {
 	uitest.FakeDraftStore
-	view  votes.VotesView
+	view  votes.ListView
 	form  votes.VoteForm
 	rules admin.RulesView
 	// figures is the manual tally form. It is unavailable if nobody is present.
@@ -35,66 +36,66 @@ type fakeDeskActions struct {
 	until   time.Time // deadline of the last saved form
 	forms   []votes.VoteForm
 	calls   []string
-	code    string
+	err     error
 }
 
 var (
 	_ DeskActions   = (*fakeDeskActions)(nil)
-	_ DeskActions   = (*votes.VoteService)(nil)
-	_ BallotActions = (*votes.VoteService)(nil)
+	_ DeskActions   = (*votes.Service)(nil)
+	_ BallotActions = (*votes.Service)(nil)
 )
 
-func (o *fakeDeskActions) record(format string, args ...any) string {
+func (o *fakeDeskActions) record(format string, args ...any) error {
 	o.calls = append(o.calls, fmt.Sprintf(format, args...))
-	return o.code
+	return o.err
 }
 
-func (o *fakeDeskActions) Votes(string) votes.VotesView     { return o.view }
+func (o *fakeDeskActions) List(string) votes.ListView       { return o.view }
 func (o *fakeDeskActions) RefreshVoteStatus(agenda.VoteRef) {}
 func (o *fakeDeskActions) MarkAbsent(_ agenda.VoteRef, who meeting.PersonID, absent bool) {
 	o.record("absent %s %t", who, absent)
 }
-func (o *fakeDeskActions) PoseVote(at agenda.VoteRef) string { return o.record("pose %s", at.Vote) }
-func (o *fakeDeskActions) OpenVote(at agenda.VoteRef) string { return o.record("open %s", at.Vote) }
-func (o *fakeDeskActions) RemindVoters(at agenda.VoteRef) string {
+func (o *fakeDeskActions) PoseVote(at agenda.VoteRef) error { return o.record("pose %s", at.Vote) }
+func (o *fakeDeskActions) OpenVote(at agenda.VoteRef) error { return o.record("open %s", at.Vote) }
+func (o *fakeDeskActions) RemindVoters(at agenda.VoteRef) error {
 	return o.record("remind %s", at.Vote)
 }
-func (o *fakeDeskActions) ExtendVote(at agenda.VoteRef, by time.Duration) string {
+func (o *fakeDeskActions) ExtendVote(at agenda.VoteRef, by time.Duration) error {
 	return o.record("extend %s %s", at.Vote, by)
 }
-func (o *fakeDeskActions) CloseVote(at agenda.VoteRef) string { return o.record("close %s", at.Vote) }
-func (o *fakeDeskActions) CancelVote(at agenda.VoteRef, reason string) string {
+func (o *fakeDeskActions) CloseVote(at agenda.VoteRef) error { return o.record("close %s", at.Vote) }
+func (o *fakeDeskActions) CancelVote(at agenda.VoteRef, reason string) error {
 	return o.record("cancel %s: %s", at.Vote, reason)
 }
-func (o *fakeDeskActions) RepeatVote(at agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, string) {
-	code := o.record("repeat %s %t", at.Vote, asOpenVote)
+func (o *fakeDeskActions) RepeatVote(at agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
+	err := o.record("repeat %s %t", at.Vote, asOpenVote)
 	again := preparedRow()
 	again.Vote, again.Repeated = "v2", true
-	if code == "" {
+	if err == nil {
 		o.view.Votes = append(o.view.Votes, again)
 	}
-	return again.VoteRef, code
+	return again.VoteRef, err
 }
-func (o *fakeDeskActions) AnnounceVote(at agenda.VoteRef) string {
+func (o *fakeDeskActions) AnnounceVote(at agenda.VoteRef) error {
 	return o.record("announce %s", at.Vote)
 }
-func (o *fakeDeskActions) VoteReport(_ agenda.VoteRef, form string, done func([]byte, string)) {
+func (o *fakeDeskActions) VoteReport(_ agenda.VoteRef, form string, done func([]byte, error)) {
 	o.record("paper %s", form)
-	done([]byte("data"), o.code)
+	done([]byte("data"), o.err)
 }
-func (o *fakeDeskActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, string)) {
+func (o *fakeDeskActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
 	o.record("summary")
-	done([]byte("data"), o.code)
+	done([]byte("data"), o.err)
 }
-func (o *fakeDeskActions) OpinionForms(_ agenda.VoteRef, done func([]byte, string)) {
+func (o *fakeDeskActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
 	o.record("forms")
-	done([]byte("data"), o.code)
+	done([]byte("data"), o.err)
 }
-func (o *fakeDeskActions) OpinionForm(_ agenda.VoteRef, who meeting.PersonID, done func([]byte, string)) {
+func (o *fakeDeskActions) OpinionForm(_ agenda.VoteRef, who meeting.PersonID, done func([]byte, error)) {
 	o.record("form %s", who)
-	done([]byte("data"), o.code)
+	done([]byte("data"), o.err)
 }
-func (o *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) string {
+func (o *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
 	o.until, o.forms = f.Until, append(o.forms, f)
 	return o.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.Seconds)
 }
@@ -103,7 +104,7 @@ func (o *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { retu
 func (o *fakeDeskActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
 	return electablePeople()
 }
-func (o *fakeDeskActions) RemoveVote(at agenda.VoteRef) string { return o.record("remove %s", at.Vote) }
+func (o *fakeDeskActions) RemoveVote(at agenda.VoteRef) error { return o.record("remove %s", at.Vote) }
 
 func testElectors(voted, away int) (out []votes.VoterRow) {
 	for i, n := range append(slices.Clone(names), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
@@ -134,7 +135,9 @@ func pollingRow() votes.VoteRow {
 
 // countingRow returns a secret vote that was closed with two ballots still in transit.
 func countingRow() votes.VoteRow {
-	return voteRow(func(r *votes.VoteRow) { r.State, r.Mode, r.Turnout, r.InBox = meeting.PollClosed, poll.Secret, 8, 6 })
+	return voteRow(func(r *votes.VoteRow) {
+		r.State, r.Mode, r.Turnout, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6
+	})
 }
 
 func talliedRow() votes.VoteRow {
@@ -154,8 +157,8 @@ func announcedRow() votes.VoteRow {
 	})
 }
 
-func votesView(rows ...votes.VoteRow) votes.VotesView {
-	return votes.VotesView{Current: "i2", Votes: rows, CanPrepare: true}
+func votesView(rows ...votes.VoteRow) votes.ListView {
+	return votes.ListView{Current: "i2", Votes: rows, CanPrepare: true}
 }
 
 func showChair(t *testing.T, o *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
@@ -218,7 +221,7 @@ func TestConsoleScreenshots(t *testing.T) {
 		{"chair-cancel", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, light, func(c *Chair) { c.openCancelForm(pollingRow()) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(string)) {})
+			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(error)) {})
 			if p.then != nil {
 				p.then(c)
 			}
@@ -362,9 +365,9 @@ func TestChairCancelsWithAReason(t *testing.T) {
 func TestChairDownloadsVoteRecord(t *testing.T) {
 	o := &fakeDeskActions{view: votesView(announcedRow())}
 	var saved []string
-	c, canvas := showChair(t, o, light, tablet, func(name string, data []byte, done func(string)) {
+	c, canvas := showChair(t, o, light, tablet, func(name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
-		done("")
+		done(nil)
 	})
 	c.openVotePage(announcedRow().VoteRef)
 	tap(t, canvas, "vote.chair.paper")
@@ -373,7 +376,7 @@ func TestChairDownloadsVoteRecord(t *testing.T) {
 	if !slices.ContainsFunc(findAll[*widget.Chip](canvas), func(*widget.Chip) bool { return true }) {
 		t.Error("nothing tells that it was saved")
 	}
-	o.code = "network"
+	o.err = device.NewError("network")
 	tap(t, canvas, "vote.chair.table")
 	wantCalls(t, saved, "bieu-quyet-2.pdf data", "bieu-quyet-2.docx data")
 }

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
@@ -19,9 +20,9 @@ import (
 
 // DeskActions is the part of the vote service that prepares votes.
 type DeskActions interface {
-	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) string
+	PrepareVote(meeting string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error
 	VoteForm(at agenda.VoteRef) (votes.VoteForm, bool)
-	RemoveVote(at agenda.VoteRef) string
+	RemoveVote(at agenda.VoteRef) error
 	// EligibleVoters lists the people who can be given a vote on an item.
 	EligibleVoters(meeting string, item meeting.ItemID) votes.EligibleVoters
 }
@@ -35,8 +36,8 @@ type Desk struct {
 	stack          *pane.Stack
 	meetingID      string
 	item           agenda.ItemRow
-	view           votes.VotesView
-	refusalCode    string
+	view           votes.ListView
+	lastErr        error
 }
 
 // NewDesk creates the panel. It takes over chair, whose meeting ID it sets. rules returns the committee's voting rules.
@@ -60,18 +61,18 @@ func (d *Desk) Close() { d.chair.Close() }
 func (d *Desk) Refresh(id string, item agenda.ItemRow) bool {
 	d.meetingID, d.item = id, item
 	d.chair.meetingID = id
-	d.view = d.chair.actions.Votes(id)
+	d.view = d.chair.actions.List(id)
 	d.chair.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, d.refusalCode), func() fyne.CanvasObject { return d.build(rows) })
+	return d.part.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
-func (d *Desk) showResult(code string) {
-	d.refusalCode = code
+func (d *Desk) showResult(err error) {
+	d.lastErr = err
 	d.Refresh(d.meetingID, d.item)
 }
 
@@ -105,8 +106,8 @@ func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.defaultRule()})
 		}).WithIcon(icons.Plus))
 	}
-	if d.refusalCode != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(d.refusalCode), i18n.T("common.close"), func() { d.showResult("") }))
+	if d.lastErr != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showResult(nil) }))
 	}
 	return widget.Column(10, objects...)
 }

@@ -13,24 +13,24 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Saver saves a file where the user chooses. done receives a refusal code, or "" on success. It may not be called if
-// the user cancels.
-type Saver func(name string, data []byte, done func(code string))
+// Saver saves a file where the user chooses. done receives the error, or nil on success. It may not be called if the
+// user cancels.
+type Saver func(name string, data []byte, done func(error))
 
 // fetchFunc downloads a file from the server and calls done once, on any goroutine.
-type fetchFunc func(done func(data []byte, code string))
+type fetchFunc func(done func(data []byte, err error))
 
 // download fetches a file and lets the user save it.
 func (c *Chair) download(name string, fetch fetchFunc) {
-	fetch(func(data []byte, code string) {
+	fetch(func(data []byte, err error) {
 		c.lifecycle.Post(func() {
-			if code != "" {
-				c.showResult(code)
+			if err != nil {
+				c.showResult(err)
 				return
 			}
-			c.save(name, data, c.lifecycle.Callback(func(code string) {
-				c.showResult(code)
-				if code == "" {
+			c.save(name, data, c.lifecycle.Callback(func(err error) {
+				c.showResult(err)
+				if err == nil {
 					c.noticeKey = "vote.chair.saved"
 				}
 				c.stack.Refresh()
@@ -44,12 +44,12 @@ func (c *Chair) addDownloadButtons(r votes.VoteRow, add func(can bool, key strin
 	saves := r.Result != nil && c.save != nil
 	get := func(name string, fetch fetchFunc) func() { return func() { c.download(name, fetch) } }
 	protocolOf := func(form string) fetchFunc {
-		return func(done func([]byte, string)) { c.actions.VoteReport(r.VoteRef, form, done) }
+		return func(done func([]byte, error)) { c.actions.VoteReport(r.VoteRef, form, done) }
 	}
 	add(saves && r.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(r.ItemNumber)+".pdf",
-		func(done func([]byte, string)) { c.actions.OpinionSummary(r.VoteRef, done) }))
+		func(done func([]byte, error)) { c.actions.OpinionSummary(r.VoteRef, done) }))
 	add(saves && r.IsWrittenOpinion && r.IsRunByUser && len(r.Result.Voted) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+".pdf",
-		func(done func([]byte, string)) { c.actions.OpinionForms(r.VoteRef, done) }))
+		func(done func([]byte, error)) { c.actions.OpinionForms(r.VoteRef, done) }))
 	add(saves && !r.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(r, "pdf"), protocolOf("pdf")))
 	add(saves && !r.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(r, "docx"), protocolOf("docx")))
 	add(saves, "vote.chair.table", widget.Outlined, icons.Download, get(fileName(r, "csv"), protocolOf("csv")))
@@ -113,7 +113,7 @@ func (c *Chair) formDownloader(r votes.VoteRow) func(votes.Voter) {
 		return nil
 	}
 	return func(v votes.Voter) {
-		c.download("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, string)) { c.actions.OpinionForm(r.VoteRef, v.ID, done) })
+		c.download("phieu-lay-y-kien-"+sanitizeFileName(r.ItemNumber)+"-"+sanitizeFileName(string(v.ID))+".pdf", func(done func([]byte, error)) { c.actions.OpinionForm(r.VoteRef, v.ID, done) })
 	}
 }
 
@@ -132,15 +132,15 @@ func (b *Ballot) ownFormButton() []fyne.CanvasObject {
 
 func (b *Ballot) fetchForm() {
 	at := b.view.VoteRef
-	onDone := b.lifecycle.Callback(func(code string) {
+	onDone := b.lifecycle.Callback(func(err error) {
 		if b.view.VoteRef == at {
-			b.refusalCode, b.formSaved = code, code == ""
+			b.lastErr, b.formSaved = err, err == nil
 			b.Refresh()
 		}
 	})
-	b.actions.OpinionForm(at, "", func(data []byte, code string) {
-		if code != "" {
-			onDone(code)
+	b.actions.OpinionForm(at, "", func(data []byte, err error) {
+		if err != nil {
+			onDone(err)
 			return
 		}
 		b.lifecycle.Post(func() { b.Save("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -41,9 +42,9 @@ func talliedOpinionRow() votes.VoteRow {
 // fakeSaver records the names of saved files.
 type fakeSaver []string
 
-func (s *fakeSaver) save(name string, data []byte, done func(string)) {
+func (s *fakeSaver) save(name string, data []byte, done func(error)) {
 	*s = append(*s, fmt.Sprintf("%s (%d)", name, len(data)))
-	done("")
+	done(nil)
 }
 
 func TestDownloadOpinionDocuments(t *testing.T) {
@@ -65,7 +66,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 	if hasButton(canvas, "vote.chair.paper") {
 		t.Error("an opinion has the protocol of a vote")
 	}
-	o.code = "not_found"
+	o.err = device.NewError("not_found")
 	tap(t, canvas, "vote.ahead.forms")
 	if !showsText(canvas, i18n.Refusal("not_found")) || len(*stored) != 3 {
 		t.Error("the refusal is not told")
@@ -106,7 +107,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 	if len(*stored) != 1 || (*stored)[0] != "phieu-lay-y-kien-3.pdf (4)" || !showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Errorf("kept %q", *stored)
 	}
-	d.code = "bad_state"
+	d.err = device.NewError("bad_state")
 	tap(t, canvas, "vote.ahead.form")
 	if !showsText(canvas, i18n.Refusal("bad_state")) || showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Error("the refusal is not told")

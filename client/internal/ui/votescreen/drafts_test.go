@@ -25,8 +25,8 @@ func simulateMeetingEvents(b *Ballot, d *fakeBallotActions) {
 		b.Refresh()
 	}
 	change(func(v *votes.BallotView) { v.Turnout++; v.Remaining -= time.Second })
-	change(func(v *votes.BallotView) { v.Status = agenda.Status{Link: session.Offline} })
-	change(func(v *votes.BallotView) { v.Status = agenda.Status{Link: session.Live, Pending: 3} })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Offline} })
+	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Live, Pending: 3} })
 	change(func(v *votes.BallotView) { v.Reminded++ })
 	change(func(v *votes.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
 	d.views = slices.Insert(d.views, 0, other)

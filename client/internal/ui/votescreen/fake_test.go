@@ -18,7 +18,7 @@ import (
 type fakeBallotActions struct {
 	views []votes.BallotView
 	calls []string
-	code  string
+	err   error
 	uitest.FakeDraftStore
 }
 
@@ -36,14 +36,14 @@ func (d *fakeBallotActions) Ballot(at agenda.VoteRef) (votes.BallotView, bool) {
 	return d.views[i], true
 }
 
-func (d *fakeBallotActions) CastBallot(at agenda.VoteRef, b poll.Ballot) string {
+func (d *fakeBallotActions) CastBallot(at agenda.VoteRef, b poll.Ballot) error {
 	d.calls = append(d.calls, fmt.Sprintf("cast %s %v %q", at.Vote, b.Marks, b.Remark))
-	return d.code
+	return d.err
 }
 
-func (d *fakeBallotActions) OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func([]byte, string)) {
+func (d *fakeBallotActions) OpinionForm(at agenda.VoteRef, who meeting.PersonID, done func([]byte, error)) {
 	d.calls = append(d.calls, fmt.Sprintf("form %s %q", at.Vote, who))
-	done([]byte("form"), d.code)
+	done([]byte("form"), d.err)
 }
 
 var countedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
@@ -78,7 +78,7 @@ func committeePoll(mode poll.Mode) poll.Poll {
 
 // openBallot returns a vote that has just been opened.
 func openBallot() votes.BallotView {
-	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{Link: session.Live}, Question: question,
+	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: question,
 		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(),
 		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, Timed: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -39,7 +40,7 @@ type tallyForm struct {
 func (c *Chair) openTallyForm(at agenda.VoteRef) {
 	view, ok := c.actions.ManualTally(at)
 	if !ok {
-		c.showResult("bad_state")
+		c.showResult(device.NewError("bad_state"))
 		return
 	}
 	f := &tallyForm{chair: c, view: view, tieBreak: pane.NewComponent(), failure: pane.NewComponent(), chairman: -1, sum: widget.NewText("", widget.StyleStrong)}
@@ -257,18 +258,18 @@ func (f *tallyForm) save() {
 		f.page.Refresh()
 		return
 	}
-	var code string
+	var err error
 	if f.view.Correcting {
-		code = f.chair.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
+		err = f.chair.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
 	} else {
-		code = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
+		err = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
 	}
-	if code != "" {
-		f.failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
+	if err != nil {
+		f.failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 		f.page.Refresh()
 		return
 	}
 	f.draft.Discard()
 	f.leave()
-	f.chair.showResult("")
+	f.chair.showResult(nil)
 }

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -20,15 +21,15 @@ func (o *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bo
 	return o.figures, o.figures.Present > 0
 }
 
-func (o *fakeDeskActions) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) string {
+func (o *fakeDeskActions) EnterManualTally(at agenda.VoteRef, f poll.ManualTally) error {
 	return o.record("figures %s %v of %d, chairman %d", at.Vote, countsOrGrades(f), f.Cast, f.Chairman)
 }
 
-func (o *fakeDeskActions) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) string {
+func (o *fakeDeskActions) CorrectManualTally(at agenda.VoteRef, f poll.ManualTally, reason string) error {
 	return o.record("correct %s %v of %d: %s", at.Vote, countsOrGrades(f), f.Cast, reason)
 }
 
-func (o *fakeDeskActions) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) string {
+func (o *fakeDeskActions) CastBallotFor(at agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error {
 	return o.record("for %s on %s %v %q", who, at.Vote, b.Marks, b.Remark)
 }
 
@@ -184,7 +185,7 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 }
 
 func TestRefusedTallyKeepsInput(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally(), code: "in_use"}
+	o := &fakeDeskActions{view: votesView(manualTallyRow()), figures: showOfHandsTally(), err: device.NewError("in_use")}
 	chair, canvas := showChair(t, o, light, tablet, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "12", "3", "2")
@@ -194,7 +195,7 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 	}
 	o.figures = votes.ManualTallyView{} // the vote has been opened in the meantime
 	chair.openTallyForm(manualTallyRow().VoteRef)
-	if chair.refusalCode == "" {
+	if chair.lastErr == nil {
 		t.Error("nothing says why there is no form")
 	}
 }

@@ -97,7 +97,7 @@ func (b *Ballot) Open(at agenda.VoteRef) {
 	if b.active {
 		b.stashDraft()
 	}
-	b.active, b.minimized, b.refusalCode = true, false, ""
+	b.active, b.minimized, b.lastErr = true, false, nil
 	b.resumeDraft(v)
 	b.formSaved, b.voterList = false, newNameList(8)
 	if !v.MayVote {

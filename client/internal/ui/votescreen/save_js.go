@@ -8,7 +8,7 @@ import (
 
 // NewSaver returns a Saver that makes the browser download the file.
 func NewSaver(fyne.Window) Saver {
-	return func(name string, data []byte, done func(code string)) {
+	return func(name string, data []byte, done func(error)) {
 		array := js.Global().Get("Uint8Array").New(len(data))
 		js.CopyBytesToJS(array, data)
 		blob := js.Global().Get("Blob").New([]any{array})
@@ -18,7 +18,7 @@ func NewSaver(fyne.Window) Saver {
 		a.Set("download", name)
 		a.Call("click")
 		js.Global().Get("URL").Call("revokeObjectURL", url)
-		done("")
+		done(nil)
 	}
 }
 

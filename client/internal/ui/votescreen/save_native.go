@@ -8,8 +8,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/dialog"
-
-	"phonghop/client/internal/core/device"
 )
 
 // NewSaver returns a Saver that asks for the location in Fyne's file dialog.
@@ -20,10 +18,10 @@ func NewSaver(on fyne.Window) Saver { return newDialogSaver(on, func(fyne.URI) {
 func NewPrintSaver(on fyne.Window) Saver { return newDialogSaver(on, openInViewer) }
 
 func newDialogSaver(on fyne.Window, then func(fyne.URI)) Saver {
-	return func(name string, data []byte, done func(code string)) {
+	return func(name string, data []byte, done func(error)) {
 		save := dialog.NewFileSave(func(w fyne.URIWriteCloser, err error) {
 			if err != nil {
-				done(device.ErrorCode(err))
+				done(err)
 				return
 			}
 			if w == nil {
@@ -38,7 +36,7 @@ func newDialogSaver(on fyne.Window, then func(fyne.URI)) Saver {
 }
 
 // writeAndClose writes a file and calls then if that succeeded.
-func writeAndClose(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) (code string) {
+func writeAndClose(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) error {
 	_, err := w.Write(data)
 	if closed := w.Close(); err == nil {
 		err = closed
@@ -46,7 +44,7 @@ func writeAndClose(w fyne.URIWriteCloser, data []byte, then func(fyne.URI)) (cod
 	if err == nil {
 		then(w.URI())
 	}
-	return device.ErrorCode(err)
+	return err
 }
 
 // openInViewer opens a file in the system viewer. Errors are ignored, because the file is already saved.

@@ -28,15 +28,15 @@ func TestFileOpensOnlyAfterSuccessfulSave(t *testing.T) {
 		}
 		seen = string(data)
 	}
-	if code := writeAndClose(open(), []byte("%PDF"), then); code != "" || seen != "%PDF" {
-		t.Errorf("%q, opened with %q", code, seen)
+	if err := writeAndClose(open(), []byte("%PDF"), then); err != nil || seen != "%PDF" {
+		t.Errorf("%q, opened with %q", err, seen)
 	}
 	seen = ""
 	w := open()
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if code := writeAndClose(w, []byte("%PDF"), then); code == "" || seen != "" {
-		t.Errorf("what was not written: %q, opened with %q", code, seen)
+	if err := writeAndClose(w, []byte("%PDF"), then); err == nil || seen != "" {
+		t.Errorf("what was not written: %q, opened with %q", err, seen)
 	}
 }

@@ -28,12 +28,12 @@ func (c *Chair) openVoteOnBehalf(r votes.VoteRow, e votes.VoterRow) {
 			if choice.Remark {
 				b.Remark = remark.Text()
 			}
-			code := c.actions.CastBallotFor(r.VoteRef, e.ID, b)
-			if code == "" {
+			err := c.actions.CastBallotFor(r.VoteRef, e.ID, b)
+			if err == nil {
 				typed.Discard()
 				leave()
 			}
-			c.showResult(code)
+			c.showResult(err)
 		}
 		objects = append(objects, widget.NewButton(phraseText(choice.Label), widget.Outlined, func() {
 			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", e.Name, phraseText(choice.Label)), Help: i18n.T("vote.for.help"),

@@ -248,14 +248,14 @@ func (v *voteForm) save() {
 	if !v.readAdvanced(&f) {
 		return
 	}
-	code := v.desk.actions.PrepareVote(v.desk.meetingID, v.desk.item.ID, v.vote, f)
-	if code != "" {
-		v.showError(i18n.Refusal(code))
+	err := v.desk.actions.PrepareVote(v.desk.meetingID, v.desk.item.ID, v.vote, f)
+	if err != nil {
+		v.showError(i18n.ErrorMessage(err))
 		return
 	}
 	v.deleteDraft()
 	v.leave()
-	v.desk.showResult("")
+	v.desk.showResult(nil)
 }
 
 // missingOptionsText returns an error message if the vote has too few options, and "" otherwise.

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -37,10 +38,10 @@ func (c *Chair) openAllVotes() {
 			}
 			rows[i] = truncateTimeLeft(r)
 		}
-		part.Show([]any{rows, c.refusalCode}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
+		part.Show([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
 		return true
 	}
-	c.refusalCode, c.noticeKey = "", ""
+	c.lastErr, c.noticeKey = nil, ""
 	c.listButtons = map[listButtonKey]*widget.Button{}
 	refresh()
 	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/votes"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -58,10 +59,10 @@ func TestAllVotesAreOneTapAway(t *testing.T) {
 		tap(t, canvas, "vote.chair.open")
 		tap(t, canvas, "vote.chair.pose")
 		wantCalls(t, o.calls, "open v1", "pose v2")
-		o.code = "in_use"
+		o.err = device.NewError("in_use")
 		time.Sleep(widget.PressGuardDelay)
 		tap(t, canvas, "vote.chair.open")
-		if !showsText(canvas, i18n.Refusal("in_use")) && c.refusalCode == "" {
+		if !showsText(canvas, i18n.Refusal("in_use")) && c.lastErr == nil {
 			t.Error("nothing says why it was not opened")
 		}
 		tapCard(t, canvas, "Giới thiệu nhân sự bổ nhiệm")
@@ -162,7 +163,7 @@ func TestRepeatingLeadsToTheNewVote(t *testing.T) {
 	if c.stack.Depth() != 1 || !showsText(canvas, i18n.T("vote.chair.pose")) || showsText(canvas, i18n.T("vote.chair.repeat")) {
 		t.Error("the new vote is not before the chair")
 	}
-	o.code = "bad_state"
+	o.err = device.NewError("bad_state")
 	o.view = votesView(announcedRow())
 	c.openVotePage(announcedRow().VoteRef)
 	tap(t, canvas, "vote.chair.repeat")

@@ -48,13 +48,13 @@ func (d *Device) Wait() { d.wg.Wait() }
 
 // Enter simulates a sign-in.
 func (d *Device) Enter() {
-	in := &device.Login{Area: cache.NewMemory(1 << 20).Area("somebody"), Context: context.Background()}
-	for _, p := range d.hooks {
-		if p.OnEnter != nil {
-			p.OnEnter(in)
+	login := &device.Login{Area: cache.NewMemory(1 << 20).Area("somebody"), Context: context.Background()}
+	for _, hooks := range d.hooks {
+		if hooks.OnEnter != nil {
+			hooks.OnEnter(login)
 		}
 	}
-	d.login = in
+	d.login = login
 }
 
 // TakeCommands returns and clears the recorded commands.
@@ -74,7 +74,7 @@ func (d *Device) Notices() []device.Notice {
 }
 
 // AddHooks registers hooks. It and the following methods implement device.Host.
-func (d *Device) AddHooks(p device.Hooks) { d.hooks = append(d.hooks, p) }
+func (d *Device) AddHooks(hooks device.Hooks) { d.hooks = append(d.hooks, hooks) }
 
 // SessionView returns the view set by New or SetView.
 func (d *Device) SessionView() session.View { return d.view }
@@ -92,24 +92,24 @@ func (d *Device) DeviceCache() *cache.Area { return d.deviceArea }
 func (d *Device) JoinInfo() device.JoinInfo { return device.JoinInfo{} }
 
 // Submit records the command.
-func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) string {
+func (d *Device) Submit(_ string, _ meeting.ItemID, cmd meeting.Command) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.commands = append(d.commands, cmd)
-	return ""
+	return nil
 }
 
 // SubmitInk records the command.
-func (d *Device) SubmitInk(_ string, _ meeting.LayerID, _ bool, cmd meeting.Command) string {
+func (d *Device) SubmitInk(_ string, _ meeting.LayerID, _ bool, cmd meeting.Command) error {
 	return d.Submit("", "", cmd)
 }
 
 // SubmitTask records the command.
-func (d *Device) SubmitTask(cmd task.Command) string { return d.Submit("", "", cmd) }
+func (d *Device) SubmitTask(cmd task.Command) error { return d.Submit("", "", cmd) }
 
 // RunRequest always fails with a network error.
-func (d *Device) RunRequest(_ func(context.Context, *session.Server), out func(code string)) {
-	out(session.CodeNetwork)
+func (d *Device) RunRequest(_ func(context.Context, *session.Server), fail func(error)) {
+	fail(device.NewError(session.CodeNetwork))
 }
 
 // Go runs f in a goroutine that the test waits for.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
@@ -42,23 +43,27 @@ type Fake struct {
 	ContactList map[meeting.PersonID]roster.Contact
 	// SignatureList and SignaturesCode are returned for every document.
 	SignatureList  []protocol.Signature
-	SignaturesCode string
+	SignaturesErr  error
 	SignatureCalls int
 	Calls          []string
-	Code           string
+	Err            error
 	// uploads counts the uploaded files.
 	uploads int
 	// Pending holds the callbacks of requests that await the server's response.
-	Pending       []func(string)
+	Pending       []func(error)
 	OnPINProgress func(admin.PINBatch)
 }
 
-func (r *Fake) record(format string, args ...any) string {
+func (r *Fake) record(format string, args ...any) {
 	r.Calls = append(r.Calls, fmt.Sprintf(format, args...))
-	return r.Code
 }
 
-func (r *Fake) recordAsync(done func(string), format string, args ...any) {
+func (r *Fake) recordCommand(format string, args ...any) error {
+	r.record(format, args...)
+	return r.Err
+}
+
+func (r *Fake) recordAsync(done func(error), format string, args ...any) {
 	r.record(format, args...)
 	r.Pending = append(r.Pending, done)
 }
@@ -73,20 +78,20 @@ func (r *Fake) OpenMeeting(id string) { r.record("open %s", id) }
 
 func (r *Fake) People() admin.PeopleView { return r.Roster }
 
-func (r *Fake) FindPeople(typed string, done func([]protocol.DirectoryPerson, string)) {
+func (r *Fake) FindPeople(typed string, done func([]protocol.DirectoryPerson, error)) {
 	r.Searches = append(r.Searches, typed)
 	if r.Directory == nil {
-		done(nil, protocol.CodeNotFound)
+		done(nil, device.NewError(protocol.CodeNotFound))
 		return
 	}
-	done(r.Directory, "")
+	done(r.Directory, nil)
 }
 
-func (r *Fake) Publish(string) string { return r.record("publish") }
+func (r *Fake) Publish(string) error { return r.recordCommand("publish") }
 
-func (r *Fake) RestoreMeeting(string) string { return r.record("restore meeting") }
+func (r *Fake) RestoreMeeting(string) error { return r.recordCommand("restore meeting") }
 
-func (r *Fake) DiscardMeeting(_, reason string, done func(string)) {
+func (r *Fake) DiscardMeeting(_, reason string, done func(error)) {
 	r.recordAsync(done, "discard: %s", reason)
 }
 
@@ -94,49 +99,49 @@ func (r *Fake) CancelUpload(u string) { r.record("cancel %s", u) }
 
 func (r *Fake) RetryUpload(u string) { r.record("retry %s", u) }
 
-func (r *Fake) CreateMeeting(f admin.MeetingForm) (id, code string) {
-	return "new", r.record("create %s %s", f.Title, i18n.TimeRange(f.Starts, f.Ends))
+func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
+	return "new", r.recordCommand("create %s %s", f.Title, i18n.TimeRange(f.Starts, f.Ends))
 }
 
 func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
 	return admin.CopySummary{People: 6, Items: 5, Documents: 4, Skipped: 1}, r.View.Exists
 }
 
-func (r *Fake) CopyMeeting(from string, f admin.MeetingForm, documents bool) (id, code string) {
-	return "new", r.record("copy %s as %s|%s|%s|%t", from, f.Title, f.Kind, i18n.TimeRange(f.Starts, f.Ends), documents)
+func (r *Fake) CopyMeeting(from string, f admin.MeetingForm, documents bool) (id string, err error) {
+	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", from, f.Title, f.Kind, i18n.TimeRange(f.Starts, f.Ends), documents)
 }
 
-func (r *Fake) SetMeeting(_ string, f admin.MeetingForm) string {
-	if r.Code == "" {
+func (r *Fake) SetMeeting(_ string, f admin.MeetingForm) error {
+	if r.Err == nil {
 		r.View.Form = f
 	}
-	return r.record("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.Address, i18n.TimeRange(f.Starts, f.Ends))
+	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.Address, i18n.TimeRange(f.Starts, f.Ends))
 }
 
-func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, string) {
-	return "new", r.record("add %s|%s|%s|%s|%d|%t|%v", f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes, f.Restricted, f.Audience)
+func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
+	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v", f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes, f.Restricted, f.Audience)
 }
 
-func (r *Fake) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) string {
+func (r *Fake) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) error {
 	r.UpdateItem(i, func(x *agenda.ItemRow) {
 		x.Title, x.Unit, x.ReporterID, x.Kind, x.Planned = f.Title, f.Unit, f.Reporter, f.Kind, time.Duration(f.Minutes)*time.Minute
 	})
-	return r.record("change %s: %s|%s|%s|%s|%d", i, f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes)
+	return r.recordCommand("change %s: %s|%s|%s|%s|%d", i, f.Title, f.Unit, f.Reporter, f.Kind, f.Minutes)
 }
 
-func (r *Fake) MoveItem(_ string, i, parent, before meeting.ItemID) string {
-	return r.record("move %s%s before %q", i, parentSuffix(parent), before)
+func (r *Fake) MoveItem(_ string, i, parent, before meeting.ItemID) error {
+	return r.recordCommand("move %s%s before %q", i, parentSuffix(parent), before)
 }
 
-func (r *Fake) RestoreItem(_ string, i, parent, before meeting.ItemID) string {
-	return r.record("restore %s%s before %q", i, parentSuffix(parent), before)
+func (r *Fake) RestoreItem(_ string, i, parent, before meeting.ItemID) error {
+	return r.recordCommand("restore %s%s before %q", i, parentSuffix(parent), before)
 }
 
 // UpdateItem modifies an item of the view, unless commands are being refused.
 func (r *Fake) UpdateItem(id meeting.ItemID, change func(*agenda.ItemRow)) {
 	r.View.Items = slices.Clone(r.View.Items)
 	for n := range r.View.Items {
-		if r.View.Items[n].ID == id && r.Code == "" {
+		if r.View.Items[n].ID == id && r.Err == nil {
 			change(&r.View.Items[n])
 		}
 	}
@@ -153,29 +158,29 @@ func (r *Fake) DocumentOf(_ string, i meeting.ItemID, d meeting.DocumentID) (mee
 	return meeting.Document{}, false
 }
 
-func (r *Fake) RestoreDocument(_ string, i meeting.ItemID, d meeting.Document, before meeting.DocumentID) string {
-	return r.record("restore %s of %s before %q", d.ID, i, before)
+func (r *Fake) RestoreDocument(_ string, i meeting.ItemID, d meeting.Document, before meeting.DocumentID) error {
+	return r.recordCommand("restore %s of %s before %q", d.ID, i, before)
 }
 
-func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func([]byte, string)) {
-	done([]byte(kind+" of "+id), "")
+func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done func([]byte, error)) {
+	done([]byte(kind+" of "+id), nil)
 }
 
-func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, string) {
+func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, error) {
 	r.SignatureCalls++
-	return r.SignatureList, r.SignaturesCode
+	return r.SignatureList, r.SignaturesErr
 }
 
-func (r *Fake) OriginalFile(_ string, i meeting.ItemID, d meeting.DocumentID, done func([]byte, string)) {
-	done([]byte("the original of "+string(d)+" of "+string(i)), "")
+func (r *Fake) OriginalFile(_ string, i meeting.ItemID, d meeting.DocumentID, done func([]byte, error)) {
+	done([]byte("the original of "+string(d)+" of "+string(i)), nil)
 }
 
-func (r *Fake) RotatePages(_ string, i meeting.ItemID, d meeting.DocumentID, pages []int, degrees int, done func(string)) {
+func (r *Fake) RotatePages(_ string, i meeting.ItemID, d meeting.DocumentID, pages []int, degrees int, done func(error)) {
 	r.recordAsync(done, "rotate %v of %s of %s by %d", pages, d, i, degrees)
 }
 
-func (r *Fake) UseVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v meeting.Version) string {
-	return r.record("version %d of %s of %s", v.Number, d, i)
+func (r *Fake) UseVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v meeting.Version) error {
+	return r.recordCommand("version %d of %s of %s", v.Number, d, i)
 }
 
 func (r *Fake) nextUploadID() string {
@@ -191,35 +196,35 @@ func parentSuffix(parent meeting.ItemID) string {
 	return " in " + string(parent)
 }
 
-func (r *Fake) RemoveItem(_ string, i meeting.ItemID) string { return r.record("remove %s", i) }
+func (r *Fake) RemoveItem(_ string, i meeting.ItemID) error { return r.recordCommand("remove %s", i) }
 
-func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, who []meeting.PersonID, wider bool) string {
+func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, who []meeting.PersonID, wider bool) error {
 	r.UpdateItem(i, func(x *agenda.ItemRow) { x.Restricted, x.Audience, x.WiderThanParent = restricted, who, wider })
-	return r.record("audience %s: %t %v%s", i, restricted, who, map[bool]string{true: " wider"}[wider])
+	return r.recordCommand("audience %s: %t %v%s", i, restricted, who, map[bool]string{true: " wider"}[wider])
 }
 
-func (r *Fake) SetParticipant(_ string, p meeting.Participant) string {
+func (r *Fake) SetParticipant(_ string, p meeting.Participant) error {
 	r.View.People = slices.Clone(r.View.People)
 	for n := range r.View.People {
-		if r.View.People[n].Person == p.Person && r.Code == "" {
+		if r.View.People[n].Person == p.Person && r.Err == nil {
 			r.View.People[n].Participant = p
 		}
 	}
-	return r.record("participant %s %v %t %s", p.Person, p.Roles, p.Member, p.StandInFor)
+	return r.recordCommand("participant %s %v %t %s", p.Person, p.Roles, p.Member, p.StandInFor)
 }
 
-func (r *Fake) RemoveParticipant(_ string, who meeting.PersonID) string {
-	return r.record("remove participant %s", who)
+func (r *Fake) RemoveParticipant(_ string, who meeting.PersonID) error {
+	return r.recordCommand("remove participant %s", who)
 }
 
-func (r *Fake) AnswerInvitation(_ string, a meeting.GiveRSVP) string {
-	return r.record("answer %s: %s|%s|%s|%s", a.Person, a.Reply, a.Reason, a.Name, a.Position)
+func (r *Fake) AnswerInvitation(_ string, a meeting.GiveRSVP) error {
+	return r.recordCommand("answer %s: %s|%s|%s|%s", a.Person, a.Reply, a.Reason, a.Name, a.Position)
 }
 
-func (r *Fake) RemindInvited(string) string { return r.record("remind") }
+func (r *Fake) RemindInvited(string) error { return r.recordCommand("remind") }
 
-func (r *Fake) AddStandIn(_ string, of meeting.PersonID, account roster.Person) string {
-	return r.record("%s (%s) stands in for %s", account.ID, account.Name, of)
+func (r *Fake) AddStandIn(_ string, of meeting.PersonID, account roster.Person) error {
+	return r.recordCommand("%s (%s) stands in for %s", account.ID, account.Name, of)
 }
 
 func (r *Fake) AttachFile(_ string, i meeting.ItemID, f admin.File) string {
@@ -232,32 +237,32 @@ func (r *Fake) ReplaceFile(_ string, i meeting.ItemID, d meeting.DocumentID, f a
 	return r.nextUploadID()
 }
 
-func (r *Fake) RequestSubmission(_ string, i meeting.ItemID, from meeting.PersonID, due string) string {
-	return r.record("submission for %s from %s until %s", i, from, due)
+func (r *Fake) RequestSubmission(_ string, i meeting.ItemID, from meeting.PersonID, due string) error {
+	return r.recordCommand("submission for %s from %s until %s", i, from, due)
 }
 
-func (r *Fake) RemindSubmitter(_ string, i meeting.ItemID) string {
-	return r.record("remind submitter of %s", i)
+func (r *Fake) RemindSubmitter(_ string, i meeting.ItemID) error {
+	return r.recordCommand("remind submitter of %s", i)
 }
 
-func (r *Fake) AcceptSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) string {
-	return r.record("accept %s of %s: %s|%s", p, i, title, kind)
+func (r *Fake) AcceptSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, title, kind string) error {
+	return r.recordCommand("accept %s of %s: %s|%s", p, i, title, kind)
 }
 
-func (r *Fake) ReturnSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, comment string) string {
-	return r.record("return %s of %s: %s", p, i, comment)
+func (r *Fake) ReturnSubmission(_ string, i meeting.ItemID, p desks.SubmissionID, comment string) error {
+	return r.recordCommand("return %s of %s: %s", p, i, comment)
 }
 
-func (r *Fake) SubmissionPageImage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, string)) {
+func (r *Fake) SubmissionPageImage(_ string, i meeting.ItemID, hash string, page int, done func([]byte, error)) {
 	r.record("page %d of %s of %s", page, hash, i)
-	done(r.PageImage, r.Code)
+	done(r.PageImage, r.Err)
 }
 
-func (r *Fake) RemoveDocument(_ string, i meeting.ItemID, d meeting.DocumentID) string {
-	return r.record("remove %s of %s", d, i)
+func (r *Fake) RemoveDocument(_ string, i meeting.ItemID, d meeting.DocumentID) error {
+	return r.recordCommand("remove %s of %s", d, i)
 }
 
-func (r *Fake) RenameDocument(_ string, i meeting.ItemID, d meeting.DocumentID, title, kind string) string {
+func (r *Fake) RenameDocument(_ string, i meeting.ItemID, d meeting.DocumentID, title, kind string) error {
 	r.UpdateItem(i, func(x *agenda.ItemRow) {
 		x.Documents = slices.Clone(x.Documents)
 		for n := range x.Documents {
@@ -266,39 +271,39 @@ func (r *Fake) RenameDocument(_ string, i meeting.ItemID, d meeting.DocumentID, 
 			}
 		}
 	})
-	return r.record("rename %s of %s: %s|%s", d, i, title, kind)
+	return r.recordCommand("rename %s of %s: %s|%s", d, i, title, kind)
 }
 
-func (r *Fake) MoveDocument(_ string, i meeting.ItemID, d, before meeting.DocumentID) string {
-	return r.record("move %s of %s before %q", d, i, before)
+func (r *Fake) MoveDocument(_ string, i meeting.ItemID, d, before meeting.DocumentID) error {
+	return r.recordCommand("move %s of %s before %q", d, i, before)
 }
 
-func (r *Fake) AddPerson(p roster.Person, pin string, to roster.Contact, done func(string)) meeting.PersonID {
+func (r *Fake) AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) meeting.PersonID {
 	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, len(pin), to.Mail+to.Phone)
 	return "new"
 }
 
-func (r *Fake) SetPerson(p roster.Person, done func(string)) {
+func (r *Fake) SetPerson(p roster.Person, done func(error)) {
 	r.recordAsync(onSuccess(done, func() {
 		r.Roster.People = slices.Clone(r.Roster.People)
 		for n, q := range r.Roster.People {
 			if q.ID == p.ID {
-				q.Name, q.Position, q.Unit, q.Order, q.Desk, q.Screen = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
+				q.Name, q.Position, q.Unit, q.Order, q.IsAdmin, q.IsProjector = p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind == roster.KindProjector
 				r.Roster.People[n] = q
 			}
 		}
 	}), "set person %s %s|%s|%d|%t", p.ID, p.Name, p.Position, p.Order, p.Admin)
 }
 
-func (r *Fake) RemovePerson(id meeting.PersonID, done func(string)) {
+func (r *Fake) RemovePerson(id meeting.PersonID, done func(error)) {
 	r.recordAsync(done, "remove person %s", id)
 }
 
-func (r *Fake) SetPIN(id meeting.PersonID, old, pin string, done func(string)) {
+func (r *Fake) SetPIN(id meeting.PersonID, old, pin string, done func(error)) {
 	r.recordAsync(done, "pin %s %q %s", id, old, pin)
 }
 
-func (r *Fake) SetList(list roster.ListName, entries []string, done func(string)) {
+func (r *Fake) SetList(list roster.ListName, entries []string, done func(error)) {
 	r.recordAsync(onSuccess(done, func() {
 		r.Roster.Lists = maps.Clone(r.Roster.Lists)
 		if r.Roster.Lists == nil {
@@ -308,7 +313,7 @@ func (r *Fake) SetList(list roster.ListName, entries []string, done func(string)
 	}), "list %s %s", list, strings.Join(entries, "|"))
 }
 
-func (r *Fake) ResetList(list roster.ListName, done func(string)) {
+func (r *Fake) ResetList(list roster.ListName, done func(error)) {
 	r.recordAsync(onSuccess(done, func() {
 		r.Roster.Lists = maps.Clone(r.Roster.Lists)
 		delete(r.Roster.Lists, list)
@@ -317,40 +322,40 @@ func (r *Fake) ResetList(list roster.ListName, done func(string)) {
 
 func (r *Fake) Rules() admin.RulesView { return r.RoomRules }
 
-func (r *Fake) SetRule(rule roster.Rule, done func(string)) {
+func (r *Fake) SetRule(rule roster.Rule, done func(error)) {
 	r.recordAsync(done, "rule %q %d %s|%s|%s|%s %v %v %q %t", rule.ID, rule.Version, rule.Name, rule.Source, rule.Date, rule.Base, rule.Need, rule.Quorum, rule.Tie, rule.StandIns)
 }
 
-func (r *Fake) SignIns(q admin.SignInQuery, done func(protocol.SignInLog, string)) {
+func (r *Fake) SignIns(q admin.SignInQuery, done func(protocol.SignInLog, error)) {
 	r.record("sign-ins %+v", q)
-	done(r.SignInLog, r.Code)
+	done(r.SignInLog, r.Err)
 }
 
-func (r *Fake) Devices(person meeting.PersonID, done func([]protocol.SignedInDevice, string)) {
+func (r *Fake) Devices(person meeting.PersonID, done func([]protocol.SignedInDevice, error)) {
 	r.record("devices of %s", person)
-	done(r.PersonDevices, r.Code)
+	done(r.PersonDevices, r.Err)
 }
 
-func (r *Fake) AllDevices(done func(protocol.AllDevices, string)) {
+func (r *Fake) AllDevices(done func(protocol.AllDevices, error)) {
 	r.record("all devices")
-	done(r.RoomDevices, r.Code)
+	done(r.RoomDevices, r.Err)
 }
 
-func (r *Fake) HealthReport(_ string, done func(protocol.HealthReport, string)) {
-	done(r.Health, r.Code)
+func (r *Fake) HealthReport(_ string, done func(protocol.HealthReport, error)) {
+	done(r.Health, r.Err)
 }
 
-func (r *Fake) ServerLog(done func(protocol.ServerLog, string)) { done(r.Log, r.Code) }
+func (r *Fake) ServerLog(done func(protocol.ServerLog, error)) { done(r.Log, r.Err) }
 
-func (r *Fake) SignOutDevice(person meeting.PersonID, device string, done func(string)) {
+func (r *Fake) SignOutDevice(person meeting.PersonID, device string, done func(error)) {
 	r.recordAsync(done, "sign out %s %s", person, device)
 }
 
-func (r *Fake) Invitations(_ string, done func(protocol.Invitations, string)) {
-	done(r.Emails, r.Code)
+func (r *Fake) Invitations(_ string, done func(protocol.Invitations, error)) {
+	done(r.Emails, r.Err)
 }
 
-func (r *Fake) SendInvitations(id string, which protocol.SendInvitations, done func(protocol.Invitations, string)) {
+func (r *Fake) SendInvitations(id string, which protocol.SendInvitations, done func(protocol.Invitations, error)) {
 	r.record("e-mails of %s%s", id, strings.TrimSuffix(fmt.Sprintf(" to %v%s", which.People, map[bool]string{true: " withdrawn"}[which.Withdraw]), " to []"))
 	r.Emails.Due, r.Emails.Withdrawn = 0, which.Withdraw
 	r.Emails.People = slices.Clone(r.Emails.People)
@@ -362,47 +367,47 @@ func (r *Fake) SendInvitations(id string, which protocol.SendInvitations, done f
 			r.Emails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: MeetingStart.AddDate(0, 0, -4)}
 		}
 	}
-	done(r.Emails, r.Code)
+	done(r.Emails, r.Err)
 }
 
-func (r *Fake) PhoneList(id string, done func([]byte, string)) {
-	done([]byte("phones of "+id), r.Code)
+func (r *Fake) PhoneList(id string, done func([]byte, error)) {
+	done([]byte("phones of "+id), r.Err)
 }
 
-func (r *Fake) CalendarEntry(id string, done func([]byte, string)) {
-	done([]byte("entry of "+id), r.Code)
+func (r *Fake) CalendarEntry(id string, done func([]byte, error)) {
+	done([]byte("entry of "+id), r.Err)
 }
 
-func (r *Fake) Contacts(done func(map[meeting.PersonID]roster.Contact, string)) {
-	done(r.ContactList, r.Code)
+func (r *Fake) Contacts(done func(map[meeting.PersonID]roster.Contact, error)) {
+	done(r.ContactList, r.Err)
 }
 
-func (r *Fake) SetContact(person meeting.PersonID, to roster.Contact, done func(string)) {
+func (r *Fake) SetContact(person meeting.PersonID, to roster.Contact, done func(error)) {
 	r.recordAsync(done, "contact %s %s|%s", person, to.Mail, to.Phone)
 }
 
-func (r *Fake) Admit(person meeting.PersonID, done func(protocol.Admission, string)) {
-	r.recordAsync(func(code string) { done(protocol.Admission{Code: "480263917"}, code) }, "admit %s", person)
+func (r *Fake) Admit(person meeting.PersonID, done func(protocol.Admission, error)) {
+	r.recordAsync(func(err error) { done(protocol.Admission{Code: "480263917"}, err) }, "admit %s", person)
 }
 
-func (r *Fake) ReportDeviceLost(person meeting.PersonID, device string, done func(string)) {
+func (r *Fake) ReportDeviceLost(person meeting.PersonID, device string, done func(error)) {
 	r.recordAsync(done, "lost %s %s", person, device)
 }
 
-func (r *Fake) SignInsCSV(q admin.SignInQuery, done func([]byte, string)) {
+func (r *Fake) SignInsCSV(q admin.SignInQuery, done func([]byte, error)) {
 	r.record("sign-in table %+v", q)
-	done([]byte("table"), r.Code)
+	done([]byte("table"), r.Err)
 }
 
-func (r *Fake) RemoveRule(id roster.RuleID, done func(string)) {
+func (r *Fake) RemoveRule(id roster.RuleID, done func(error)) {
 	r.recordAsync(done, "remove rule %s", id)
 }
 
-func (r *Fake) SetDaysOff(year int, n workday.Schedule, done func(string)) {
+func (r *Fake) SetDaysOff(year int, n workday.Schedule, done func(error)) {
 	r.recordAsync(done, "days off %d %s %v %v", year, n.Source, n.Off, n.Worked)
 }
 
-func (r *Fake) RemoveDaysOff(year int, done func(string)) {
+func (r *Fake) RemoveDaysOff(year int, done func(error)) {
 	r.recordAsync(done, "no days off %d", year)
 }
 
@@ -415,17 +420,17 @@ func (r *Fake) PrintPINs(_ admin.PINBatch, onProgress func(admin.PINBatch)) {
 	r.OnPINProgress = onProgress
 }
 
-func (r *Fake) SetRoomName(name string, done func(string)) {
+func (r *Fake) SetRoomName(name string, done func(error)) {
 	r.recordAsync(onSuccess(done, func() { r.Roster.Room = name }), "name room %s", name)
 }
 
 // onSuccess wraps done so that happens runs first if the request succeeded.
-func onSuccess(done func(string), happens func()) func(string) {
-	return func(code string) {
-		if code == "" {
+func onSuccess(done func(error), happens func()) func(error) {
+	return func(err error) {
+		if err == nil {
 			happens()
 		}
-		done(code)
+		done(err)
 	}
 }
 
@@ -435,17 +440,17 @@ func NewFake(view admin.EditorView) *Fake {
 }
 
 // TaskStatistics returns statistics only for the meeting's own kind.
-func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, string)) {
+func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, error)) {
 	if !filter.Review || filter.Kind != r.View.Form.Kind {
-		done(nil, "")
+		done(nil, nil)
 		return
 	}
-	done(r.Tasks, "")
+	done(r.Tasks, nil)
 }
 
 // AddTaskReviewItem adds the item when the test completes the request.
-func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, string)) {
-	r.recordAsync(onSuccess(func(code string) { done("review", code) }, func() {
+func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
+	r.recordAsync(onSuccess(func(err error) { done("review", err) }, func() {
 		if r.View.Items[0].ID != "review" {
 			r.View.Items = slices.Concat([]agenda.ItemRow{Item("review", "1", task.ReviewTitle, "", 0)}, r.View.Items)
 		}

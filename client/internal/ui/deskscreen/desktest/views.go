@@ -60,7 +60,7 @@ func participant(id, name, position, unit string, member bool, fns ...meeting.Ro
 // DraftView returns a half-prepared meeting: two items without documents, one active upload and one failed upload.
 func DraftView() admin.EditorView {
 	v := admin.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
-		IsSecretary: true, Status: agenda.Status{Link: session.Live}}, CanEdit: true, CanAttach: true}
+		IsSecretary: true, Status: agenda.Status{ConnState: session.Live}}, CanEdit: true, CanAttach: true}
 	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
 		Item("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, document("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
@@ -82,9 +82,9 @@ func DraftView() admin.EditorView {
 		participant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
-	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_uploads", N: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", N: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
-		{Key: "desk.lacking_audience", N: 1, Items: []meeting.ItemID{"i5"}},
-		{Key: "desk.lacking_reporter", N: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {Key: "desk.late_documents", N: 2, Items: []meeting.ItemID{"i2"}}}
+	v.Checks = []admin.PublishCheck{{Key: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, Blocks: true}, {Key: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+		{Key: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
+		{Key: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {Key: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
 	v.Due, v.DueDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
 	v.Uploads = []admin.Upload{
 		{ID: "u1", Item: "i2", Name: "Phụ lục 2 Danh mục công trình.pdf", Sent: 25_600_000, Bytes: 41_000_000, Stage: admin.UploadSending},
@@ -175,7 +175,7 @@ func RepliedView() admin.EditorView {
 func meetingsView() agenda.MeetingsView {
 	secretary := []meeting.Role{meeting.Secretary}
 	row := func(id, title string, phase meeting.Phase, key string, at time.Time) agenda.MeetingRow {
-		return agenda.MeetingRow{ID: id, Title: title, Phase: phase, PhaseKey: key, Starts: at, Ends: at.Add(3 * time.Hour), Place: "Phòng họp A", Functions: secretary}
+		return agenda.MeetingRow{ID: id, Title: title, Phase: phase, PhaseKey: key, Starts: at, Ends: at.Add(3 * time.Hour), Place: "Phòng họp A", Roles: secretary}
 	}
 	return agenda.MeetingsView{Loaded: true, CanCreate: true,
 		Running: []agenda.MeetingRow{row("r", "Giao ban tuần 48", meeting.Open, "meetings.open", MeetingStart)},
@@ -189,9 +189,9 @@ func RosterView() admin.PeopleView {
 	return admin.PeopleView{Room: "Phòng họp A, Ủy ban nhân dân thành phố", CanEdit: true, People: []device.PersonRow{
 		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Unit: "Ủy ban nhân dân thành phố", Order: 1},
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20},
-		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Order: 50, Desk: true},
+		{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên", Unit: "Văn phòng Ủy ban nhân dân", Order: 50, IsAdmin: true},
 		{ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng", Order: 60},
-		{ID: "screen", Name: "Màn hình Phòng họp A", Screen: true, Order: 900}}}
+		{ID: "screen", Name: "Màn hình Phòng họp A", IsProjector: true, Order: 900}}}
 }
 
 // HugeView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000 pages.

@@ -20,11 +20,11 @@ import (
 
 // ConnectionBanners returns the banners for an abnormal connection state, or nil if the connection is live.
 func ConnectionBanners(st agenda.Status) []fyne.CanvasObject {
-	switch st.Link {
+	switch st.ConnState {
 	case session.Offline:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerOffline, i18n.T("desk.offline"), "", nil)}
 	case session.Ended:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(st.WhyCode), "", nil)}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(st.EndCode), "", nil)}
 	case session.Connecting:
 		return []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
 	}

@@ -52,8 +52,8 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 		i, doc, ok := d.findDocument(item, id)
 		doc.Progress.Ready = 0
 		if ok && !missed[doc.Hash] {
-			all, code := d.services.Reader.Signatures(d.meeting.ID, i.ID, doc.Hash)
-			signed, missed[doc.Hash] = all, code != ""
+			all, err := d.services.Reader.Signatures(d.meeting.ID, i.ID, doc.Hash)
+			signed, missed[doc.Hash] = all, err != nil
 		}
 		return []any{doc, signed, len(i.Documents), d.meeting.View.CanEdit, slices.IndexFunc(i.Documents, func(x agenda.DocumentRow) bool { return x.ID == id })}, ok
 	}, func() fyne.CanvasObject {
@@ -137,10 +137,10 @@ func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add f
 // saveOriginal downloads the file from which a document was converted.
 func (d *Section) saveOriginal(item meeting.ItemID, doc agenda.DocumentRow) {
 	h := d.host
-	onResult := h.Lifecycle.Callback(func(code string) { d.meeting.ShowResult(code) })
-	d.services.MeetingAdmin.OriginalFile(d.meeting.ID, item, doc.ID, func(data []byte, code string) {
-		if code != "" {
-			onResult(code)
+	onResult := h.Lifecycle.Callback(func(err error) { d.meeting.ShowResult(err) })
+	d.services.MeetingAdmin.OriginalFile(d.meeting.ID, item, doc.ID, func(data []byte, err error) {
+		if err != nil {
+			onResult(err)
 			return
 		}
 		h.Lifecycle.Post(func() { h.Save(doc.Name, data, onResult) })
@@ -158,11 +158,11 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 			_, now, ok := d.findDocument(item, doc.ID)
 			return documentName{now.Title, now.Kind}, ok
 		},
-		Set: func(_, want documentName) string {
+		Set: func(_, want documentName) error {
 			return d.services.MeetingAdmin.RenameDocument(d.meeting.ID, item, doc.ID, want.title, want.kind)
 		},
 		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
-	f.Autosave = func() string { return e.Save(documentName{title.ValueOr(e.Base.title), kind.ValueOr(e.Base.kind)}) }
+	f.Autosave = func() error { return e.Save(documentName{title.ValueOr(e.Base.title), kind.ValueOr(e.Base.kind)}) }
 	f.OnModelChange = func() {
 		if now, ok := e.Current(); ok {
 			title.ApplyRemote(e.Base.title, now.title)

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/protocol"
@@ -37,12 +38,12 @@ func TestRotatePages(t *testing.T) {
 		b.Field(0).SetText("2-3")
 		b.TapIconButton(i18n.T("desk.turn_over"))
 		b.Press(i18n.T("desk.turn_do"))
-		b.Fake.Pending[0]("document_no_export")
+		b.Fake.Pending[0](device.NewError("document_no_export"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("document_no_export")) {
 			t.Error("the refusal is not shown on the form")
 		}
 		b.Press(i18n.T("desk.turn_do"))
-		b.Fake.Pending[1]("")
+		b.Fake.Pending[1](nil)
 		b.Host.Back()
 		b.UI.meeting.Undo()
 		b.WantCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", "version 1 of b of i2")
@@ -55,9 +56,9 @@ func TestDownloadOriginalFile(t *testing.T) {
 	v.Items[1].Documents[0].Name = "Tờ trình.docx"
 	suite.Run(t, v, func(b harness) {
 		saved := ""
-		b.Host.Save = func(name string, data []byte, onResult func(string)) {
+		b.Host.Save = func(name string, data []byte, onResult func(error)) {
 			saved = name + ": " + string(data)
-			onResult("")
+			onResult(nil)
 		}
 		b.UI.openDocument("i2", "c")
 		if b.ShowsText(i18n.T("desk.original", "PDF")) {
@@ -88,7 +89,7 @@ func TestDocumentShowsSignatures(t *testing.T) {
 		}
 		b.Host.Back()
 		b.Host.Back()
-		b.Fake.SignatureList, b.Fake.SignaturesCode, b.Fake.SignatureCalls = nil, "network", 0
+		b.Fake.SignatureList, b.Fake.SignaturesErr, b.Fake.SignatureCalls = nil, device.NewError("network"), 0
 		b.UI.openDocument("i2", "b")
 		for range 3 {
 			b.Host.Refresh()

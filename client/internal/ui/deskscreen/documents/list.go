@@ -60,16 +60,16 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, to so
 		return
 	}
 	from := sortable.PositionOf(documentNodes(i.Documents), string(id))
-	move := func(target sortable.Target) func() string {
-		return func() string {
+	move := func(target sortable.Target) func() error {
+		return func() error {
 			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.Before))
 		}
 	}
-	code := move(to)()
-	if code == "" {
+	err := move(to)()
+	if err == nil {
 		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(to)})
 	}
-	d.meeting.ShowResult(code)
+	d.meeting.ShowResult(err)
 }
 
 // removeDocument removes a document from its item. Undo restores it with all its versions.
@@ -78,14 +78,14 @@ func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	i, _ := d.meeting.FindItem(item)
 	before := meeting.DocumentID(sortable.PositionOf(documentNodes(i.Documents), string(doc.ID)).Before)
 	whole, known := svc.DocumentOf(d.meeting.ID, item, doc.ID)
-	remove := func() string { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
-	code := remove()
-	if code == "" {
+	remove := func() error { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
+	err := remove()
+	if err == nil {
 		s := meetingedit.Step{Description: i18n.T("desk.did_document_remove", doc.Title), Redo: remove}
 		if known {
-			s.Undo = func() string { return svc.RestoreDocument(d.meeting.ID, item, whole, before) }
+			s.Undo = func() error { return svc.RestoreDocument(d.meeting.ID, item, whole, before) }
 		}
 		d.meeting.RecordStep(s)
 	}
-	d.meeting.ShowResult(code)
+	d.meeting.ShowResult(err)
 }

@@ -9,6 +9,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -20,7 +21,7 @@ import (
 // previewState is the state of the page-by-page preview of a submission.
 type previewState struct {
 	page int // 1-based
-	code string
+	err  error
 	// image is nil while the page is loading.
 	image image.Image
 }
@@ -30,14 +31,14 @@ func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) 
 	h, x := d.host, &previewState{}
 	turn := func(page int) {
 		*x = previewState{page: page}
-		d.services.MeetingAdmin.SubmissionPageImage(d.meeting.ID, item, p.Hash, page, func(data []byte, code string) {
-			picture, _, err := image.Decode(bytes.NewReader(data))
-			if err != nil && code == "" {
-				code = "other"
+		d.services.MeetingAdmin.SubmissionPageImage(d.meeting.ID, item, p.Hash, page, func(data []byte, err error) {
+			var picture image.Image
+			if err == nil {
+				picture, _, err = image.Decode(bytes.NewReader(data))
 			}
 			h.Lifecycle.Post(func() {
 				if x.page == page { // the user is still on this page
-					x.image, x.code = picture, code
+					x.image, x.err = picture, err
 					h.Refresh()
 				}
 			})
@@ -49,7 +50,7 @@ func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) 
 		for _, now := range d.submissionsOf(item).Waiting {
 			waits = waits || now.ID == p.ID
 		}
-		return []any{x.page, x.code, x.image != nil, pane.CurrentDisplaySettings()}, waits // another secretary may have handled it already
+		return []any{x.page, device.ErrorCode(x.err), x.image != nil, pane.CurrentDisplaySettings()}, waits // another secretary may have handled it already
 	}, func() fyne.CanvasObject {
 		to := func(icon icons.Name, key string, page int) fyne.CanvasObject {
 			b := widget.NewIconButton(icon, i18n.T(key), func() { turn(page) })
@@ -59,8 +60,8 @@ func (d *Section) previewSubmission(item meeting.ItemID, p admin.SubmissionRow) 
 		objects := []fyne.CanvasObject{widget.Row(theme.Gap, 1, to(icons.ChevronLeft, "reader.previous", x.page-1),
 			widget.NewText(i18n.T("approving.page", x.page, p.Pages), widget.StyleStrong.Centered()), to(icons.ChevronRight, "reader.next", x.page+1))}
 		switch {
-		case x.code != "":
-			objects = append(objects, widget.NewText(i18n.Refusal(x.code), widget.StyleBody))
+		case x.err != nil:
+			objects = append(objects, widget.NewText(i18n.ErrorMessage(x.err), widget.StyleBody))
 		case x.image == nil:
 			objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 		default:

@@ -68,8 +68,8 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, x admin.Upload) {
 		row.Set(widget.Failed, fraction, i18n.Refusal(x.Code))
 	case admin.UploadDone:
 		text := i18n.T("desk.lacks_letters")
-		if !x.LacksLetters {
-			text = i18n.T("desk.fonts_replaced", i18n.Number(x.Pages), strings.Join(x.Replaced, ", "))
+		if !x.MissingGlyphs {
+			text = i18n.T("desk.fonts_replaced", i18n.Number(x.Pages), strings.Join(x.SubstitutedFonts, ", "))
 		}
 		row.Set(widget.Done, 1, text)
 	case admin.UploadSending:

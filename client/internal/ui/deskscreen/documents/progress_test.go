@@ -53,7 +53,7 @@ func TestCombinedUploadProgress(t *testing.T) {
 func TestMissingGlyphsWarning(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.options.OnSelect("i2")
-		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: admin.UploadDone, LacksLetters: true}}
+		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Bytes: 100, Sent: 100, Stage: admin.UploadDone, MissingGlyphs: true}}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
 			t.Error("the warning is not shown")
@@ -61,7 +61,7 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		if b.UI.uploads.showsTotal() || len(b.UI.uploads.batch) != 0 {
 			t.Error("the finished upload counts as active")
 		}
-		b.Fake.View.Uploads[0].LacksLetters, b.Fake.View.Uploads[0].Pages, b.Fake.View.Uploads[0].Replaced = false, 12, []string{"Tahoma", ".VnAristote"}
+		b.Fake.View.Uploads[0].MissingGlyphs, b.Fake.View.Uploads[0].Pages, b.Fake.View.Uploads[0].SubstitutedFonts = false, 12, []string{"Tahoma", ".VnAristote"}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
 			t.Error("the warning about replaced fonts is not shown")

@@ -26,10 +26,10 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	ways := []int{270, 90, 180}
 	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
 	f.ExtraState = func() any { return way.Index() }
-	f.Save = func() string {
+	f.Save = func() error {
 		list, _ := parsePageList(pages.Value(), doc.Pages)
 		d.rotatePages(f, item, doc, list, ways[max(way.Index(), 0)])
-		return ""
+		return nil
 	}
 	f.Open(i18n.T("desk.turn"), i18n.T("desk.turn_do"), widget.NewText(doc.Title, widget.StyleHeading), way.Object(i18n.T("desk.turn_way")), pages.Field,
 		widget.NewText(i18n.T("desk.turn_help"), widget.StyleSecondary))
@@ -40,21 +40,21 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 	svc := d.services.MeetingAdmin
 	before, _ := svc.DocumentOf(d.meeting.ID, item, doc.ID)
 	f.SetBusy(true)
-	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.Callback(func(code string) {
+	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.Callback(func(err error) {
 		f.SetBusy(false)
-		if code != "" {
-			f.ShowRefusal(code)
+		if err != nil {
+			f.ShowRefusal(err)
 			return
 		}
 		now, _ := svc.DocumentOf(d.meeting.ID, item, doc.ID)
-		use := func(v meeting.Version) func() string {
-			return func() string { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
+		use := func(v meeting.Version) func() error {
+			return func() error { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
 		}
 		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.Latest()), Redo: use(now.Latest())})
 		if !f.Closed {
 			f.Close()
 		}
-		d.meeting.ShowResult("")
+		d.meeting.ShowResult(nil)
 	}))
 }
 

@@ -29,33 +29,33 @@ type Services struct {
 	RoomAdmin    RoomAdmin
 }
 
-// MeetingAdmin is implemented by admin.MeetingAdminService.
+// MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
 	AttachFile(meeting string, item meeting.ItemID, f admin.File) (upload string)
 	ReplaceFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, f admin.File) (upload string)
 	CancelUpload(upload string)
 	RetryUpload(upload string)
-	RequestSubmission(meeting string, item meeting.ItemID, from meeting.PersonID, due string) string
-	RemindSubmitter(meeting string, item meeting.ItemID) string
-	AcceptSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) string
-	ReturnSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, comment string) string
-	SubmissionPageImage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, code string))
-	RemoveDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID) string
+	RequestSubmission(meeting string, item meeting.ItemID, from meeting.PersonID, due string) error
+	RemindSubmitter(meeting string, item meeting.ItemID) error
+	AcceptSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, title, kind string) error
+	ReturnSubmission(meeting string, item meeting.ItemID, submission desks.SubmissionID, comment string) error
+	SubmissionPageImage(meeting string, item meeting.ItemID, hash string, page int, done func(picture []byte, err error))
+	RemoveDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID) error
 	DocumentOf(meeting string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
-	RestoreDocument(meeting string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) string
-	OriginalFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, code string))
-	RotatePages(meeting string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(code string))
-	UseVersion(meeting string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) string
-	RenameDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) string
-	MoveDocument(meeting string, item meeting.ItemID, doc, before meeting.DocumentID) string
+	RestoreDocument(meeting string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
+	OriginalFile(meeting string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error))
+	RotatePages(meeting string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
+	UseVersion(meeting string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
+	RenameDocument(meeting string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
+	MoveDocument(meeting string, item meeting.ItemID, doc, before meeting.DocumentID) error
 }
 
-// Reader is implemented by reader.ReaderService.
+// Reader is implemented by reader.Service.
 type Reader interface {
-	Signatures(meeting string, item meeting.ItemID, hash string) (all []protocol.Signature, code string)
+	Signatures(meeting string, item meeting.ItemID, hash string) (all []protocol.Signature, err error)
 }
 
-// RoomAdmin is implemented by admin.RoomAdminService.
+// RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface{ People() admin.PeopleView }
 
 // Options connects a Section to the editor around it.

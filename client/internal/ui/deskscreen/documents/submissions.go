@@ -116,13 +116,13 @@ func (d *Section) acceptSubmission(item meeting.ItemID, p admin.SubmissionRow) {
 func (d *Section) openReturnForm(item meeting.ItemID, submission desks.SubmissionID) {
 	f := form.New(d.host, "return", d.meeting.ID, string(item), string(submission))
 	comment := f.AddInput(i18n.T("approving.word"), i18n.T("approving.word_hint"), "", true, desks.MaxReturnText)
-	f.Save = func() string {
-		code := d.services.MeetingAdmin.ReturnSubmission(d.meeting.ID, item, submission, comment.Value())
-		if code == "" {
+	f.Save = func() error {
+		err := d.services.MeetingAdmin.ReturnSubmission(d.meeting.ID, item, submission, comment.Value())
+		if err == nil {
 			f.Close()
-			d.meeting.ShowResult("")
+			d.meeting.ShowResult(nil)
 		}
-		return code
+		return err
 	}
 	f.Open(i18n.T("approving.return"), i18n.T("approving.return"), comment.Field)
 }
@@ -159,14 +159,14 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	}
 	paint()
 	f.ExtraState = func() any { return from }
-	f.Save = func() string {
+	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
-		code := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.At(12*60).Format(time.DateOnly))
-		if code == "" {
+		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.At(12*60).Format(time.DateOnly))
+		if err == nil {
 			f.Close()
-			d.meeting.ShowResult("")
+			d.meeting.ShowResult(nil)
 		}
-		return code
+		return err
 	}
 	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading),
 		widget.Column(4, form.Label(i18n.T("approving.who")), card), until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))

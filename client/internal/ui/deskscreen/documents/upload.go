@@ -1,6 +1,7 @@
 package documents
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ import (
 // someone may have seen is never deleted.
 func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f admin.File) {
 	d.meeting.RecordStep(*d.startReplace(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
-	d.meeting.ShowResult("")
+	d.meeting.ShowResult(nil)
 }
 
 // startReplace uploads a new version of a document and returns the undo step.
@@ -32,19 +33,19 @@ func (d *Section) startReplace(item meeting.ItemID, id meeting.DocumentID, descr
 	if !known {
 		return s
 	}
-	s.Undo = func() string {
+	s.Undo = func() error {
 		now, _ := svc.DocumentOf(d.meeting.ID, item, id)
 		if now.Latest() == before.Latest() { // the upload has not finished yet
 			svc.CancelUpload(upload)
-			return ""
+			return nil
 		}
 		after = now.Latest()
 		return svc.UseVersion(d.meeting.ID, item, id, before.Latest())
 	}
-	s.Redo = func() string {
+	s.Redo = func() error {
 		if after.Hash == "" {
 			upload = send()
-			return ""
+			return nil
 		}
 		return svc.UseVersion(d.meeting.ID, item, id, after)
 	}
@@ -74,11 +75,11 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 	}
 	if len(sent) > 0 {
 		s := meetingedit.Step{Description: i18n.N("desk.did_documents", len(sent))}
-		s.Undo = func() string { return runAll(sent, func(x *meetingedit.Step) func() string { return x.Undo }) }
-		s.Redo = func() string { return runAll(sent, func(x *meetingedit.Step) func() string { return x.Redo }) }
+		s.Undo = func() error { return runAll(sent, func(x *meetingedit.Step) func() error { return x.Undo }) }
+		s.Redo = func() error { return runAll(sent, func(x *meetingedit.Step) func() error { return x.Redo }) }
 		d.meeting.RecordStep(s)
 	}
-	d.meeting.ShowResult("")
+	d.meeting.ShowResult(nil)
 }
 
 // startAttach uploads a file as a new document and returns the undo step.
@@ -87,32 +88,30 @@ func (d *Section) startAttach(item meeting.ItemID, f admin.File) *meetingedit.St
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
 	var uploaded bool
-	return &meetingedit.Step{Undo: func() string {
+	return &meetingedit.Step{Undo: func() error {
 		id := meeting.DocumentID(upload) // a document has the ID of its upload
 		whole, uploaded = svc.DocumentOf(d.meeting.ID, item, id)
 		svc.CancelUpload(upload)
 		if !uploaded {
-			return ""
+			return nil
 		}
 		return svc.RemoveDocument(d.meeting.ID, item, id)
-	}, Redo: func() string {
+	}, Redo: func() error {
 		if uploaded {
 			return svc.RestoreDocument(d.meeting.ID, item, whole, "")
 		}
 		upload = svc.AttachFile(d.meeting.ID, item, f)
-		return ""
+		return nil
 	}}
 }
 
 // runAll runs the undo or redo function (selected by side) of every step, even after a refusal, and returns the first
-// refusal code.
-func runAll(all []*meetingedit.Step, side func(*meetingedit.Step) func() string) string {
-	first := ""
+// error.
+func runAll(all []*meetingedit.Step, side func(*meetingedit.Step) func() error) error {
+	var first error
 	for _, s := range all {
 		if do := side(s); do != nil {
-			if code := do(); code != "" && first == "" {
-				first = code
-			}
+			first = cmp.Or(first, do())
 		}
 	}
 	return first

@@ -121,16 +121,16 @@ func (ed *Editor) moveItem(id meeting.ItemID, to sortable.Target) {
 		return
 	}
 	from := sortable.PositionOf(ed.agendaList.Nodes(), string(id))
-	move := func(target sortable.Target) func() string {
-		return func() string {
+	move := func(target sortable.Target) func() error {
+		return func() error {
 			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.Parent), meeting.ItemID(target.Before))
 		}
 	}
-	code := move(to)()
-	if code == "" {
+	err := move(to)()
+	if err == nil {
 		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(to)})
 	}
-	ed.Meeting.ShowResult(code)
+	ed.Meeting.ShowResult(err)
 }
 
 // stepItem moves an item one step in the given direction.
@@ -156,22 +156,22 @@ func (ed *Editor) removeItem(i agenda.ItemRow) {
 			children = append(children, x.ID)
 		}
 	}
-	remove := func() string { return svc.RemoveItem(ed.Meeting.ID, i.ID) }
-	code := remove()
-	if code == "" {
-		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() string {
-			if code := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.Parent), meeting.ItemID(place.Before)); code != "" {
-				return code
+	remove := func() error { return svc.RemoveItem(ed.Meeting.ID, i.ID) }
+	err := remove()
+	if err == nil {
+		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() error {
+			if err := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.Parent), meeting.ItemID(place.Before)); err != nil {
+				return err
 			}
 			for _, id := range children {
-				if code := svc.RestoreItem(ed.Meeting.ID, id, i.ID, ""); code != "" {
-					return code
+				if err := svc.RestoreItem(ed.Meeting.ID, id, i.ID, ""); err != nil {
+					return err
 				}
 			}
-			return ""
+			return nil
 		}})
 	}
-	ed.Meeting.ShowResult(code)
+	ed.Meeting.ShowResult(err)
 }
 
 func (r agendaRow) chips() []*widget.Chip {

@@ -78,15 +78,15 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 	p.OnPick = func(who meeting.PersonID) {
 		want := admin.ItemFormOf(i)
 		want.Reporter = who
-		set := func(now, want admin.ItemForm) func() string {
-			return func() string { return ed.setItem(id, now, want) }
+		set := func(now, want admin.ItemForm) func() error {
+			return func() error { return ed.setItem(id, now, want) }
 		}
-		code := set(admin.ItemFormOf(i), want)()
-		if code == "" {
+		err := set(admin.ItemFormOf(i), want)()
+		if err == nil {
 			ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_item", i.Number), Undo: set(want, admin.ItemFormOf(i)), Redo: set(admin.ItemFormOf(i), want)})
 		}
 		h.Back()
-		ed.Meeting.ShowResult(code)
+		ed.Meeting.ShowResult(err)
 	}
 	p.Header = widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
 	cancel := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back)
@@ -110,8 +110,8 @@ func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
 }
 
 func checkText(c admin.PublishCheck) string {
-	if c.N > 0 {
-		return i18n.N(c.Key, c.N)
+	if c.Count > 0 {
+		return i18n.N(c.Key, c.Count)
 	}
 	return i18n.T(c.Key)
 }

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -26,7 +27,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(&fyne.PointEvent{})
 		b.Press(i18n.T("discard.title"))
 		b.WantCalls("discard: " + i18n.T("discard.twice"))
-		b.Fake.Pending[0]("")
+		b.Fake.Pending[0](nil)
 		b.Fake.View = desktest.DiscardedView()
 		b.Host.Refresh()
 		if !b.ShowsText("Lập trùng với phiên họp tháng 11") {
@@ -73,7 +74,7 @@ func TestTabScrollsFieldIntoView(t *testing.T) {
 func TestInputSurvivesRefusalAndEscape(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.Press(i18n.T("desk.edit_details"))
-		b.Fake.Code = "conflict"
+		b.Fake.Err = device.NewError("conflict")
 		b.Field(0).SetText("Phiên họp tháng 12")
 		b.Press(i18n.T("common.done"))
 		if b.Field(0).Text() != "Phiên họp tháng 12" || !b.ShowsText(i18n.Refusal("conflict")) {
@@ -86,7 +87,7 @@ func TestInputSurvivesRefusalAndEscape(t *testing.T) {
 			t.Fatal("Escape left the form without asking")
 		}
 		b.Press(i18n.T("desk.stay"))
-		b.Fake.Code, b.Fake.Calls = "", nil
+		b.Fake.Err, b.Fake.Calls = nil, nil
 		b.Press(i18n.T("common.done"))
 		b.WantCalls("describe Phiên họp tháng 12|Phiên họp thường kỳ|Phòng họp A, Trụ sở Ủy ban nhân dân thành phố|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
 		if b.Host.Stack.Depth() != 0 {

@@ -123,7 +123,7 @@ func (x *itemFields) read() admin.ItemForm {
 }
 
 // save saves the valid changes.
-func (x *itemFields) save() string {
+func (x *itemFields) save() error {
 	edited, base := x.read(), x.edit.Base
 	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
 	if x.minutes.ErrorText() != "" {
@@ -193,21 +193,21 @@ func (ed *Editor) addSubItem(parent agenda.ItemRow) {
 func (ed *Editor) openNewItem(f admin.ItemForm, title string) {
 	svc := ed.services.MeetingAdmin
 	x := newItemFields(ed, "", f)
-	x.form.Save = func() string {
-		id, code := svc.AddItem(ed.Meeting.ID, x.read(), "")
-		if code != "" {
-			return code
+	x.form.Save = func() error {
+		id, err := svc.AddItem(ed.Meeting.ID, x.read(), "")
+		if err != nil {
+			return err
 		}
 		ed.Meeting.Selected = id
 		s := meetingedit.Step{Description: i18n.T("desk.did_add", x.title.Value())}
 		if ed.Meeting.View.Phase == meeting.Draft {
-			s.Undo = func() string { return svc.RemoveItem(ed.Meeting.ID, id) }
-			s.Redo = func() string { return svc.RestoreItem(ed.Meeting.ID, id, f.Parent, "") }
+			s.Undo = func() error { return svc.RemoveItem(ed.Meeting.ID, id) }
+			s.Redo = func() error { return svc.RestoreItem(ed.Meeting.ID, id, f.Parent, "") }
 		}
 		ed.Meeting.RecordStep(s)
 		x.form.Close()
-		ed.Meeting.ShowResult("")
-		return ""
+		ed.Meeting.ShowResult(nil)
+		return nil
 	}
 	x.form.Open(title, i18n.T("common.add"), x.objects()...)
 }
@@ -217,7 +217,7 @@ func (ed *Editor) editItem(i agenda.ItemRow) {
 	x := newItemFields(ed, i.ID, admin.ItemFormOf(i))
 	x.edit = meetingedit.FormEdit[admin.ItemForm]{Session: ed.Meeting, Base: admin.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
 		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
-		Set:      func(now, want admin.ItemForm) string { return ed.setItem(i.ID, now, want) },
+		Set:      func(now, want admin.ItemForm) error { return ed.setItem(i.ID, now, want) },
 		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
 	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemote
 	x.form.Open(i18n.JoinDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
@@ -242,31 +242,31 @@ func mergeItem(now, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
 	return now
 }
 
-// runUntilRefused runs commands in order and returns the first refusal code, skipping the rest.
-func runUntilRefused(commands ...func() string) string {
+// runUntilRefused runs commands in order and returns the first error, skipping the rest.
+func runUntilRefused(commands ...func() error) error {
 	for _, w := range commands {
-		if code := w(); code != "" {
-			return code
+		if err := w(); err != nil {
+			return err
 		}
 	}
-	return ""
+	return nil
 }
 
 // setItem sends commands for the parts of an item that differ between now and want.
-func (ed *Editor) setItem(id meeting.ItemID, now, want admin.ItemForm) string {
+func (ed *Editor) setItem(id meeting.ItemID, now, want admin.ItemForm) error {
 	svc := ed.services.MeetingAdmin
 	brief, audience := now, now
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.Minutes = want.Title, want.Unit, want.Reporter, want.Kind, want.Minutes
 	audience.Restricted, audience.Audience, audience.Wider = want.Restricted, want.Audience, want.Wider
 	same := sameItem(now, audience)
-	return runUntilRefused(func() string {
+	return runUntilRefused(func() error {
 		if sameItem(now, brief) {
-			return ""
+			return nil
 		}
 		return svc.SetItem(ed.Meeting.ID, id, brief)
-	}, func() string {
+	}, func() error {
 		if same {
-			return ""
+			return nil
 		}
 		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.Wider)
 	})

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -28,12 +29,12 @@ func (ed *Editor) openPublish() {
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
 		send := widget.NewButton("", widget.Filled, func() {
-			code := ed.services.Chair.Publish(ed.Meeting.ID)
-			if code == "" {
+			err := ed.services.Chair.Publish(ed.Meeting.ID)
+			if err == nil {
 				ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T(ed.Meeting.View.Status.ConfirmationKey("desk.did_publish"))})
 			}
 			h.Back()
-			ed.Meeting.ShowResult(code)
+			ed.Meeting.ShowResult(err)
 		}).WithHeight(widget.HeightLarge).WithPressGuard()
 		send.SetLabel(i18n.T("desk.publish"))
 		send.SetEnabled(v.CanPublish)
@@ -141,19 +142,19 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	failure := pane.NewComponent()
 	var page pane.Page
 	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
-		set := func(who []meeting.PersonID) func() string {
-			return func() string {
+		set := func(who []meeting.PersonID) func() error {
+			return func() error {
 				return ed.services.MeetingAdmin.SetAudience(ed.Meeting.ID, id, i.Restricted, who, i.WiderThanParent)
 			}
 		}
-		code := set(p.SelectedIDs())()
-		if code == "" {
+		err := set(p.SelectedIDs())()
+		if err == nil {
 			ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_audience", i.Number), Undo: set(i.Audience), Redo: set(p.SelectedIDs())})
 			h.Back()
-			ed.Meeting.ShowResult("")
+			ed.Meeting.ShowResult(nil)
 			return
 		}
-		failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
+		failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 		page.Object.Refresh()
 	})
 	p.Header = widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)

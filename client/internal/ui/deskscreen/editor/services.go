@@ -24,29 +24,29 @@ type Services struct {
 	Invitations  invitations.Services
 }
 
-// Agenda is implemented by agenda.AgendaService.
+// Agenda is implemented by agenda.Service.
 type Agenda interface{ Meetings() agenda.MeetingsView }
 
-// Chair is implemented by chair.ChairService.
-type Chair interface{ Publish(meeting string) string }
+// Chair is implemented by chair.Service.
+type Chair interface{ Publish(meeting string) error }
 
-// MeetingAdmin is implemented by admin.MeetingAdminService.
+// MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
 	MeetingEditor(meeting string) admin.EditorView
-	AddItem(meeting string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, string)
-	SetItem(meeting string, item meeting.ItemID, f admin.ItemForm) string
-	MoveItem(meeting string, item, parent, before meeting.ItemID) string
-	RestoreItem(meeting string, item, parent, before meeting.ItemID) string
-	RemoveItem(meeting string, item meeting.ItemID) string
-	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) string
+	AddItem(meeting string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
+	SetItem(meeting string, item meeting.ItemID, f admin.ItemForm) error
+	MoveItem(meeting string, item, parent, before meeting.ItemID) error
+	RestoreItem(meeting string, item, parent, before meeting.ItemID) error
+	RemoveItem(meeting string, item meeting.ItemID) error
+	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) error
 	// AddTaskReviewItem puts the open tasks on the agenda, or updates their list if it is already there.
-	AddTaskReviewItem(meeting string, done func(item meeting.ItemID, code string))
+	AddTaskReviewItem(meeting string, done func(item meeting.ItemID, err error))
 }
 
-// RoomAdmin is implemented by admin.RoomAdminService.
+// RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface{ People() admin.PeopleView }
 
-// Tasks is implemented by tasks.TaskService.
+// Tasks is implemented by tasks.Service.
 type Tasks interface {
-	TaskStatistics(filter session.TaskFilter, done func(all []task.Stats, code string))
+	TaskStatistics(filter session.TaskFilter, done func(all []task.Stats, err error))
 }

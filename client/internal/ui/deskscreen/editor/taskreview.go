@@ -28,15 +28,15 @@ type taskReview struct {
 // fetchIfNeeded fetches the number of open tasks, once per connection and meeting kind.
 func (r *taskReview) fetchIfNeeded() {
 	h, v := r.editor.host, r.editor.Meeting.View
-	live, kind := v.Status.Link == session.Live, v.Form.Kind
+	live, kind := v.Status.ConnState == session.Live, v.Form.Kind
 	if asks := live && (!r.fetched || r.kind != kind) && r.isAvailable(); !asks {
 		r.fetched = r.fetched && live
 		return
 	}
 	r.fetched, r.kind = true, kind
-	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, code string) {
+	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{Review: true, Kind: kind}, func(all []task.Stats, err error) {
 		h.Lifecycle.Post(func() {
-			if code != "" || kind != r.kind {
+			if err != nil || kind != r.kind {
 				return
 			}
 			r.openTasks = 0
@@ -59,7 +59,7 @@ func (r *taskReview) isOnAgenda() bool {
 }
 
 func (r *taskReview) model() any {
-	return []any{r.isAvailable(), r.openTasks, r.pending, r.isOnAgenda(), r.editor.Meeting.View.Status.Link == session.Live}
+	return []any{r.isAvailable(), r.openTasks, r.pending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.Live}
 }
 
 // button returns the button that adds the review item or updates its task list.
@@ -73,7 +73,7 @@ func (r *taskReview) button() []fyne.CanvasObject {
 		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
 	}
 	b := widget.NewButton(label, widget.Outlined, r.addToAgenda).WithIcon(icon)
-	b.SetEnabled(!r.pending && r.editor.Meeting.View.Status.Link == session.Live)
+	b.SetEnabled(!r.pending && r.editor.Meeting.View.Status.ConnState == session.Live)
 	return []fyne.CanvasObject{widget.Flow(8, b)}
 }
 
@@ -84,13 +84,13 @@ func (r *taskReview) addToAgenda() {
 	}
 	exists := r.isOnAgenda()
 	r.pending = true
-	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, code string) {
+	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
 		ed.host.Lifecycle.Post(func() {
 			r.pending = false
-			if code == "" {
+			if err == nil {
 				r.recordStep(item, exists)
 			}
-			ed.Meeting.ShowResult(code)
+			ed.Meeting.ShowResult(err)
 		})
 	})
 	ed.host.Refresh()
@@ -110,8 +110,8 @@ func (r *taskReview) recordStep(item meeting.ItemID, exists bool) {
 		if len(ed.Meeting.View.Items) > 0 {
 			before = ed.Meeting.View.Items[0].ID
 		}
-		s.Undo = func() string { return r.editor.services.MeetingAdmin.RemoveItem(ed.Meeting.ID, item) }
-		s.Redo = func() string { return r.editor.services.MeetingAdmin.RestoreItem(ed.Meeting.ID, item, "", before) }
+		s.Undo = func() error { return r.editor.services.MeetingAdmin.RemoveItem(ed.Meeting.ID, item) }
+		s.Redo = func() error { return r.editor.services.MeetingAdmin.RestoreItem(ed.Meeting.ID, item, "", before) }
 	}
 	ed.Meeting.RecordStep(s)
 }

@@ -3,6 +3,7 @@ package editor
 import (
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -63,7 +64,7 @@ func TestUndoRedoSequence(t *testing.T) {
 // A refused command is not recorded. An irreversible step shows a notice and blocks earlier steps.
 func TestNothingToUndo(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.Code = "forbidden"
+		b.Fake.Err = device.NewError("forbidden")
 		b.UI.stepItem("i2", sortable.Up)
 		b.TapIconButton(i18n.T("common.undo"))
 		b.WantCalls(`move i2 before "i1"`)
@@ -80,7 +81,7 @@ func TestNothingToUndo(t *testing.T) {
 	})
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.stepItem("i2", sortable.Up)
-		b.Fake.Code = "in_use"
+		b.Fake.Err = device.NewError("in_use")
 		b.UI.Undo()
 		if !b.ShowsText(i18n.T("desk.undo_not", i18n.T("desk.did_move", "2"))) || !b.ShowsText(i18n.Refusal("in_use")) {
 			t.Error("the refusal is not shown")

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -21,7 +22,7 @@ import (
 // send sends invitation e-mails. The list then shows their delivery status.
 func (inv *Pages) send(which protocol.SendInvitations) {
 	inv.notice = ""
-	inv.request(func(id string, done func(protocol.Invitations, string)) {
+	inv.request(func(id string, done func(protocol.Invitations, error)) {
 		inv.services.RoomAdmin.SendInvitations(id, which, done)
 	})
 	inv.host.Refresh()
@@ -59,7 +60,7 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 		}
 		return inv.emails.People[n], true
 	}
-	h.Push(func() (any, bool) { p, ok := find(); return []any{p, inv.pending, inv.refusalCode}, ok }, func() fyne.CanvasObject {
+	h.Push(func() (any, bool) { p, ok := find(); return []any{p, inv.pending, device.ErrorCode(inv.lastErr)}, ok }, func() fyne.CanvasObject {
 		p, _ := find()
 		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinDots(p.Mail, p.Phone), widget.StyleBody),
 			widget.NewText(i18n.Join(". ", i18n.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
@@ -80,8 +81,8 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("letters.contact"), widget.Outlined, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
 		}
 		var notices []fyne.CanvasObject
-		if inv.refusalCode != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(inv.refusalCode), "", nil))
+		if inv.lastErr != nil {
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), "", nil))
 		}
 		return pane.FormLayout(i18n.T("letters.title"), h.Back, pane.Footer(widget.Flow(theme.Gap, buttons...), notices...), objects...)
 	})
@@ -115,12 +116,12 @@ func isMailServerError(code string) bool {
 func (inv *Pages) editContact(p protocol.Invitee) {
 	inv.editSeq++
 	seq := inv.editSeq
-	inv.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, code string) {
+	inv.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
 		inv.host.Lifecycle.Post(func() {
 			if seq != inv.editSeq || !inv.pageOpen {
 				return
 			}
-			if inv.refusalCode = code; code == "" {
+			if inv.lastErr = err; err == nil {
 				inv.openContact(p, found[p.Person])
 			}
 			inv.host.Refresh()
@@ -132,9 +133,9 @@ func (inv *Pages) openContact(p protocol.Invitee, had roster.Contact) {
 	h := inv.host
 	f := form.New(h, "contact", string(p.Person))
 	mail, phone := deskui.AddContactInputs(f, had)
-	f.Save = func() string {
+	f.Save = func() error {
 		inv.services.RoomAdmin.SetContact(p.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.Callback(func() { inv.request(inv.services.RoomAdmin.Invitations) }))
-		return ""
+		return nil
 	}
 	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), mail.Field, phone.Field)
 }

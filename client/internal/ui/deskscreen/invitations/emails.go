@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -29,7 +30,7 @@ func (inv *Pages) ReloadEmailsIfChanged() {
 	if !v.Exists || !v.CanEdit || v.Phase == meeting.Draft || v.Phase == meeting.Closed {
 		return
 	}
-	about := fmt.Sprint(v.Form.Title, v.Form.Starts, v.Form.Ends, v.Form.Place, len(v.People), v.Status.Link)
+	about := fmt.Sprint(v.Form.Title, v.Form.Starts, v.Form.Ends, v.Form.Place, len(v.People), v.Status.ConnState)
 	if about != inv.meetingKey {
 		inv.meetingKey = about
 		inv.request(inv.services.RoomAdmin.Invitations)
@@ -37,18 +38,18 @@ func (inv *Pages) ReloadEmailsIfChanged() {
 }
 
 // request updates the status by calling by, which either fetches or sends the invitations.
-func (inv *Pages) request(by func(meeting string, done func(protocol.Invitations, string))) {
+func (inv *Pages) request(by func(meeting string, done func(protocol.Invitations, error))) {
 	h := inv.host
 	inv.requestSeq++
 	seq := inv.requestSeq
-	inv.pending, inv.refusalCode = true, ""
-	by(inv.meeting.ID, func(found protocol.Invitations, code string) {
+	inv.pending, inv.lastErr = true, nil
+	by(inv.meeting.ID, func(found protocol.Invitations, err error) {
 		h.Lifecycle.Post(func() {
 			if seq != inv.requestSeq {
 				return
 			}
-			inv.pending, inv.refusalCode = false, code
-			if code == "" {
+			inv.pending, inv.lastErr = false, err
+			if err == nil {
 				inv.emails = found
 				inv.schedulePoll(seq)
 			}
@@ -139,7 +140,7 @@ func (inv *Pages) OpenEmails() {
 	inv.request(inv.services.RoomAdmin.Invitations)
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{inv.emails, inv.pending, inv.refusalCode, inv.notice, i18n.Current()}, inv.buildEmailPage)
+		part.Show([]any{inv.emails, inv.pending, device.ErrorCode(inv.lastErr), inv.notice, i18n.Current()}, inv.buildEmailPage)
 		return inv.meeting.View.Exists
 	}
 	refresh()
@@ -171,8 +172,8 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	switch {
 	case inv.notice != "":
 		notices = append(notices, widget.NewBanner(widget.BannerNotice, inv.notice, "", nil))
-	case inv.refusalCode != "":
-		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(inv.refusalCode), i18n.T("common.retry"), func() { inv.request(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
+	case inv.lastErr != nil:
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.lastErr), i18n.T("common.retry"), func() { inv.request(inv.services.RoomAdmin.Invitations); inv.host.Refresh() }))
 	case mailError != "":
 		notices = append(notices, widget.NewBanner(widget.BannerOffline, i18n.T("letters.why."+mailError), "", nil))
 	}

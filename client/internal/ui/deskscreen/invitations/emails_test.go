@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -14,7 +15,7 @@ import (
 
 func showEmailPage(b harness) {
 	b.Fake.Emails = desktest.SampleInvitations()
-	b.Host.Save = func(string, []byte, func(string)) {}
+	b.Host.Save = func(string, []byte, func(error)) {}
 	b.UI.OpenEmails()
 }
 
@@ -28,9 +29,9 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 	suite.Run(t, desktest.RepliedView(), func(b harness) {
 		saved := ""
 		showEmailPage(b)
-		b.Host.Save = func(name string, data []byte, done func(string)) {
+		b.Host.Save = func(name string, data []byte, done func(error)) {
 			saved = name + " " + string(data)
-			done("")
+			done(nil)
 		}
 		b.Press(i18n.T("letters.phones"))
 		if saved != "danh-ba.xlsx phones of m" || !b.ShowsText(i18n.T("vote.chair.saved")) {
@@ -72,12 +73,12 @@ func TestContactFormShowsCurrentAddress(t *testing.T) {
 		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}
 		showEmailPage(b)
 		b.TapCard("Lê Thu Hà")
-		b.Fake.Code = "network"
+		b.Fake.Err = device.NewError("network")
 		b.Press(i18n.T("letters.contact"))
 		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the form opened although the contacts could not be loaded")
 		}
-		b.Fake.Code = ""
+		b.Fake.Err = nil
 		b.Press(i18n.T("letters.contact"))
 		b.Field(1).SetText("0987654321")
 		b.Press(i18n.T("common.save"))

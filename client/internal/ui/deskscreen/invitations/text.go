@@ -149,24 +149,24 @@ func (inv *Pages) OpenText() {
 
 // saveInvitation downloads the invitation as a generated document, for signing or editing.
 func (inv *Pages) saveInvitation(format string, notify func(text string)) {
-	inv.downloadFile("giay-moi."+format, func(id string, done func([]byte, string)) {
+	inv.downloadFile("giay-moi."+format, func(id string, done func([]byte, error)) {
 		inv.services.RollCall.GeneratedDocument(id, protocol.ReportInvitation, format, "", done)
 	}, notify)
 }
 
 // downloadFile fetches a file of the meeting and saves it on the device.
-func (inv *Pages) downloadFile(name string, fetch func(meeting string, done func(data []byte, code string)), notify func(text string)) {
+func (inv *Pages) downloadFile(name string, fetch func(meeting string, done func(data []byte, err error)), notify func(text string)) {
 	h := inv.host
-	onResult := h.Lifecycle.Callback(func(code string) {
-		if code != "" {
-			notify(i18n.Refusal(code))
+	onResult := h.Lifecycle.Callback(func(err error) {
+		if err != nil {
+			notify(i18n.ErrorMessage(err))
 			return
 		}
 		notify(i18n.T("vote.chair.saved"))
 	})
-	fetch(inv.meeting.ID, func(data []byte, code string) {
-		if code != "" {
-			onResult(code)
+	fetch(inv.meeting.ID, func(data []byte, err error) {
+		if err != nil {
+			onResult(err)
 			return
 		}
 		h.Lifecycle.Post(func() { h.Save(name, data, onResult) })

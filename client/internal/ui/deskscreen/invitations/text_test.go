@@ -42,9 +42,9 @@ func TestInvitation(t *testing.T) {
 func TestInvitationIsCopiedAndSaved(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		var saved string
-		b.Host.Save = func(name string, data []byte, done func(string)) {
+		b.Host.Save = func(name string, data []byte, done func(error)) {
 			saved = name + " " + string(data)
-			done("")
+			done(nil)
 		}
 		b.UI.OpenText()
 		b.Press(i18n.T("desk.invitation_copy"))

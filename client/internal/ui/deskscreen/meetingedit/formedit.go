@@ -1,6 +1,7 @@
 package meetingedit
 
 import (
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/shared/domain/meeting"
 )
@@ -11,7 +12,7 @@ type FormEdit[F any] struct {
 	Session *Session
 	// Current returns the stored value, or false if it was removed. Set sends the differences.
 	Current func() (F, bool)
-	Set     func(now, want F) string
+	Set     func(now, want F) error
 	// Merge applies the differences between from and to onto now; with ifUnchanged, only to fields in which now still
 	// equals from. Equal compares two values.
 	Merge func(now, from, to F, ifUnchanged bool) F
@@ -24,17 +25,17 @@ type FormEdit[F any] struct {
 	step   *Step
 }
 
-// Save saves the user's changes and returns the refusal code. Other users' changes to other fields are preserved.
-func (e *FormEdit[F]) Save(edited F) string {
+// Save saves the user's changes and returns the error. Other users' changes to other fields are preserved.
+func (e *FormEdit[F]) Save(edited F) error {
 	e.Session.Reload()
 	now, ok := e.Current()
 	if !ok {
-		return string(meeting.NotFound)
+		return device.NewError(meeting.NotFound)
 	}
 	want := e.Merge(now, e.Base, edited, false)
 	if !e.Equal(now, want) {
-		if code := e.Set(now, want); code != "" {
-			return code
+		if err := e.Set(now, want); err != nil {
+			return err
 		}
 		if e.Session.History.isLast(e.step) {
 			e.change.Extend(now, e.Base, edited, e.Merge)
@@ -43,25 +44,25 @@ func (e *FormEdit[F]) Save(edited F) string {
 		}
 	}
 	e.Base = edited
-	return ""
+	return nil
 }
 
 // beginStep starts a new undo step, separate from earlier changes.
 func (e *FormEdit[F]) beginStep(now, want F) {
 	c := &form.Change[F]{now, want}
 	e.change = c
-	e.step = e.Session.RecordStep(Step{Description: e.Describe(), Undo: func() string { return e.apply(c.After, c.Before) }, Redo: func() string { return e.apply(c.Before, c.After) }})
+	e.step = e.Session.RecordStep(Step{Description: e.Describe(), Undo: func() error { return e.apply(c.After, c.Before) }, Redo: func() error { return e.apply(c.Before, c.After) }})
 }
 
-func (e *FormEdit[F]) apply(from, to F) string {
+func (e *FormEdit[F]) apply(from, to F) error {
 	e.Session.Reload()
 	now, ok := e.Current()
 	if !ok {
-		return string(meeting.NotFound)
+		return device.NewError(meeting.NotFound)
 	}
 	want := e.Merge(now, from, to, true)
 	if e.Equal(now, want) {
-		return ""
+		return nil
 	}
 	return e.Set(now, want)
 }

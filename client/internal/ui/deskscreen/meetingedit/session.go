@@ -53,9 +53,9 @@ func (m *Session) FindItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	return m.View.Items[i], true
 }
 
-// ShowResult stores the refusal code of a command ("" for success) and refreshes the screen.
-func (m *Session) ShowResult(code string) {
-	m.RefusalCode = code
+// ShowResult stores the error of a command (nil for success) and refreshes the screen.
+func (m *Session) ShowResult(err error) {
+	m.RefusalCode = device.ErrorCode(err)
 	m.Host.Refresh()
 }
 

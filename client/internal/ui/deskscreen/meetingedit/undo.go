@@ -10,11 +10,11 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Step is a change to a meeting that can be undone and redone. Both functions return the refusal code.
+// Step is a change to a meeting that can be undone and redone. Both functions return the error.
 type Step struct {
 	// Description is shown to the user, for example "Đã xóa nội dung 3".
 	Description string
-	Undo, Redo  func() string // Undo is nil for an irreversible step, which also blocks undoing earlier steps
+	Undo, Redo  func() error // Undo is nil for an irreversible step, which also blocks undoing earlier steps
 }
 
 // History holds the steps of one meeting, oldest first.
@@ -71,14 +71,14 @@ func (m *Session) Undo() {
 		return
 	}
 	h.done = h.done[:n-1]
-	code := s.Undo()
-	if code == "" {
+	err := s.Undo()
+	if err == nil {
 		h.undone = append(h.undone, s)
 		m.ShowUndoNotice(i18n.T("desk.undone", s.Description))
 	} else {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
 	}
-	m.ShowResult(code)
+	m.ShowResult(err)
 }
 
 // Redo repeats the last undone step.
@@ -90,12 +90,12 @@ func (m *Session) Redo() {
 	}
 	s := h.undone[n-1]
 	h.undone = h.undone[:n-1]
-	code := s.Redo()
-	if code == "" {
+	err := s.Redo()
+	if err == nil {
 		h.done = append(h.done, s)
 		m.ShowUndoNotice(s.Description)
 	}
-	m.ShowResult(code)
+	m.ShowResult(err)
 }
 
 // UndoBanner returns the notice about the last step with its undo or redo action, or nil.

@@ -42,18 +42,18 @@ func (mf *Forms) OpenCopy(from agenda.MeetingRow, isOpen bool) {
 			x.form.Refresh()
 		}
 	}
-	x.form.Save = func() string {
+	x.form.Save = func() error {
 		m, ok := x.read()
 		if !ok {
-			return ""
+			return nil
 		}
-		id, code := mf.services.MeetingAdmin.CopyMeeting(from.ID, m, what.documents.Index() >= 0)
+		id, err := mf.services.MeetingAdmin.CopyMeeting(from.ID, m, what.documents.Index() >= 0)
 		if id == "" {
-			return code
+			return err
 		}
 		x.form.Close()
-		mf.onCreated(id, code)
-		return ""
+		mf.onCreated(id, err)
+		return nil
 	}
 	head := []fyne.CanvasObject{deskui.IconLine(icons.Copy, i18n.T("desk.copy_of", from.Title)), what.part.Object()}
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects()...)...)

@@ -27,9 +27,9 @@ func (d *Details) openDiscardForm() {
 	f := form.New(d.forms.host, "discard", d.meeting.ID)
 	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
 	f.Suggest(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
-	f.Save = func() string {
+	f.Save = func() error {
 		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.Callback(func() { d.meeting.RefusalCode = "" }))
-		return ""
+		return nil
 	}
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
 		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
@@ -66,11 +66,11 @@ func (d *Details) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
 	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, Base: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
-		Set: func(_, want admin.MeetingForm) string {
+		Set: func(_, want admin.MeetingForm) error {
 			return d.forms.services.MeetingAdmin.SetMeeting(d.meeting.ID, want)
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}
-	x.form.Autosave = func() string { return e.Save(x.validValues(e.Base)) }
+	x.form.Autosave = func() error { return e.Save(x.validValues(e.Base)) }
 	x.address.OnChange = x.form.ScheduleAutosave
 	x.form.CrossCheck = func() bool {
 		_, ok := x.read()

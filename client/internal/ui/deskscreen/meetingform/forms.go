@@ -21,46 +21,46 @@ type Device interface {
 	LeaveMeeting(meeting string)
 }
 
-// MeetingAdmin is implemented by admin.MeetingAdminService.
+// MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
 	MeetingEditor(meeting string) admin.EditorView
 	PreviewCopy(meeting string) (n admin.CopySummary, ok bool)
-	CopyMeeting(meeting string, f admin.MeetingForm, documents bool) (id, code string)
-	CreateMeeting(admin.MeetingForm) (id, code string)
-	SetMeeting(meeting string, f admin.MeetingForm) string
-	DiscardMeeting(meeting, reason string, done func(code string))
-	RestoreMeeting(meeting string) string
+	CopyMeeting(meeting string, f admin.MeetingForm, documents bool) (id string, err error)
+	CreateMeeting(admin.MeetingForm) (id string, err error)
+	SetMeeting(meeting string, f admin.MeetingForm) error
+	DiscardMeeting(meeting, reason string, done func(error))
+	RestoreMeeting(meeting string) error
 }
 
-// RoomAdmin is implemented by admin.RoomAdminService.
+// RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface{ People() admin.PeopleView }
 
 // Forms opens the forms that create a meeting.
 type Forms struct {
 	host      *pane.Host
 	services  Services
-	onCreated func(id, refusalCode string)
+	onCreated func(id string, lastErr error)
 }
 
 // New creates the forms. onCreated is called with each new meeting; refusalCode is not "" if a copy is incomplete.
-func New(host *pane.Host, services Services, onCreated func(id, refusalCode string)) *Forms {
+func New(host *pane.Host, services Services, onCreated func(id string, lastErr error)) *Forms {
 	return &Forms{host: host, services: services, onCreated: onCreated}
 }
 
 // OpenNew opens the form for a new meeting.
 func (mf *Forms) OpenNew() {
 	x := newMeetingFields(mf, "new", admin.MeetingForm{})
-	x.form.Save = func() string {
+	x.form.Save = func() error {
 		m, ok := x.read()
 		if !ok {
-			return ""
+			return nil
 		}
-		id, code := mf.services.MeetingAdmin.CreateMeeting(m)
-		if code == "" {
+		id, err := mf.services.MeetingAdmin.CreateMeeting(m)
+		if err == nil {
 			x.form.Close()
-			mf.onCreated(id, "")
+			mf.onCreated(id, nil)
 		}
-		return code
+		return err
 	}
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), x.objects()...)
 }

@@ -89,11 +89,11 @@ func isChairmanPosition(position string) bool {
 
 // saveParticipant saves a participant. The committee has only one Chairman, so a new Chairman replaces the previous
 // one.
-func (pp *Pages) saveParticipant(want meeting.Participant) string {
+func (pp *Pages) saveParticipant(want meeting.Participant) error {
 	if old, ok := pp.chairman(); ok && want.Chairman && old.Person != want.Person {
 		old.Chairman = false
-		if code := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, old.Participant); code != "" {
-			return code
+		if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, old.Participant); err != nil {
+			return err
 		}
 	}
 	return pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, want)
@@ -181,8 +181,8 @@ func (pp *Pages) addPeople() {
 	add := widget.NewButton(i18n.T("desk.add_person"), widget.Filled, func() {
 		as := part.Index()
 		for _, id := range p.SelectedIDs() {
-			if code := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); code != "" {
-				failure.Show(code, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil) })
+			if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); err != nil {
+				failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 				page.Object.Refresh()
 				return
 			}
@@ -190,17 +190,17 @@ func (pp *Pages) addPeople() {
 			added = append(added, id)
 		}
 		if len(added) > 0 {
-			pp.meeting.RecordStep(meetingedit.Step{Description: i18n.N("desk.did_people", len(added)), Undo: func() string { return pp.removeParticipants(added) }, Redo: func() string {
+			pp.meeting.RecordStep(meetingedit.Step{Description: i18n.N("desk.did_people", len(added)), Undo: func() error { return pp.removeParticipants(added) }, Redo: func() error {
 				for _, id := range added {
-					if code := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); code != "" {
-						return code
+					if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); err != nil {
+						return err
 					}
 				}
-				return ""
+				return nil
 			}})
 		}
 		h.Back()
-		pp.meeting.ShowResult("")
+		pp.meeting.ShowResult(nil)
 	})
 	add.SetEnabled(false)
 	p.OnChange = func(n int) {
@@ -215,17 +215,17 @@ func (pp *Pages) addPeople() {
 }
 
 // removeParticipants removes people from the meeting and stops at the first refusal.
-func (pp *Pages) removeParticipants(people []meeting.PersonID) string {
+func (pp *Pages) removeParticipants(people []meeting.PersonID) error {
 	for _, id := range people {
-		if code := pp.services.MeetingAdmin.RemoveParticipant(pp.meeting.ID, id); code != "" {
-			return code
+		if err := pp.services.MeetingAdmin.RemoveParticipant(pp.meeting.ID, id); err != nil {
+			return err
 		}
 	}
-	return ""
+	return nil
 }
 
 // removeParticipant removes a person from the meeting. Undo also restores them to the audiences of items.
-func (pp *Pages) removeParticipant(p admin.ParticipantRow) string {
+func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
 	svc := pp.services.MeetingAdmin
 	var named []agenda.ItemRow
 	for _, i := range pp.meeting.View.Items {
@@ -233,18 +233,18 @@ func (pp *Pages) removeParticipant(p admin.ParticipantRow) string {
 			named = append(named, i)
 		}
 	}
-	remove := func() string { return svc.RemoveParticipant(pp.meeting.ID, p.Person) }
-	code := remove()
-	if code == "" {
-		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() string {
-			code := svc.SetParticipant(pp.meeting.ID, p.Participant)
+	remove := func() error { return svc.RemoveParticipant(pp.meeting.ID, p.Person) }
+	err := remove()
+	if err == nil {
+		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() error {
+			err := svc.SetParticipant(pp.meeting.ID, p.Participant)
 			for _, was := range named {
-				if i, ok := pp.meeting.FindItem(was.ID); ok && code == "" && !slices.Contains(i.Audience, p.Person) {
-					code = svc.SetAudience(pp.meeting.ID, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.WiderThanParent)
+				if i, ok := pp.meeting.FindItem(was.ID); ok && err == nil && !slices.Contains(i.Audience, p.Person) {
+					err = svc.SetAudience(pp.meeting.ID, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.WiderThanParent)
 				}
 			}
-			return code
+			return err
 		}})
 	}
-	return code
+	return err
 }

@@ -18,25 +18,25 @@ type Services struct {
 	RoomAdmin    RoomAdmin
 }
 
-// Agenda is implemented by agenda.AgendaService.
+// Agenda is implemented by agenda.Service.
 type Agenda interface {
 	Meetings() agenda.MeetingsView
-	AnswerInvitation(meeting string, a meeting.GiveRSVP) string
+	AnswerInvitation(meeting string, a meeting.GiveRSVP) error
 }
 
-// MeetingAdmin is implemented by admin.MeetingAdminService.
+// MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) string
-	SetParticipant(meeting string, p meeting.Participant) string
-	RemoveParticipant(meeting string, who meeting.PersonID) string
-	RemindInvited(meeting string) string
-	AddStandIn(meeting string, of meeting.PersonID, account roster.Person) string
+	SetAudience(meeting string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, wider bool) error
+	SetParticipant(meeting string, p meeting.Participant) error
+	RemoveParticipant(meeting string, who meeting.PersonID) error
+	RemindInvited(meeting string) error
+	AddStandIn(meeting string, of meeting.PersonID, account roster.Person) error
 }
 
-// RoomAdmin is implemented by admin.RoomAdminService.
+// RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	People() admin.PeopleView
-	AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) meeting.PersonID
+	AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) meeting.PersonID
 }
 
 // Pages opens the participant pages of one meeting. Use it only on the main goroutine.

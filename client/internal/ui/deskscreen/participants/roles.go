@@ -61,22 +61,22 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 			now, ok := pp.meeting.Participant(p.Person)
 			return now.Participant, ok
 		},
-		Set:      func(_, want meeting.Participant) string { return pp.saveParticipant(want) },
+		Set:      func(_, want meeting.Participant) error { return pp.saveParticipant(want) },
 		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
 	x.fill(p.Participant)
 	x.roles.OnChange, x.member.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
 	x.form.ExtraState = func() any {
 		return []any{slices.Clone(x.roles.Chosen), slices.Clone(x.member.Chosen), x.standIn.principal}
 	}
-	x.form.Autosave = func() string { return x.edit.Save(x.read()) }
+	x.form.Autosave = func() error { return x.edit.Save(x.read()) }
 	x.form.OnModelChange = x.applyRemote
 	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.Danger, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), Yes: i18n.T("common.remove"), No: i18n.T("common.cancel"), Destructive: true},
 			func() {
 				x.form.Flush()
 				now, _ := pp.meeting.Participant(p.Person)
-				if code := pp.removeParticipant(now); code != "" {
-					x.form.ShowRefusal(code)
+				if err := pp.removeParticipant(now); err != nil {
+					x.form.ShowRefusal(err)
 					return
 				}
 				x.form.Close()
@@ -99,11 +99,11 @@ func (pp *Pages) nameUpdatePanel(f *form.Form, p admin.ParticipantRow) []fyne.Ca
 		part, _ := pp.meeting.Participant(p.Person)
 		want := part.Participant
 		want.Name, want.Position, want.Unit, want.Order = now.Name, now.Position, now.Unit, now.Order
-		code := pp.saveParticipant(want)
-		f.ShowRefusal(code)
-		if code == "" {
+		err := pp.saveParticipant(want)
+		f.ShowRefusal(err)
+		if err == nil {
 			f.Close()
-			pp.meeting.ShowResult("")
+			pp.meeting.ShowResult(nil)
 		}
 	}).WithIcon(icons.RefreshCw)
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinDots(now.Name, i18n.JoinDots(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -58,7 +59,7 @@ func TestConcurrentRoleEdits(t *testing.T) {
 func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.editParticipant(b.Fake.View.People[3])
-		b.Fake.Code = "last_secretary"
+		b.Fake.Err = device.NewError("last_secretary")
 		b.TapIconButton(i18n.T("role.secretary"))
 		b.Press(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.Refusal("last_secretary")) {
@@ -72,7 +73,7 @@ func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.UI.OpenList()
 		b.TapCard("Đỗ Thị Lan")
-		b.Fake.Code = "in_use"
+		b.Fake.Err = device.NewError("in_use")
 		b.Press(i18n.T("desk.remove_participant"))
 		b.Press(i18n.T("common.remove"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("in_use")) {

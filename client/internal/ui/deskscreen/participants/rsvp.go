@@ -51,7 +51,7 @@ func (pp *Pages) OpenAnswers() {
 		var notices []fyne.CanvasObject
 		switch {
 		case pp.meeting.RefusalCode != "":
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult("") }))
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult(nil) }))
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
 		case !v.Reminded.IsZero() && v.Unanswered > 0:
@@ -69,11 +69,11 @@ func (pp *Pages) OpenAnswers() {
 					h.Refresh()
 				}).WithIcon(icons.Copy),
 				widget.NewButton(i18n.N("answer.remind", v.Unanswered), widget.Filled, func() {
-					code := pp.services.MeetingAdmin.RemindInvited(pp.meeting.ID)
-					if code == "" {
+					err := pp.services.MeetingAdmin.RemindInvited(pp.meeting.ID)
+					if err == nil {
 						done = i18n.T(pp.meeting.View.Status.ConfirmationKey("answer.remind_done"))
 					}
-					pp.meeting.ShowResult(code)
+					pp.meeting.ShowResult(err)
 				}).WithIcon(icons.Bell))
 		}
 		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(footer, notices...), objects...)
@@ -155,7 +155,7 @@ func (pp *Pages) openAnswer(id meeting.PersonID) {
 		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", answerDetails(row)), widget.StyleSecondary)}
 		var notices []fyne.CanvasObject
 		if pp.meeting.RefusalCode != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult("") }))
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult(nil) }))
 		}
 		objects = append(objects, widget.Flow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
 		if row.Answer.Reply == meeting.StandsIn {
@@ -167,7 +167,7 @@ func (pp *Pages) openAnswer(id meeting.PersonID) {
 				objects = append(objects, widget.NewText(i18n.T("answer.account_by_desk"), widget.StyleSecondary))
 			}
 		}
-		note := func(a meeting.GiveRSVP) { pp.recordAnswer(row, a) }
+		note := func(a meeting.GiveRSVP) { _ = pp.recordAnswer(row, a) } // recordAnswer shows the error
 		objects = append(objects, form.Label(i18n.T("answer.note_down")), widget.Flow(theme.Gap,
 			widget.NewButton(i18n.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("answer.absent"), widget.Outlined, func() { pp.openAnswerForm(row, meeting.Absent) }).WithIcon(icons.X),
@@ -177,18 +177,18 @@ func (pp *Pages) openAnswer(id meeting.PersonID) {
 }
 
 // recordAnswer records a reply on behalf of a person. Undo restores their earlier reply, if any.
-func (pp *Pages) recordAnswer(row admin.AnswerRow, a meeting.GiveRSVP) string {
+func (pp *Pages) recordAnswer(row admin.AnswerRow, a meeting.GiveRSVP) error {
 	a.Person = row.ID
-	code := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a)
-	if code == "" && row.Answer.Reply != "" {
+	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a)
+	if err == nil && row.Answer.Reply != "" {
 		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
-		give := func(a meeting.GiveRSVP) func() string {
-			return func() string { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
+		give := func(a meeting.GiveRSVP) func() error {
+			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
 		}
 		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(a)})
 	}
-	pp.meeting.ShowResult(code)
-	return code
+	pp.meeting.ShowResult(err)
+	return err
 }
 
 // openAnswerForm asks for the details of a reply that is recorded on behalf of a person.
@@ -203,17 +203,17 @@ func (pp *Pages) openAnswerForm(row admin.AnswerRow, r meeting.RSVPReply) {
 	}
 	reason := f.AddInput(i18n.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReason)
 	f.Suggest(reason, []string{i18n.T("answer.away"), i18n.T("answer.other_meeting"), i18n.T("answer.ill"), i18n.T("answer.private")})
-	f.Save = func() string {
+	f.Save = func() error {
 		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
 		if name != nil {
 			a.Name, a.Position = name.Value(), position.Value()
 		}
-		code := pp.recordAnswer(row, a)
-		if code == "" {
+		err := pp.recordAnswer(row, a)
+		if err == nil {
 			f.Close()
-			pp.meeting.ShowResult("")
+			pp.meeting.ShowResult(nil)
 		}
-		return code
+		return err
 	}
 	label, _ := replyLabelAndIcon(r)
 	f.Open(label, i18n.T("common.save"), append(objects, reason.Object())...)
@@ -227,13 +227,13 @@ func (pp *Pages) openStandInForm(row admin.AnswerRow) {
 	name := f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)
 	position := f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 	pin := deskui.GeneratePIN()
-	f.Save = func() string {
+	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Order}
 		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.Callback(func() {
 			pp.meeting.ShowResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
 			deskui.ShowPIN(h, p.Name, pin)
 		}))
-		return ""
+		return nil
 	}
 	f.Open(i18n.T("answer.make_account"), i18n.T("common.add"), widget.NewText(i18n.T("answer.account_for", row.Name), widget.StyleHeading),
 		name.Field, position.Field, widget.NewText(i18n.T("answer.stand_in_help"), widget.StyleSecondary))

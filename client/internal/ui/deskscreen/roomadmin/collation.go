@@ -60,8 +60,8 @@ func sortByGivenName(people []device.PersonRow) []device.PersonRow {
 		parts[p.Name] = key
 	}
 	slices.SortStableFunc(out, func(a, b device.PersonRow) int {
-		if a.Screen != b.Screen {
-			return map[bool]int{true: 1, false: -1}[a.Screen]
+		if a.IsProjector != b.IsProjector {
+			return map[bool]int{true: 1, false: -1}[a.IsProjector]
 		}
 		x, y := parts[a.Name], parts[b.Name]
 		return cmp.Or(cmp.Compare(x[0], y[0]), cmp.Compare(x[1], y[1]), cmp.Compare(x[2], y[2]), cmp.Compare(x[3], y[3]))

@@ -44,10 +44,10 @@ func (d *directorySearch) update() {
 	writing := d.fields.form.Focused == d.fields.name && len([]rune(typed)) >= minSearchLen
 	if writing && !rp.singleRoom && !d.pending && typed != d.lastQuery {
 		d.pending, d.lastQuery = true, typed
-		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, code string) {
+		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, err error) {
 			rp.host.Lifecycle.Post(func() {
 				d.pending, d.found = false, found
-				rp.singleRoom = code == protocol.CodeNotFound
+				rp.singleRoom = device.ErrorCode(err) == protocol.CodeNotFound
 				d.update()
 			})
 		})

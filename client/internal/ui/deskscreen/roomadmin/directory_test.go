@@ -43,7 +43,7 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 		b.Field(3).SetText("70")
 		b.TapCard("Nguyễn Văn Lâm")
 		b.WantCalls("add person Nguyễn Văn Lâm|Chủ tịch UBND xã||70|false|person PIN 0 digits")
-		b.Fake.Pending[0]("")
+		b.Fake.Pending[0](nil)
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")
 		}

@@ -9,6 +9,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -99,11 +100,11 @@ type importEntry struct {
 // rosterImport adds people one at a time and shows their PINs until they are handed out, because PINs cannot be read
 // later.
 type rosterImport struct {
-	pages       *Pages
-	people      []importEntry
-	done        int
-	refusalCode string // for people[done]
-	copied      bool
+	pages   *Pages
+	people  []importEntry
+	done    int
+	lastErr error // for people[done]
+	copied  bool
 }
 
 // importPeople adds people with generated PINs and shows the PINs.
@@ -114,7 +115,7 @@ func (rp *Pages) importPeople(rows []importRow) {
 	}
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{x.done, x.refusalCode, x.copied}, x.build)
+		part.Show([]any{x.done, device.ErrorCode(x.lastErr), x.copied}, x.build)
 		return true
 	}
 	refresh()
@@ -127,14 +128,14 @@ func (x *rosterImport) importNext() {
 	if x.done == len(x.people) {
 		if len(x.added()) == 0 { // there are no PINs to hand out
 			rp.host.Back()
-			rp.history.setNotice(i18n.N("desk.paste_reached", len(x.people)), "")
+			rp.history.setNotice(i18n.N("desk.paste_reached", len(x.people)), nil)
 		}
 		rp.host.Refresh()
 		return
 	}
-	onResult := rp.host.Lifecycle.Callback(func(code string) {
-		x.refusalCode = code
-		if code == "" {
+	onResult := rp.host.Lifecycle.Callback(func(err error) {
+		x.lastErr = err
+		if err == nil {
 			x.done++
 			x.importNext()
 		}
@@ -145,8 +146,8 @@ func (x *rosterImport) importNext() {
 	case !p.existing: // a retry reuses the ID, because the response may have been lost
 		p.person.ID = rp.services.RoomAdmin.AddPerson(p.person, p.pin, p.contact, onResult)
 	case rp.contacts == nil:
-		rp.fetchContacts(func(code string) {
-			if x.refusalCode = code; code == "" {
+		rp.fetchContacts(func(err error) {
+			if x.lastErr = err; err == nil {
 				x.importNext()
 			}
 		})
@@ -162,14 +163,14 @@ func (x *rosterImport) added() []importEntry {
 }
 
 // isBusy reports whether the import is still running.
-func (x *rosterImport) isBusy() bool { return x.refusalCode == "" && x.done < len(x.people) }
+func (x *rosterImport) isBusy() bool { return x.lastErr == nil && x.done < len(x.people) }
 
 func (x *rosterImport) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
-	case x.refusalCode != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.done].person.Name, i18n.Refusal(x.refusalCode)), i18n.T("desk.paste_go_on"), func() {
-			x.refusalCode = ""
+	case x.lastErr != nil:
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.done].person.Name, i18n.ErrorMessage(x.lastErr)), i18n.T("desk.paste_go_on"), func() {
+			x.lastErr = nil
 			x.importNext()
 			x.pages.host.Refresh()
 		}))

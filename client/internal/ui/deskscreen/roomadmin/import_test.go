@@ -42,7 +42,7 @@ func TestParseTable(t *testing.T) {
 		}
 		return strings.Join(out, "; ")
 	}
-	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20}, {Name: "Màn hình", Screen: true, Order: 900}}
+	known := []device.PersonRow{{Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Order: 20}, {Name: "Màn hình", IsProjector: true, Order: 900}}
 	for pasted, want := range map[string]string{
 		"":          "",
 		sampleTable: "Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|; Lê Thu Hà|Giám đốc|Sở Tài chính|2|known; Đặng Văn Ước|Chuyên viên chính||3|",
@@ -108,13 +108,13 @@ func TestPastePeople(t *testing.T) {
 		b.Press(i18n.N("desk.paste_add", 2))
 		b.WantCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
 		b.Host.Stack.Escape() // ignored while a request is pending
-		b.Fake.Pending[0]("")
-		b.Fake.Pending[1]("network")
+		b.Fake.Pending[0](nil)
+		b.Fake.Pending[1](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the refusal is not shown")
 		}
 		b.Press(i18n.T("desk.paste_go_on"))
-		b.Fake.Pending[2]("")
+		b.Fake.Pending[2](nil)
 		if len(b.Fake.Calls) != 3 || b.Fake.Calls[1] != b.Fake.Calls[2] {
 			t.Errorf("calls = %q", b.Fake.Calls)
 		}
@@ -142,7 +142,7 @@ func TestImportUpdatesContacts(t *testing.T) {
 		pasteEntry(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
 		b.Press(i18n.N("desk.paste_reach", 1))
 		b.WantCalls("contact ha ha@hailam.vn|0912345678")
-		b.Fake.Pending[0]("")
+		b.Fake.Pending[0](nil)
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, or the result is not shown", b.Host.Stack.Depth())
 		}

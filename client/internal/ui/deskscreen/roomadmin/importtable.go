@@ -69,7 +69,7 @@ func parseTable(pasted string, known []device.PersonRow) []importRow {
 	}
 	last := 0
 	for _, p := range known {
-		if !p.Screen {
+		if !p.IsProjector {
 			last = max(last, p.Order)
 		}
 	}

@@ -84,29 +84,28 @@ func (rp *Pages) openList(list roster.ListName) {
 func (rp *Pages) resetList(list roster.ListName) {
 	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", listTitle(list)), Help: i18n.T("lists.back_help"), Yes: i18n.T("lists.back"), No: i18n.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(rp.roster().Entries(list))
-		reset := func(done func(string)) { rp.services.RoomAdmin.ResetList(list, done) }
+		reset := func(done func(error)) { rp.services.RoomAdmin.ResetList(list, done) }
 		rp.runStep(&undoStep{description: i18n.T("lists.did_back", listTitle(list)), redo: reset,
-			undo: func(done func(string)) { rp.services.RoomAdmin.SetList(list, before, done) }}, rp.history.showRefusal)
+			undo: func(done func(error)) { rp.services.RoomAdmin.SetList(list, before, done) }}, rp.history.showRefusal)
 	})
 }
 
-// runStep runs a step and records it once the server confirms. onResult receives the refusal code on the main
-// goroutine.
-func (rp *Pages) runStep(step *undoStep, onResult func(code string)) {
-	step.redo(rp.host.Lifecycle.Callback(func(code string) {
-		if code == "" {
+// runStep runs a step and records it once the server confirms. onResult receives the error on the main goroutine.
+func (rp *Pages) runStep(step *undoStep, onResult func(error)) {
+	step.redo(rp.host.Lifecycle.Callback(func(err error) {
+		if err == nil {
 			rp.history.record(step)
 		}
-		onResult(code)
+		onResult(err)
 		rp.host.Refresh()
 	}))
 }
 
 // changeList runs an undoable step that transforms a list. Both transforms apply to the current entries, so other
 // users' changes are preserved.
-func (rp *Pages) changeList(list roster.ListName, description string, there, back func(entries []string) []string, onResult func(code string)) {
-	set := func(change func([]string) []string) func(func(string)) {
-		return func(done func(string)) {
+func (rp *Pages) changeList(list roster.ListName, description string, there, back func(entries []string) []string, onResult func(error)) {
+	set := func(change func([]string) []string) func(func(error)) {
+		return func(done func(error)) {
 			rp.services.RoomAdmin.SetList(list, change(slices.Clone(rp.roster().Entries(list))), done)
 		}
 	}
@@ -121,7 +120,7 @@ func (rp *Pages) addEntries(list roster.ListName) {
 	area.OnSubmitted = func(string) { f.Submit() }
 	area.OnCancelled = f.Leave
 	f.TextArea, f.ExtraState = area, func() any { return area.Text() }
-	f.Save = func() string {
+	f.Save = func() error {
 		known := rp.roster().Entries(list)
 		var added []string
 		for e := range strings.FieldsFuncSeq(area.Text(), func(r rune) bool { return r == '\n' || r == ';' }) {
@@ -134,17 +133,17 @@ func (rp *Pages) addEntries(list roster.ListName) {
 			func(entries []string) []string {
 				return slices.DeleteFunc(entries, func(e string) bool { return slices.Contains(added, e) })
 			}, rp.closeOnSuccess(f))
-		return ""
+		return nil
 	}
 	f.Open(listTitle(list), i18n.T("common.add"), area, widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
 }
 
 // closeOnSuccess returns a callback that closes the form on success and shows a refusal otherwise.
-func (rp *Pages) closeOnSuccess(f *form.Form) func(code string) {
-	return func(code string) {
+func (rp *Pages) closeOnSuccess(f *form.Form) func(err error) {
+	return func(err error) {
 		f.SetBusy(false)
-		if code != "" {
-			f.ShowRefusal(code)
+		if err != nil {
+			f.ShowRefusal(err)
 			return
 		}
 		f.Close()
@@ -163,15 +162,15 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 		}}
 	have := entry // the entry's saved text
 	e.current = func() (string, bool) { return have, slices.Contains(rp.roster().Entries(list), have) }
-	e.set = func(want string, done func(string)) {
+	e.set = func(want string, done func(error)) {
 		entries := slices.Clone(rp.roster().Entries(list))
 		entries[slices.Index(entries, have)] = want
-		rp.services.RoomAdmin.SetList(list, entries, func(code string) {
+		rp.services.RoomAdmin.SetList(list, entries, func(err error) {
 			rp.host.Lifecycle.Post(func() {
-				if code == "" {
+				if err == nil {
 					have = want
 				}
-				done(code)
+				done(err)
 			})
 		})
 	}
@@ -181,7 +180,7 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 		}
 		return ""
 	}
-	f.AutosaveAsync = func(done func(string)) bool { return e.send(line.ValueOr(e.base), done) }
+	f.AutosaveAsync = func(done func(error)) bool { return e.send(line.ValueOr(e.base), done) }
 	f.Open(listTitle(list), i18n.T("common.done"), line.Field, rp.entryButtons(list, f, func() string { return have }))
 }
 
@@ -221,7 +220,7 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, have func() st
 }
 
 // moveEntry moves an entry before another one, or to the end if before is "".
-func (rp *Pages) moveEntry(list roster.ListName, entry, before string, onResult func(code string)) {
+func (rp *Pages) moveEntry(list roster.ListName, entry, before string, onResult func(error)) {
 	was := ""
 	if entries := rp.roster().Entries(list); slices.Contains(entries, entry) {
 		if at := slices.Index(entries, entry) + 1; at < len(entries) {

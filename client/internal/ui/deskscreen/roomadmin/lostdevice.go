@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -21,7 +22,7 @@ type lostDevicePage struct {
 	devices       []protocol.SignedInDevice
 	responseCount int
 	pending       bool
-	refusalCode   string
+	lastErr       error
 }
 
 func (rp *Pages) openLostDevice(who meeting.PersonID) {
@@ -33,12 +34,12 @@ func (rp *Pages) openLostDevice(who meeting.PersonID) {
 
 // fetch loads the devices on which the person is signed in.
 func (l *lostDevicePage) fetch() {
-	l.pending, l.refusalCode = true, ""
-	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, code string) {
+	l.pending, l.lastErr = true, nil
+	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, err error) {
 		l.pages.host.Lifecycle.Post(func() {
-			l.pending, l.refusalCode = false, code
+			l.pending, l.lastErr = false, err
 			l.responseCount++
-			if code == "" {
+			if err == nil {
 				l.devices = found
 			}
 			l.pages.host.Stack.Refresh()
@@ -49,7 +50,7 @@ func (l *lostDevicePage) fetch() {
 func (l *lostDevicePage) refresh() bool {
 	p, exists := l.pages.roster().Person(l.person)
 	if exists {
-		l.part.Show([]any{p.Name, l.responseCount, l.pending, l.refusalCode, i18n.Current()}, func() fyne.CanvasObject {
+		l.part.Show([]any{p.Name, l.responseCount, l.pending, device.ErrorCode(l.lastErr), i18n.Current()}, func() fyne.CanvasObject {
 			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
 			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.rows(p.Name)...)...)
 		})
@@ -62,8 +63,8 @@ func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
 		out = append(out, l.row(name, d))
 	}
 	switch {
-	case l.refusalCode != "":
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.fetch(); l.refresh() }))
+	case l.lastErr != nil:
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetch(); l.refresh() }))
 	case l.pending:
 		out = append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case len(l.devices) == 0:
@@ -97,15 +98,15 @@ func (l *lostDevicePage) row(name string, d protocol.SignedInDevice) fyne.Canvas
 	})
 }
 
-func (l *lostDevicePage) reportLost(device string) {
+func (l *lostDevicePage) reportLost(signIn string) {
 	l.pending = true
 	l.refresh()
-	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, device, func(code string) {
+	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, signIn, func(err error) {
 		l.pages.host.Lifecycle.Post(func() {
-			if code == "" || code == protocol.CodeNotFound { // not found: the device has signed out meanwhile
+			if err == nil || device.ErrorCode(err) == protocol.CodeNotFound { // not found: the device has signed out meanwhile
 				l.fetch()
 			} else {
-				l.pending, l.refusalCode = false, code
+				l.pending, l.lastErr = false, err
 			}
 			l.pages.host.Stack.Refresh()
 		})

@@ -18,28 +18,28 @@ type Services struct {
 	RoomAdmin RoomAdmin
 }
 
-// Agenda is implemented by agenda.AgendaService.
+// Agenda is implemented by agenda.Service.
 type Agenda interface{ Meetings() agenda.MeetingsView }
 
-// RoomAdmin is implemented by admin.RoomAdminService.
+// RoomAdmin is implemented by admin.RoomService.
 type RoomAdmin interface {
 	signins.Service
-	Contacts(done func(found map[meeting.PersonID]roster.Contact, code string))
-	SetContact(person meeting.PersonID, to roster.Contact, done func(code string))
-	AddPerson(p roster.Person, pin string, to roster.Contact, done func(code string)) meeting.PersonID
+	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
+	SetContact(person meeting.PersonID, to roster.Contact, done func(error))
+	AddPerson(p roster.Person, pin string, to roster.Contact, done func(error)) meeting.PersonID
 	// FindPeople searches the people of all rooms. The code protocol.CodeNotFound means that there are no other rooms.
-	FindPeople(query string, done func(found []protocol.DirectoryPerson, code string))
-	SetPerson(p roster.Person, done func(code string))
-	RemovePerson(id meeting.PersonID, done func(code string))
-	SetPIN(id meeting.PersonID, old, pin string, done func(code string))
-	SetRoomName(name string, done func(code string))
+	FindPeople(query string, done func(found []protocol.DirectoryPerson, err error))
+	SetPerson(p roster.Person, done func(error))
+	RemovePerson(id meeting.PersonID, done func(error))
+	SetPIN(id meeting.PersonID, old, pin string, done func(error))
+	SetRoomName(name string, done func(error))
 	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.PINBatch))
 	PrintPINs(p admin.PINBatch, onProgress func(admin.PINBatch))
-	SetList(list roster.ListName, entries []string, done func(code string))
-	ResetList(list roster.ListName, done func(code string))
-	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, code string))
-	Admit(person meeting.PersonID, done func(admission protocol.Admission, code string))
-	ReportDeviceLost(person meeting.PersonID, device string, done func(code string))
+	SetList(list roster.ListName, entries []string, done func(error))
+	ResetList(list roster.ListName, done func(error))
+	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, err error))
+	Admit(person meeting.PersonID, done func(admission protocol.Admission, err error))
+	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 }
 
 // Pages opens the room's pages. Changes made on them share one undo history. Use it only on the main goroutine.

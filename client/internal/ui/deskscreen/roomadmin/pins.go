@@ -50,7 +50,7 @@ func (rp *Pages) openPINReset() {
 // resetPINs sets new PINs and shows the progress. It warns if the user leaves before saving the handouts.
 func (rp *Pages) resetPINs(who []meeting.PersonID) {
 	at := admin.PINBatch{Total: len(who)}
-	saved, failed := false, ""
+	saved, failed := false, error(nil)
 	var save func()
 	onProgress := func(p admin.PINBatch) {
 		rp.host.Lifecycle.Post(func() {
@@ -71,8 +71,8 @@ func (rp *Pages) resetPINs(who []meeting.PersonID) {
 		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), Help: i18n.T("pins.leave_help"), Yes: i18n.T("desk.leave"), No: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
 	}
 	save = func() {
-		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.Callback(func(code string) {
-			saved, failed = saved || code == "", code
+		rp.host.Save(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.Callback(func(err error) {
+			saved, failed = saved || err == nil, err
 			rp.host.Stack.Refresh()
 		}))
 	}
@@ -93,15 +93,15 @@ func (rp *Pages) resetPINs(who []meeting.PersonID) {
 			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { rp.services.RoomAdmin.PrintPINs(at, onProgress) }).WithHeight(widget.HeightLarge))
 		}
 		switch {
-		case failed != "":
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(failed), "", nil))
+		case failed != nil:
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(failed), "", nil))
 		case saved:
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
 		}
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
-		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, failed, i18n.Current()}, build)
+		part.Show([]any{at.Done, len(at.Failed), at.Code, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.Current()}, build)
 		return true
 	}
 	refresh()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -17,9 +18,9 @@ func TestBulkPINReset(t *testing.T) {
 	suite.Run(t, desktest.DraftView(), func(b harness) {
 		b.Fake.MeetingList.Me.ID = "lan"
 		var kept []byte
-		b.Host.Save = func(name string, data []byte, done func(string)) {
+		b.Host.Save = func(name string, data []byte, done func(error)) {
 			kept = data
-			done("")
+			done(nil)
 		}
 		b.UI.OpenRoster()
 		b.Press(i18n.T("pins.title"))
@@ -87,13 +88,13 @@ func TestResetPIN(t *testing.T) {
 		if _, err := fmt.Sscanf(b.Fake.Calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPIN {
 			t.Fatalf("calls = %q", b.Fake.Calls)
 		}
-		b.Fake.Pending[0]("")
+		b.Fake.Pending[0](nil)
 		if !b.ShowsText(deskui.FormatPIN(pin)) {
 			t.Error("the PIN is not shown")
 		}
 		b.Press(i18n.T("common.done"))
 		b.Press(i18n.T("desk.new_pin"))
-		b.Fake.Pending[1]("forbidden")
+		b.Fake.Pending[1](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")
 		}

@@ -23,44 +23,44 @@ func mergeProfile(now, from, to profile, ifUnchanged bool) profile {
 	return now
 }
 
-// fetchContacts loads the contact details of the roster and calls then with the refusal code.
-func (rp *Pages) fetchContacts(then func(code string)) {
-	rp.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, code string) {
+// fetchContacts loads the contact details of the roster and calls then with the error.
+func (rp *Pages) fetchContacts(then func(error)) {
+	rp.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
 		rp.host.Lifecycle.Post(func() {
-			if code == "" {
+			if err == nil {
 				rp.contacts = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
 				maps.Copy(rp.contacts, found)
 			}
-			then(code)
+			then(err)
 			rp.host.Refresh()
 		})
 	})
 }
 
 // saveProfile sends the parts of want that differ from the stored profile.
-func (rp *Pages) saveProfile(want profile, done func(code string)) {
+func (rp *Pages) saveProfile(want profile, done func(error)) {
 	now, exists := rp.profile(want.person.ID)
-	contact := func(code string) { // runs on any goroutine, possibly after the screen was closed
-		if code != "" || want.contact == now.contact {
-			done(code)
+	contact := func(err error) { // runs on any goroutine, possibly after the screen was closed
+		if err != nil || want.contact == now.contact {
+			done(err)
 			return
 		}
 		rp.setContact(want.person.ID, want.contact, done)
 	}
 	if exists && want.person == now.person {
-		contact("")
+		contact(nil)
 		return
 	}
 	rp.services.RoomAdmin.SetPerson(want.person, contact)
 }
 
 // setContact saves a person's contact details on the server.
-func (rp *Pages) setContact(id meeting.PersonID, to roster.Contact, done func(code string)) {
-	rp.services.RoomAdmin.SetContact(id, to, rp.host.Lifecycle.Callback(func(code string) {
-		if code == "" && rp.contacts != nil {
+func (rp *Pages) setContact(id meeting.PersonID, to roster.Contact, done func(error)) {
+	rp.services.RoomAdmin.SetContact(id, to, rp.host.Lifecycle.Callback(func(err error) {
+		if err == nil && rp.contacts != nil {
 			rp.contacts[id] = to
 		}
-		done(code)
+		done(err)
 	}))
 }
 
@@ -114,7 +114,7 @@ func (rp *Pages) editPerson(p device.PersonRow) {
 		current:  func() (profile, bool) { return rp.profile(p.ID) },
 		set:      rp.saveProfile,
 		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) }}
-	x.form.AutosaveAsync = func(done func(string)) bool { return e.send(x.validValues(e.base), done) }
+	x.form.AutosaveAsync = func(done func(error)) bool { return e.send(x.validValues(e.base), done) }
 	x.form.OnModelChange = func() {
 		if now, ok := e.current(); ok {
 			x.applyRemote(e.base, now, rp.contacts != nil)

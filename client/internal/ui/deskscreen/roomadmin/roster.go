@@ -31,7 +31,7 @@ func (rp *Pages) OpenRoster() {
 	order := input.NewChoice([]string{i18n.T("desk.by_order"), i18n.T("desk.by_name")}, 0, nil)
 	refresh := func() bool {
 		v := rp.roster()
-		link := agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
+		link := agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
 		v.Status = agenda.Status{}
 		if order.Selected() == 1 {
 			v.People = sortByGivenName(v.People)
@@ -68,11 +68,11 @@ func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasOb
 	var objects []fyne.CanvasObject
 	for _, p := range found[:min(len(found), deskui.MaxListRows)] {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), Chevron: v.CanEdit}
-		if p.Screen {
+		if p.IsProjector {
 			data.Badge.Icon = icons.Monitor
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("role.projector"), widget.ChipNeutral))
 		}
-		if p.Desk {
+		if p.IsAdmin {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.room_secretary"), widget.ChipAccent))
 		}
 		var open func()
@@ -95,18 +95,18 @@ func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasOb
 // openPerson shows the details and actions of a person on the roster.
 func (rp *Pages) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
-	rp.fetchContacts(func(string) {})
+	rp.fetchContacts(func(error) {})
 	rp.pushModel(func() (any, bool) { p, ok := rp.roster().Person(id); return []any{p, rp.contacts[id]}, ok }, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
-		onResult := func(then func()) func(string) {
-			return rp.host.Lifecycle.Callback(func(code string) {
-				failure.Show(code, func() fyne.CanvasObject {
-					if code == "" {
+		onResult := func(then func()) func(error) {
+			return rp.host.Lifecycle.Callback(func(err error) {
+				failure.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+					if err == nil {
 						return nil
 					}
-					return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
+					return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 				})
-				if code == "" {
+				if err == nil {
 					then()
 				}
 				rp.host.Stack.Object().Refresh()
@@ -119,7 +119,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 		}
 		admit := func() {
-			rp.services.RoomAdmin.Admit(id, func(a protocol.Admission, code string) { onResult(func() { rp.showAdmission(p.Name, a.Code) })(code) })
+			rp.services.RoomAdmin.Admit(id, func(a protocol.Admission, err error) { onResult(func() { rp.showAdmission(p.Name, a.Code) })(err) })
 		}
 		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinDots(p.Position, p.Unit), i18n.JoinDots(rp.contacts[id].Mail, rp.contacts[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
@@ -161,8 +161,8 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	people := rp.roster().People
 	f.Suggest(x.position, deskui.RankByUsage(people, deskui.PositionOf, rp.roster().Entries(roster.ListPositions)))
 	f.Suggest(x.unit, deskui.RankByUsage(people, deskui.UnitOf, rp.roster().Entries(roster.ListUnits)))
-	x.kind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.Screen])
-	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.Desk])
+	x.kind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
+	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.IsAdmin])
 	x.rightsSection = widget.Column(theme.Gap, x.adminRight.Object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))
 	x.mail, x.phone = deskui.AddContactInputs(f, rp.contacts[p.ID])
 	x.contactSection = widget.Column(theme.Gap, x.mail.Field, x.phone.Field)
@@ -208,8 +208,8 @@ func orderText(order int) string {
 
 // personOf converts a list row to a roster.Person.
 func personOf(p device.PersonRow) roster.Person {
-	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Admin: p.Desk}
-	if p.Screen {
+	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order, Admin: p.IsAdmin}
+	if p.IsProjector {
 		out.Kind, out.Admin = roster.KindProjector, false
 	}
 	return out
@@ -219,10 +219,10 @@ func (rp *Pages) addToRoster() {
 	x := newPersonFields(rp, device.PersonRow{})
 	rp.suggestDirectoryPeople(x)
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
-	x.form.Save = func() string {
+	x.form.Save = func() error {
 		p, code := x.read(""), pin.Value()
 		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.Callback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
-		return ""
+		return nil
 	}
 	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
 }
@@ -230,10 +230,10 @@ func (rp *Pages) addToRoster() {
 func (rp *Pages) openPINForm(p device.PersonRow) {
 	f := form.New(rp.host, "pin", string(p.ID))
 	pin := f.AddPINInput(deskui.GeneratePIN())
-	f.Save = func() string {
+	f.Save = func() error {
 		code := pin.Value()
 		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.Callback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
-		return ""
+		return nil
 	}
 	f.Open(i18n.T("desk.new_pin"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.Field, widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary))
 }
@@ -253,7 +253,7 @@ func (rp *Pages) editRoomName() {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now
 		}}
-	f.AutosaveAsync = func(done func(string)) bool { return e.send(line.ValueOr(e.base), done) }
+	f.AutosaveAsync = func(done func(error)) bool { return e.send(line.ValueOr(e.base), done) }
 	f.OnModelChange = func() {
 		now, _ := e.current()
 		line.ApplyRemote(e.base, now)

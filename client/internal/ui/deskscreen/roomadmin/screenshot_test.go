@@ -29,7 +29,7 @@ func TestScreenshots(t *testing.T) {
 	})
 	suite.Screenshot(t, "pins-choose", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openPINReset() })
 	suite.Screenshot(t, "pins-done-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, func(b harness) {
-		b.Host.Save = func(string, []byte, func(string)) {}
+		b.Host.Save = func(string, []byte, func(error)) {}
 		b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
 		b.Fake.OnPINProgress(admin.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, Code: "network", Finished: true, HandoutPDF: []byte{1}})
 	})

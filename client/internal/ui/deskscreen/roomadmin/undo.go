@@ -6,17 +6,18 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// undoStep is an undoable change to the room's roster, lists or name. The server must confirm it, so undo and redo
-// pass the refusal code to done, on any goroutine.
+// undoStep is an undoable change to the room's roster, lists or name. The server must confirm it, so undo and redo pass
+// the error to done, on any goroutine.
 type undoStep struct {
 	description string
-	undo, redo  func(done func(code string))
+	undo, redo  func(done func(error))
 }
 
 // undoHistory is the undo history of room changes since the screen was opened, oldest first.
@@ -25,7 +26,7 @@ type undoHistory struct {
 	done, undone []*undoStep
 	pending      bool   // an undo or redo is in flight; further ones are ignored
 	notice       string // shown in the footer of room pages
-	refusalCode  string // of the last failed action
+	lastErr      error  // of the last failed action
 	noticeSeq    int    // stops an old timer from clearing a newer notice
 }
 
@@ -34,7 +35,7 @@ func (r *undoHistory) record(s *undoStep) *undoStep {
 	r.done = append(r.done, s)
 	r.done = r.done[max(0, len(r.done)-pane.MaxUndoSteps):]
 	r.undone = nil
-	r.setNotice(s.description, "")
+	r.setNotice(s.description, nil)
 	return s
 }
 
@@ -43,14 +44,14 @@ func (r *undoHistory) isLast(s *undoStep) bool {
 	return s != nil && len(r.done) > 0 && r.done[len(r.done)-1] == s
 }
 
-func (r *undoHistory) setNotice(message, failed string) {
-	r.notice, r.refusalCode = message, failed
+func (r *undoHistory) setNotice(message string, failed error) {
+	r.notice, r.lastErr = message, failed
 	r.noticeSeq++
 	seq := r.noticeSeq
 	time.AfterFunc(pane.NoticeDuration, func() {
 		r.host.Lifecycle.Post(func() {
 			if r.noticeSeq == seq {
-				r.notice, r.refusalCode = "", ""
+				r.notice, r.lastErr = "", nil
 				r.host.Refresh()
 			}
 		})
@@ -64,14 +65,14 @@ func (r *undoHistory) undo() {
 		return
 	}
 	s := r.done[n-1]
-	r.run(s.undo, func(code string) {
-		if code != "" {
-			r.setNotice(i18n.T("desk.undo_not", s.description), code)
+	r.run(s.undo, func(err error) {
+		if err != nil {
+			r.setNotice(i18n.T("desk.undo_not", s.description), err)
 			return
 		}
 		r.done = r.done[:n-1]
 		r.undone = append(r.undone, s)
-		r.setNotice(i18n.T("desk.undone", s.description), "")
+		r.setNotice(i18n.T("desk.undone", s.description), nil)
 	})
 }
 
@@ -82,35 +83,35 @@ func (r *undoHistory) redo() {
 		return
 	}
 	s := r.undone[n-1]
-	r.run(s.redo, func(code string) {
-		if code != "" {
-			r.setNotice("", code)
+	r.run(s.redo, func(err error) {
+		if err != nil {
+			r.setNotice("", err)
 			return
 		}
 		r.undone = r.undone[:n-1]
 		r.done = append(r.done, s)
-		r.setNotice(s.description, "")
+		r.setNotice(s.description, nil)
 	})
 }
 
-func (r *undoHistory) run(do func(done func(string)), then func(code string)) {
+func (r *undoHistory) run(do func(done func(error)), then func(error)) {
 	r.pending = true
-	do(r.host.Lifecycle.Callback(func(code string) {
+	do(r.host.Lifecycle.Callback(func(err error) {
 		r.pending = false
-		then(code)
+		then(err)
 		r.host.Refresh()
 	}))
 }
 
-// showRefusal shows a refusal, unless code is "".
-func (r *undoHistory) showRefusal(code string) {
-	if code != "" {
-		r.setNotice("", code)
+// showRefusal shows an error, unless it is nil.
+func (r *undoHistory) showRefusal(err error) {
+	if err != nil {
+		r.setNotice("", err)
 	}
 }
 
 // model returns the data that buildFooter depends on; state does the same for buttons.
-func (r *undoHistory) model() any { return []any{r.notice, r.refusalCode, r.state()} }
+func (r *undoHistory) model() any { return []any{r.notice, device.ErrorCode(r.lastErr), r.state()} }
 
 func (r *undoHistory) state() any { return []any{len(r.done) > 0, len(r.undone) > 0} }
 
@@ -135,8 +136,8 @@ func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
 
 // banners returns the last refusal and the last step's notice with its undo or redo action.
 func (r *undoHistory) banners() (out []fyne.CanvasObject) {
-	if r.refusalCode != "" {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(r.refusalCode), "", nil))
+	if r.lastErr != nil {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(r.lastErr), "", nil))
 	}
 	if r.notice == "" {
 		return out
@@ -183,7 +184,7 @@ func (rp *Pages) pushPage(page fyne.CanvasObject, refresh func() bool) {
 type formEdit[F comparable] struct {
 	pages    *Pages
 	current  func() (F, bool)
-	set      func(want F, done func(code string))
+	set      func(want F, done func(error))
 	merge    func(now, from, to F, ifUnchanged bool) F
 	describe func() string
 
@@ -193,7 +194,7 @@ type formEdit[F comparable] struct {
 }
 
 // send sends the changes and reports whether there were any. done is called on the main goroutine.
-func (e *formEdit[F]) send(edited F, done func(code string)) bool {
+func (e *formEdit[F]) send(edited F, done func(error)) bool {
 	now, ok := e.current()
 	want := e.merge(now, e.base, edited, false)
 	if !ok || want == now {
@@ -201,11 +202,11 @@ func (e *formEdit[F]) send(edited F, done func(code string)) bool {
 		return false
 	}
 	base := e.base
-	e.set(want, e.pages.host.Lifecycle.Callback(func(code string) {
-		if code == "" {
+	e.set(want, e.pages.host.Lifecycle.Callback(func(err error) {
+		if err == nil {
 			e.recordStep(now, want, base, edited)
 		}
-		done(code)
+		done(err)
 	}))
 	return true
 }
@@ -219,17 +220,17 @@ func (e *formEdit[F]) recordStep(now, want, base, edited F) {
 	}
 	c := &form.Change[F]{now, want}
 	e.change = c
-	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(string)) { e.apply(c.After, c.Before, done) }, redo: func(done func(string)) { e.apply(c.Before, c.After, done) }})
+	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.apply(c.After, c.Before, done) }, redo: func(done func(error)) { e.apply(c.Before, c.After, done) }})
 }
 
-func (e *formEdit[F]) apply(from, to F, done func(code string)) {
+func (e *formEdit[F]) apply(from, to F, done func(error)) {
 	now, ok := e.current()
 	want := e.merge(now, from, to, true)
 	switch {
 	case !ok:
-		done("not_found")
+		done(device.NewError("not_found"))
 	case want == now:
-		done("")
+		done(nil)
 	default:
 		e.set(want, done)
 	}

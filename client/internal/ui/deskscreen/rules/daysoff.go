@@ -77,9 +77,9 @@ func (rp *Pages) editDaysOff(y admin.YearRow) {
 		}
 	}
 	tell("")
-	f.Save = func() string {
+	f.Save = func() error {
 		rp.service.SetDaysOff(y.Year, read(), f.Callback(nil))
-		return ""
+		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
 	if y.Entered {

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/agenda"
 	"phonghop/client/internal/ui/deskscreen/deskui"
@@ -23,13 +24,13 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// Service is implemented by admin.RoomAdminService.
+// Service is implemented by admin.RoomService.
 type Service interface {
 	Rules() admin.RulesView
-	SetRule(r roster.Rule, done func(code string))
-	RemoveRule(id roster.RuleID, done func(code string))
-	SetDaysOff(year int, n workday.Schedule, done func(code string))
-	RemoveDaysOff(year int, done func(code string))
+	SetRule(r roster.Rule, done func(error))
+	RemoveRule(id roster.RuleID, done func(error))
+	SetDaysOff(year int, n workday.Schedule, done func(error))
+	RemoveDaysOff(year int, done func(error))
 }
 
 // Pages opens the pages for rules and days off. Use it only on the main goroutine.
@@ -45,7 +46,7 @@ func New(host *pane.Host, service Service) *Pages { return &Pages{host: host, se
 func (rp *Pages) Open() {
 	model := func() (any, bool) {
 		v := rp.service.Rules()
-		v.Status = agenda.Status{Link: v.Status.Link, WhyCode: v.Status.WhyCode}
+		v.Status = agenda.Status{ConnState: v.Status.ConnState, EndCode: v.Status.EndCode}
 		return v, true
 	}
 	rp.host.Push(model, func() fyne.CanvasObject {
@@ -110,12 +111,12 @@ func (rp *Pages) openRule(id roster.RuleID) {
 	failure := pane.NewComponent()
 	rp.host.Push(func() (any, bool) { r, ok := rp.findRule(id); return r, ok }, func() fyne.CanvasObject {
 		r, _ := rp.findRule(id)
-		onResult := rp.host.Lifecycle.Callback(func(code string) {
-			failure.Show(code, func() fyne.CanvasObject {
-				if code == "" {
+		onResult := rp.host.Lifecycle.Callback(func(err error) {
+			failure.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+				if err == nil {
 					return nil
 				}
-				return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
+				return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 			})
 			rp.host.Stack.Object().Refresh()
 			rp.host.Refresh()
@@ -273,14 +274,14 @@ func (x *ruleFields) read(old roster.Rule) (r roster.Rule, problem *form.Input, 
 // editRule opens the form for a rule. A rule without an ID is added as a new one.
 func (rp *Pages) editRule(r roster.Rule) {
 	x := newRuleFields(rp, r)
-	x.form.Save = func() string {
+	x.form.Save = func() error {
 		next, problem, message := x.read(r)
 		if problem != nil {
 			x.form.ShowFieldError(problem, message)
-			return ""
+			return nil
 		}
 		rp.service.SetRule(next, x.form.Callback(nil))
-		return ""
+		return nil
 	}
 	title := "rules.add"
 	if r.ID != "" {

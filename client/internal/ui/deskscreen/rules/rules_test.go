@@ -65,10 +65,10 @@ func TestAddAndEditRule(t *testing.T) {
 	x.date.Field.SetText("1/10/2026")
 	x.tie.Tap(1)
 	x.standIns.Tap(0)
-	x.form.Save = func() string {
+	x.form.Save = func() error {
 		next, _, _ := x.read(r.RoomRules.Custom[0].Rule)
 		b.Fake.SetRule(next, x.form.Callback(nil))
-		return ""
+		return nil
 	}
 	x.form.Open("", "save", x.objects()...)
 	x.form.Submit()

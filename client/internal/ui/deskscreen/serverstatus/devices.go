@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -185,8 +186,8 @@ func (s *Screen) openDevice(id string) {
 		for _, key := range deviceProblems(s.devices.value.Program, d) {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(problemAdvice[key])), "", nil))
 		}
-		if s.devices.refusalCode != "" {
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(s.devices.refusalCode), "", nil))
+		if s.devices.lastErr != nil {
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.lastErr), "", nil))
 		}
 		return pane.FormLayout(i18n.T("machine.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
 	})
@@ -249,12 +250,12 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 
 // afterDeviceAction returns a callback that reloads the devices after an action. "Not found" counts as success: the
 // device has signed out meanwhile.
-func (s *Screen) afterDeviceAction() func(code string) {
-	return s.host.Lifecycle.Callback(func(code string) {
-		if code == "" || code == protocol.CodeNotFound {
+func (s *Screen) afterDeviceAction() func(err error) {
+	return s.host.Lifecycle.Callback(func(err error) {
+		if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {
 			s.fetchDevices()
 		} else {
-			s.devices.refusalCode = code
+			s.devices.lastErr = err
 		}
 		s.host.Refresh()
 	})

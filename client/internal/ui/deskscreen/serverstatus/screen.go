@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/signins"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -20,36 +21,36 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomAdminService.
+// Service is implemented by admin.RoomService.
 type Service interface {
 	signins.Service
-	ReportDeviceLost(person meeting.PersonID, device string, done func(code string))
-	AllDevices(done func(found protocol.AllDevices, code string))
-	HealthReport(language string, done func(found protocol.HealthReport, code string))
-	SignOutDevice(person meeting.PersonID, device string, done func(code string))
-	ServerLog(done func(found protocol.ServerLog, code string))
+	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
+	AllDevices(done func(found protocol.AllDevices, err error))
+	HealthReport(language string, done func(found protocol.HealthReport, err error))
+	SignOutDevice(person meeting.PersonID, device string, done func(error))
+	ServerLog(done func(found protocol.ServerLog, err error))
 }
 
 // asyncResult holds the result and the progress of a request to the server.
 type asyncResult[T any] struct {
-	value       T
-	loaded      bool
-	pending     bool
-	refusalCode string
-	requestSeq  int // used to ignore stale responses
+	value      T
+	loaded     bool
+	pending    bool
+	lastErr    error
+	requestSeq int // used to ignore stale responses
 }
 
-func (a *asyncResult[T]) fetch(h *pane.Host, of func(done func(found T, code string))) {
+func (a *asyncResult[T]) fetch(h *pane.Host, of func(done func(found T, err error))) {
 	a.requestSeq++
 	seq := a.requestSeq
-	a.pending, a.refusalCode = true, ""
-	of(func(found T, code string) {
+	a.pending, a.lastErr = true, nil
+	of(func(found T, err error) {
 		h.Lifecycle.Post(func() {
 			if seq != a.requestSeq {
 				return
 			}
-			a.pending, a.refusalCode = false, code
-			if code == "" {
+			a.pending, a.lastErr = false, err
+			if err == nil {
 				a.value, a.loaded = found, true
 			}
 			h.Refresh()
@@ -58,14 +59,16 @@ func (a *asyncResult[T]) fetch(h *pane.Host, of func(done func(found T, code str
 }
 
 // state returns a value that changes with every request and response.
-func (a *asyncResult[T]) state() any { return []any{a.requestSeq, a.pending, a.refusalCode} }
+func (a *asyncResult[T]) state() any {
+	return []any{a.requestSeq, a.pending, device.ErrorCode(a.lastErr)}
+}
 
 // placeholder returns an error banner with a retry button, or a loading message. It returns nil once the result has
 // loaded.
 func (a *asyncResult[T]) placeholder(again func()) []fyne.CanvasObject {
 	switch {
-	case a.refusalCode != "":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(a.refusalCode), i18n.T("common.retry"), again)}
+	case a.lastErr != nil:
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(a.lastErr), i18n.T("common.retry"), again)}
 	case !a.loaded:
 		return []fyne.CanvasObject{widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)}
 	}
@@ -88,7 +91,7 @@ type Screen struct {
 
 // New creates the screen. onLeave is called when the user leaves; save is as for pane.Host.Save. The caller must call
 // Close, and must call all methods on the main goroutine.
-func New(service Service, onLeave func(), save func(name string, data []byte, done func(code string))) *Screen {
+func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, part: pane.NewFillComponent()}
 	s.host = pane.NewHost(nil, s.Refresh)
 	s.host.Stack, s.host.Save = pane.NewStack(s.part.Object()), save
@@ -114,7 +117,7 @@ func (s *Screen) fetchAll() {
 
 func (s *Screen) fetchHealth() {
 	s.healthLanguage = i18n.Current()
-	s.health.fetch(s.host, func(done func(protocol.HealthReport, string)) {
+	s.health.fetch(s.host, func(done func(protocol.HealthReport, error)) {
 		s.service.HealthReport(string(s.healthLanguage), done)
 	})
 }

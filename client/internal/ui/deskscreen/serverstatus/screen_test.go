@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/deskscreen/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -88,7 +89,7 @@ func TestSignOutDevice(t *testing.T) {
 		}
 		b.Press(i18n.T("signin.sign_out"))
 		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
-		r.Pending[0]("")
+		r.Pending[0](nil)
 		b.WantCalls("all devices", "sign out ha c", "all devices")
 		if b.ShowsText("Máy tính bảng 12") {
 			t.Error("the signed-out device is still listed")
@@ -96,7 +97,7 @@ func TestSignOutDevice(t *testing.T) {
 		b.TapCard(i18n.T("lost.unnamed"))
 		b.Press(i18n.T("machine.lose"))
 		b.Press(i18n.T("lost.report"))
-		r.Pending[1]("storage_full")
+		r.Pending[1](device.NewError("storage_full"))
 		if b.WantCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.ShowsText(i18n.Refusal("storage_full")) {
 			t.Error("the refusal is not shown")
 		}

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/ui/deskscreen/deskui"
 	"phonghop/client/internal/ui/kit/form"
@@ -22,11 +23,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomAdminService.
+// Service is implemented by admin.RoomService.
 type Service interface {
 	People() admin.PeopleView
-	SignIns(q admin.SignInQuery, done func(found protocol.SignInLog, code string))
-	SignInsCSV(q admin.SignInQuery, done func(data []byte, code string))
+	SignIns(q admin.SignInQuery, done func(found protocol.SignInLog, err error))
+	SignInsCSV(q admin.SignInQuery, done func(data []byte, err error))
 }
 
 // signInDays lists the selectable periods, in days up to today; 0 means all.
@@ -44,12 +45,12 @@ type signInLogPage struct {
 	footer      *pane.Component
 	part        *pane.Component
 
-	records     []protocol.SignInRecord
-	cursor      int64
-	requestSeq  int // used to ignore stale responses
-	pending     bool
-	refusalCode string
-	saved       bool
+	records    []protocol.SignInRecord
+	cursor     int64
+	requestSeq int // used to ignore stale responses
+	pending    bool
+	lastErr    error
+	saved      bool
 }
 
 // Open shows the sign-in log, initially for the last seven days.
@@ -82,14 +83,14 @@ func (l *signInLogPage) reload() {
 func (l *signInLogPage) fetchNext() {
 	l.requestSeq++
 	seq := l.requestSeq
-	l.pending, l.refusalCode = true, ""
-	l.service.SignIns(l.query(), func(found protocol.SignInLog, code string) {
+	l.pending, l.lastErr = true, nil
+	l.service.SignIns(l.query(), func(found protocol.SignInLog, err error) {
 		l.host.Lifecycle.Post(func() {
 			if seq != l.requestSeq {
 				return
 			}
-			l.pending, l.refusalCode = false, code
-			if code == "" {
+			l.pending, l.lastErr = false, err
+			if err == nil {
 				l.records, l.cursor = append(slices.Clip(l.records), found.SignIns...), found.Next
 			}
 			l.host.Stack.Refresh()
@@ -104,7 +105,7 @@ func (l *signInLogPage) refresh() bool {
 	}
 	l.rows.SetRows(cards, false, true)
 	l.header.Show(l.saved, l.buildHeader)
-	l.footer.Show([]any{len(l.records), l.requestSeq, l.pending, l.refusalCode}, l.buildFooter)
+	l.footer.Show([]any{len(l.records), l.requestSeq, l.pending, device.ErrorCode(l.lastErr)}, l.buildFooter)
 	whole := l.part.Show([]any{l.person, i18n.Current()}, func() fyne.CanvasObject {
 		of := i18n.T("sign_ins.everybody")
 		if p, ok := l.service.People().Person(l.person); ok {
@@ -146,8 +147,8 @@ func (l *signInLogPage) buildHeader() fyne.CanvasObject {
 // buildFooter builds the "more" button or a loading, error or empty message.
 func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	switch {
-	case l.refusalCode != "":
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(l.refusalCode), i18n.T("common.retry"), func() { l.fetchNext(); l.refresh() })
+	case l.lastErr != nil:
+		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchNext(); l.refresh() })
 	case l.pending:
 		return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 	case len(l.records) == 0:
@@ -210,15 +211,15 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 func (l *signInLogPage) export() {
 	q := l.query()
 	q.Before = 0
-	l.service.SignInsCSV(q, func(data []byte, code string) {
+	l.service.SignInsCSV(q, func(data []byte, err error) {
 		l.host.Lifecycle.Post(func() {
-			if code != "" {
-				l.refusalCode = code
+			if err != nil {
+				l.lastErr = err
 				l.host.Stack.Refresh()
 				return
 			}
-			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.Callback(func(code string) {
-				l.saved, l.refusalCode = code == "", code
+			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.Callback(func(err error) {
+				l.saved, l.lastErr = err == nil, err
 				l.host.Stack.Refresh()
 			}))
 		})

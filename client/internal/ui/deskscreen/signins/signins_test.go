@@ -15,7 +15,7 @@ import (
 func showSignInLog(b harness) {
 	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
 	tablet := protocol.Device{ID: "a", Name: "Máy tính bảng 12", Shared: true}
-	b.Host.Save = func(string, []byte, func(string)) {}
+	b.Host.Save = func(string, []byte, func(error)) {}
 	b.Host.Now = func() time.Time { return at }
 	b.Fake.SignInLog = protocol.SignInLog{Next: 4, SignIns: []protocol.SignInRecord{
 		{ID: 7, At: at, What: protocol.SignedIn, Person: "ha", Name: "Lê Thu Hà", Device: tablet, From: protocol.FromNetwork},

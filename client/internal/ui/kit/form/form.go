@@ -14,6 +14,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -28,8 +29,8 @@ type Form struct {
 	failure *pane.Component
 	// ExtraState returns the values of the non-text controls, for change detection. It may be nil.
 	ExtraState func() any
-	// Save is called when all fields are valid and returns the refusal code of its command.
-	Save         func() string
+	// Save is called when all fields are valid and returns the error of its command.
+	Save         func() error
 	initialState []any
 	SubmitButton *widget.Button
 	// pinInput is the PIN field, or nil.
@@ -40,11 +41,11 @@ type Form struct {
 	OnModelChange, OnClosed func()
 	// Refresh lays out the page again, for example when an error appears or disappears.
 	Refresh func()
-	// Autosave is set on autosaving forms. It saves the valid changes and returns the refusal code.
-	Autosave func() string
-	// AutosaveAsync replaces Autosave if the server must confirm. It reports whether there was anything to save; if
-	// so, it later calls done with the refusal code on the main goroutine.
-	AutosaveAsync func(done func(code string)) bool
+	// Autosave is set on autosaving forms. It saves the valid changes and returns the error.
+	Autosave func() error
+	// AutosaveAsync replaces Autosave if the server must confirm. It reports whether there was anything to save; if so,
+	// it later calls done with the error on the main goroutine.
+	AutosaveAsync func(done func(error)) bool
 	// pending is set while an AutosaveAsync request is in flight; dirty, if there are newer changes to send after it.
 	// onSaved is called when saving has finished.
 	pending, dirty bool
@@ -150,16 +151,16 @@ func (f *Form) Flush() bool {
 		return true
 	}
 	f.changeSeq++
-	code := f.Autosave()
-	f.ShowRefusal(code)
-	f.clearDraftIfSaved(code)
-	return code == ""
+	err := f.Autosave()
+	f.ShowRefusal(err)
+	f.clearDraftIfSaved(err)
+	return err == nil
 }
 
 // clearDraftIfSaved deletes the local draft after a successful autosave, unless a field is invalid and so was not
 // saved.
-func (f *Form) clearDraftIfSaved(code string) {
-	if code == "" && !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) {
+func (f *Form) clearDraftIfSaved(err error) {
+	if err == nil && !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) {
 		f.draft.MarkSaved()
 	}
 }
@@ -179,18 +180,18 @@ func (f *Form) sendNow() {
 }
 
 // handleResponse handles the server's response to an autosave.
-func (f *Form) handleResponse(code string) {
+func (f *Form) handleResponse(err error) {
 	f.pending = false
 	if f.Closed {
 		return
 	}
-	f.ShowRefusal(code)
-	if code == "" && f.dirty {
+	f.ShowRefusal(err)
+	if err == nil && f.dirty {
 		f.sendNow()
 		return
 	}
-	f.clearDraftIfSaved(code)
-	f.finishSave(code == "")
+	f.clearDraftIfSaved(err)
+	f.finishSave(err == nil)
 	f.host.Refresh()
 }
 
@@ -243,17 +244,17 @@ func (f *Form) Submit() {
 	if !f.SubmitButton.Enabled() || !f.validate() {
 		return
 	}
-	f.ShowRefusal("")
+	f.ShowRefusal(nil)
 	f.ShowRefusal(f.Save())
 }
 
-// ShowRefusal shows a refusal above the buttons; "" clears it.
-func (f *Form) ShowRefusal(code string) {
-	built := f.failure.Show(code, func() fyne.CanvasObject {
-		if code == "" {
+// ShowRefusal shows an error above the buttons; nil clears it.
+func (f *Form) ShowRefusal(err error) {
+	built := f.failure.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+		if err == nil {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(code), "", nil)
+		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 	})
 	if built {
 		f.Refresh()
@@ -305,7 +306,7 @@ func (f *Form) Close() {
 func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialState = f.state()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.Filled, f.Submit)
-	f.ShowRefusal("")
+	f.ShowRefusal(nil)
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.Leave), f.SubmitButton)
 	if f.autosaves() {
 		buttons = widget.Flow(theme.Gap, f.SubmitButton, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary))
@@ -328,16 +329,16 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 
 // Callback marks a form busy and returns the callback for its request. On success the callback closes the form and
 // calls then; a refusal is shown on the form.
-func (f *Form) Callback(then func()) func(code string) {
+func (f *Form) Callback(then func()) func(err error) {
 	f.SetBusy(true)
-	return f.host.Lifecycle.Callback(func(code string) {
+	return f.host.Lifecycle.Callback(func(err error) {
 		f.SetBusy(false)
 		switch {
-		case code == "weak_pin" && f.pinInput != nil:
-			f.ShowFieldError(f.pinInput, i18n.Refusal(code)) // a banner would cover the field
+		case device.ErrorCode(err) == "weak_pin" && f.pinInput != nil:
+			f.ShowFieldError(f.pinInput, i18n.ErrorMessage(err)) // a banner would cover the field
 			return
-		case code != "":
-			f.ShowRefusal(code)
+		case err != nil:
+			f.ShowRefusal(err)
 			return
 		}
 		f.Close()

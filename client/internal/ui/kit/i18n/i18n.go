@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"phonghop/assets/translations"
+	"phonghop/client/internal/core/device"
 )
 
 // Language is a UI language, identified by its ISO 639-1 code.
@@ -122,13 +123,18 @@ func Has(key string) bool {
 	return ok
 }
 
-// Refusal returns the user message for a refusal or error code, or a generic message for an unknown code.
+// Refusal returns the user message for the error code in a view model or notice, or a generic message for an unknown
+// code.
 func Refusal(code string) string {
 	if key := "refusal." + code; Has(key) {
 		return T(key)
 	}
 	return T("refusal.other")
 }
+
+// ErrorMessage returns the user message for an error of the device or a feature service. Other errors get the generic
+// message.
+func ErrorMessage(err error) string { return Refusal(device.ErrorCode(err)) }
 
 func lookup(key string) (string, bool) {
 	text, ok := tables[Current()]()[key]

@@ -18,9 +18,9 @@ type Host struct {
 	Refresh func()
 	// Drafts stores unsaved form input. It may be nil if the screen has no forms.
 	Drafts DraftStore
-	// Save lets the user save a file on the device. done receives the refusal code on any goroutine, unless the user
-	// cancels. Save is nil if the device cannot save files.
-	Save func(name string, data []byte, done func(code string))
+	// Save lets the user save a file on the device. done receives the error on any goroutine, unless the user cancels.
+	// Save is nil if the device cannot save files.
+	Save func(name string, data []byte, done func(error))
 	// Now returns the device's current time.
 	Now func() time.Time
 	// OpenForm is the open autosaving form, or nil.

@@ -23,10 +23,9 @@ func (l *Lifecycle) Post(f func()) {
 	})
 }
 
-// Callback wraps f so that a controller can call it from any goroutine. f receives the result code on the main
-// goroutine.
-func (l *Lifecycle) Callback(f func(code string)) func(code string) {
-	return func(code string) { l.Post(func() { f(code) }) }
+// Callback wraps f so that a controller can call it from any goroutine. f receives the error on the main goroutine.
+func (l *Lifecycle) Callback(f func(error)) func(err error) {
+	return func(err error) { l.Post(func() { f(err) }) }
 }
 
 // End ends the lifecycle. It is idempotent.
